@@ -94,6 +94,8 @@ import Testing
         #expect(seen.noPower > 5)
         #expect(seen.lots > 5)
         #expect(seen.deadGenerations > 0)
+        #expect(seen.ownCapped > 5)
+        #expect(seen.receivedCapped > 5)
     }
 }
 
@@ -107,6 +109,8 @@ struct CountingHistory {
         var noPower = 0
         var lots = 0
         var deadGenerations = 0
+        var ownCapped = 0
+        var receivedCapped = 0
         /// Lots that waited for a slot at the ends of blocks.
         var waiting = 0
 
@@ -117,6 +121,8 @@ struct CountingHistory {
             noPower += other.noPower
             lots += other.lots
             deadGenerations += other.deadGenerations
+            ownCapped += other.ownCapped
+            receivedCapped += other.receivedCapped
         }
     }
 
@@ -338,6 +344,18 @@ struct CountingHistory {
         for event in world.stake.state.takeEvents() {
             if case .governance(.takenBack) = event { seen.takenBack += 1 }
         }
+        noteCaps(of: account, on: world.proposal(id))
+    }
+
+    private mutating func noteCaps(of account: Int, on proposal: Proposal) {
+        guard let vote = proposal.vote, let copy = world.copies[vote.snapshot.value],
+            let ballot = world.ballot(account, proposal.id)
+        else { return }
+        let (voter, ballots) = (world.accounts[account], world.ballots[proposal.id.value] ?? [:])
+        if ballot.own < copy.own(of: voter, proposal.group) { seen.ownCapped += 1 }
+        if ballot.received < copy.delegated(to: voter, ballots, proposal.group) {
+            seen.receivedCapped += 1
+        }
     }
 
     // MARK: Tokens
@@ -353,15 +371,16 @@ struct CountingHistory {
 
     /// Each token belongs to somebody who lends it to one or to nobody, and is counted where its
     /// owner voted, else where its borrower did, else nowhere.
-    private func tokenDifference(on id: ProposalID) -> String? {
-        guard isExact, let vote = world.proposal(id).vote,
-            let copy = world.copies[vote.snapshot.value], let ballots = world.ballots[id.value],
-            let tens = tens[vote.snapshot.value]
+    private func tokens(on id: ProposalID, at height: UInt64)
+        -> [(own: UInt64, delegated: UInt64)]?
+    {
+        guard let copy = world.copies[height], let ballots = world.ballots[id.value],
+            let tens = tens[height]
         else { return nil }
         let group = world.proposal(id).group
         let accounts = world.accounts
         let hasVoted = accounts.map { ballots[$0] != nil }
-        var counted = [UInt64](repeating: 0, count: accounts.count)
+        var counted = accounts.map { _ in (own: UInt64(0), delegated: UInt64(0)) }
         for (owner, count) in tens.enumerated() {
             var borrowers = [Int](repeating: owner, count: 10)
             var place = 0
@@ -375,16 +394,26 @@ struct CountingHistory {
             for token in 0..<10 * count {
                 let borrower = borrowers[Int(token % 10)]
                 if hasVoted[owner] {
-                    counted[owner] += 1
+                    counted[owner].own += 1
                 } else if hasVoted[borrower] {
-                    counted[borrower] += 1
+                    counted[borrower].delegated += 1
                 }
             }
         }
+        return counted
+    }
+
+    private func tokenDifference(on id: ProposalID) -> String? {
+        guard isExact, let vote = world.proposal(id).vote,
+            let counted = tokens(on: id, at: vote.snapshot.value),
+            let later = tokens(on: id, at: world.capHeight(of: vote))
+        else { return nil }
         var sums: [UInt64] = [0, 0, 0, 0]
-        for (voter, weights) in ballots {
-            let amounts = CountingCopy.split(
-                accounts.firstIndex(of: voter).map { counted[$0] } ?? 0, weights)
+        for (index, voter) in world.accounts.enumerated() {
+            guard let weights = world.ballots[id.value]?[voter] else { continue }
+            let own = min(counted[index].own, world.lockedStake[id.value]?[voter] ?? .max)
+            let delegated = min(counted[index].delegated, later[index].delegated)
+            let amounts = CountingCopy.split(own + delegated, weights)
             for option in 0..<4 { sums[option] += amounts[option] }
         }
         let tally = [vote.tally.yes, vote.tally.no, vote.tally.abstain, vote.tally.veto]

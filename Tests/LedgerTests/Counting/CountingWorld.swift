@@ -5,8 +5,7 @@ import StateTree
 @testable import Ledger
 
 /// Stake with several validators, and proposals over it, driven block by block. At the end of each
-/// block everything that counts is copied, so that a vote can be counted again from the copy of its
-/// snapshot alone.
+/// block everything that counts is copied, so that a vote can be counted again from the copies.
 struct CountingWorld {
     var stake: StakeWorld
     /// What was true at the end of each block.
@@ -15,6 +14,10 @@ struct CountingWorld {
     private(set) var named: [Address: [[Representative]]] = [:]
     /// The ballots that were accepted, by proposal.
     private(set) var ballots: [UInt64: [Address: BallotWeights]] = [:]
+    /// The least locked stake that each voter had at any of its ballots, by proposal. Empty before
+    /// version 4.
+    private(set) var lockedStake: [UInt64: [Address: UInt64]] = [:]
+    private var epochEnds: [Epoch: UInt64] = [:]
     private(set) var proposals: [ProposalID] = []
     /// How many lots can count with one representative.
     let lotSlots: Int
@@ -93,6 +96,7 @@ struct CountingWorld {
             .epoch(stake.epoch),
             EpochRecord(
                 first: record.first, last: stake.height, endTime: Timestamp(stake.now)))
+        epochEnds[stake.epoch] = stake.now
         let clock = stake.clock
         Staking.moveHorizon(clock, in: &stake.state)
         stake.epoch = stake.epoch.advanced(by: 1)
@@ -177,13 +181,28 @@ struct CountingWorld {
     mutating func vote(
         _ account: Int, _ weights: BallotWeights, on id: ProposalID
     ) throws(Rejection) {
-        let hash = proposal(id).contentHash
+        let (hash, end) = (proposal(id).contentHash, proposal(id).vote?.end)
         try act(account) { world, context throws(Rejection) in
             try Governance.cast(
                 BallotCast(proposal: id, contentHash: hash, weights: weights), context,
                 in: &world.stake.state)
         }
         ballots[id.value, default: [:]][accounts[account]] = weights
+        guard revision >= .four, let end else { return }
+        let earlier = lockedStake[id.value]?[accounts[account]] ?? .max
+        let present = locked(of: account, until: end)
+        lockedStake[id.value, default: [:]][accounts[account]] = min(earlier, present)
+    }
+
+    private func locked(of account: Int, until end: Timestamp) -> UInt64 {
+        stake.holdings(of: account).reduce(0) { sum, holding in
+            if case .bucket(let id) = holding, let start = epochEnds[id.exit.advanced(by: 1)],
+                start + stake.parameters.unbonding < end.value
+            {
+                return sum
+            }
+            return sum + stake.worth(of: account, in: holding)
+        }
     }
 
     // MARK: Looking
@@ -199,6 +218,12 @@ struct CountingWorld {
 
     func ballot(_ account: Int, _ id: ProposalID) -> Ballot? {
         state.read(.ballot(id, accounts[account]))
+    }
+
+    /// The height whose vote delegations cap those of the snapshot. Every vote of this world
+    /// outlasts unbonding.
+    func capHeight(of vote: ProposalVote) -> UInt64 {
+        revision >= .four ? vote.openedHeight.value - 1 : vote.snapshot.value
     }
 
     private func copy() -> CountingCopy {
@@ -230,7 +255,9 @@ struct CountingWorld {
             return nil
         }
         let group = proposal(id).group
-        let count = copy.count(ballots[id.value] ?? [:], group)
+        guard let later = copies[capHeight(of: vote)] else { return "no copy of the opening" }
+        let count = copy.count(
+            ballots[id.value] ?? [:], group, locked: lockedStake[id.value] ?? [:], cappedBy: later)
         if vote.totalPower != copy.total { return "the total is \(vote.totalPower)" }
         if count.tally != vote.tally {
             return "the tally of \(id) is \(vote.tally), by hand \(count.tally)"
@@ -309,33 +336,47 @@ struct CountingCopy {
     }
 
     /// Shares are counted one by one: each belongs to somebody, who lends it to one or to nobody.
+    func own(of voter: Address, _ group: TopicGroup) -> UInt64 {
+        var power: UInt64 = 0
+        for part in parts where part.owner == voter {
+            let list = representatives(of: part.owner, group)
+            let shares = list.map { part.shares * UInt128($0.weight) / 10_000 }
+            for share in shares + [part.shares - shares.reduce(0, +)] {
+                power += worth(share, part.place, part.generation)
+            }
+        }
+        return power
+    }
+
+    /// The delegated shares of each place valued together, minus the parts of those who voted.
+    func delegated(
+        to voter: Address, _ ballots: [Address: BallotWeights], _ group: TopicGroup
+    ) -> UInt64 {
+        var power: UInt64 = 0
+        let received = received(by: voter, group)
+        for (key, shares) in received { power += worth(shares, key.place, key.generation) }
+        for part in parts
+        where ballots[part.owner] != nil
+            && received[ShareKey(place: part.place, generation: part.generation)] != nil
+        {
+            for representative in representatives(of: part.owner, group)
+            where representative.account == voter {
+                let share = part.shares * UInt128(representative.weight) / 10_000
+                power -= worth(share, part.place, part.generation)
+            }
+        }
+        return power
+    }
+
     func count(
-        _ ballots: [Address: BallotWeights], _ group: TopicGroup
+        _ ballots: [Address: BallotWeights], _ group: TopicGroup, locked: [Address: UInt64],
+        cappedBy later: CountingCopy
     ) -> (tally: BallotAmounts, powers: [Address: UInt64]) {
         var powers: [Address: UInt64] = [:]
         for voter in ballots.keys {
-            var power: UInt64 = 0
-            for part in parts where part.owner == voter {
-                let list = representatives(of: part.owner, group)
-                let shares = list.map { part.shares * UInt128($0.weight) / 10_000 }
-                for share in shares + [part.shares - shares.reduce(0, +)] {
-                    power += worth(share, part.place, part.generation)
-                }
-            }
-            // What it was lent: all of a place together, less the parts of who voted.
-            let received = received(by: voter, group)
-            for (key, shares) in received { power += worth(shares, key.place, key.generation) }
-            for part in parts
-            where ballots[part.owner] != nil
-                && received[ShareKey(place: part.place, generation: part.generation)] != nil
-            {
-                for representative in representatives(of: part.owner, group)
-                where representative.account == voter {
-                    let share = part.shares * UInt128(representative.weight) / 10_000
-                    power -= worth(share, part.place, part.generation)
-                }
-            }
-            powers[voter] = power
+            let delegated = min(
+                delegated(to: voter, ballots, group), later.delegated(to: voter, ballots, group))
+            powers[voter] = min(own(of: voter, group), locked[voter] ?? .max) + delegated
         }
         var tally = BallotAmounts.zero
         for (voter, weights) in ballots {

@@ -5,6 +5,7 @@ extension LifeModel {
     mutating func step(by milliseconds: Int, hasNewEpoch: Bool) {
         felt = pauses
         if hasNewEpoch { epochEnds.append((time: now, height: height)) }
+        suspendDelay(during: milliseconds)
         now += milliseconds
         height += 1
         if hasNewEpoch { beginEpoch() }
@@ -25,6 +26,14 @@ extension LifeModel {
         }
         openLines()
         execute()
+    }
+
+    /// The ledger adds a whole pause in advance; the model counts its time as it passes.
+    private mutating func suspendDelay(during milliseconds: Int) {
+        let ends = [PausableModule.transfers, .staking, .streams].compactMap { pauses[$0] }
+        guard revision >= .four, isYoung, let end = ends.max() else { return }
+        suspended += min(milliseconds, end - now)
+        seen.insert(.delayExtended)
     }
 
     private mutating func beginEpoch() {
@@ -104,7 +113,7 @@ extension LifeModel {
     }
 
     private var isYoung: Bool {
-        warmUp > 0 && epochEnds.first.map { now < $0.time + 2 * warmUp } ?? true
+        warmUp > 0 && epochEnds.first.map { now < $0.time + 2 * warmUp + suspended } ?? true
     }
 
     /// Whether those whose votes it is about would not vote, or those would who should not.
@@ -114,7 +123,8 @@ extension LifeModel {
         case .spend: return isYoung
         case .people: return revision >= .three && isYoung
         case .giveBack: return snapshot < LifeModel.slashHeight || revision >= .three && isYoung
-        case .text, .pause, .resume, .cancelQueued, .parameter: return false
+        case .parameter: return revision >= .four && isYoung
+        case .text, .pause, .resume, .cancelQueued: return false
         }
     }
 
@@ -124,12 +134,14 @@ extension LifeModel {
         guard row.required <= proposals[index].sum else {
             proposals[index].required = row.required
             proposals[index].phase = .collecting(until: now + 600_000)
+            proposals[index].hasRaisedDeposit = true
             seen.insert(.depositRose)
             return
         }
         guard hasPlace(index, row.rank, row.places) else { return }
         if openCount(row.rank) >= row.places { seen.insert(.placeBought) }
         proposals[index].scale = hasEscrow && snapshot < LifeModel.slashHeight ? 2 : 1
+        proposals[index].ballotScale = revision >= .four ? 1 : proposals[index].scale
         proposals[index].row = row
         proposals[index].endsEarly = row.endsEarly
         proposals[index].phase = .voting
@@ -268,6 +280,8 @@ extension LifeModel {
         case .resume(let module):
             pauses[module] = nil
             seen.insert(.pauseRecalled)
+        case .cancelQueued(let target) where proposals[target].status.isFinal:
+            seen.insert(.targetSkipped)
         case .cancelQueued(let target):
             end(target, .cancelled)
             seen.insert(.cancelledByDecision)
@@ -297,7 +311,7 @@ extension LifeModel {
         case .resume(let module) where pauses[module] == nil:
             seen.insert(.targetGone)
             return false
-        case .cancelQueued(let target) where !isCancellable(target):
+        case .cancelQueued(let target) where revision < .four && !isCancellable(target):
             seen.insert(.targetGone)
             return false
         case .text, .spend, .pause, .resume, .cancelQueued, .people, .parameter, .giveBack: break

@@ -22,6 +22,8 @@ struct LifeModel {
     /// When pauses end; and as the transactions of this block feel them.
     var pauses: [PausableModule: Int] = [:]
     var felt: [PausableModule: Int] = [:]
+    /// How long the opening delay has been suspended so far.
+    var suspended = 0
     var commissionFloor = 0
     var minDelegation = 1_000_000
     var returnedUntil: Int?
@@ -75,6 +77,7 @@ struct LifeModel {
         guard revision >= .three, ![.fast, .pause, .greatest].contains(proposal.row),
             proposal.action != .giveBack, proposal.isSecondCall || proposal.reopenedFrom == nil
         else { return false }
+        if revision >= .four, ![.text, .small, .medium].contains(proposal.row) { return false }
         let tally = proposal.tally(powers)
         return tally.yes > 0 && 900 * tally.yes >= proposal.row.quorum * total(proposal)
             && tally.yes >= 4 * (tally.no + tally.veto)
@@ -182,6 +185,7 @@ struct LifeModel {
         else { return false }
         let hadProspects = passesReduced(proposals[index])
         proposals[index].ballots[account] = weights
+        if proposals[index].ballotScale < proposals[index].scale { seen.insert(.ballotCapped) }
         let isPassing = passes(proposals[index])
         let isSunk = hadProspects && !isPassing && !passesReduced(proposals[index])
         guard isPassing != proposals[index].wasPassing || isSunk else { return true }
@@ -229,7 +233,7 @@ struct LifeModel {
         }
         proposals[index].signers[kind, default: []].insert(account)
         let signed = powers.indices.filter { proposals[index].signers[kind]?.contains($0) == true }
-        let sum = proposal.scale * signed.map { powers[$0] }.reduce(0, +)
+        let sum = proposal.ballotScale * signed.map { powers[$0] }.reduce(0, +)
         let total = total(proposal)
         let yes = proposal.isSecondCall ? proposal.tally(powers).yes : .max
         switch kind {
@@ -296,6 +300,12 @@ struct LifeModel {
     }
 
     mutating func loseOwn(_ index: Int) {
+        if revision >= .four, case .collecting = proposals[index].phase,
+            proposals[index].hasRaisedDeposit
+        {
+            seen.insert(.depositExcused)
+            return
+        }
         let own = proposals[index].records.removeValue(forKey: proposals[index].proposer) ?? 0
         treasury += own
         proposals[index].escrowed -= own

@@ -105,9 +105,12 @@ enum ModelEvent: CaseIterable {
     case limitedAtTheTop
     // Since revision three.
     case secondCall, passedReduced
+    // Since revision four.
+    case delayExtended, depositExcused, targetSkipped, ballotCapped
 
     var since: Revision {
         switch self {
+        case .delayExtended, .depositExcused, .targetSkipped, .ballotCapped: .four
         case .secondCall, .passedReduced: .three
         case .outbidWhileWaiting, .placeBought, .tooYoungToSpend, .slashTooYoung, .burnSpared,
             .limitedAtTheTop:
@@ -155,6 +158,10 @@ struct ModelProposal {
     var refund = Refund.held
     /// How much more each account had at its snapshot: twice as much before the slash.
     var scale = 1
+    /// The same for ballots and signatures, in which slashed stake has no power from version 4.
+    var ballotScale = 1
+    /// Whether its required deposit rose after it was met.
+    var hasRaisedDeposit = false
     /// Weights by voter; empty for none.
     var ballots: [[Int]]
     var firstEnd = 0
@@ -181,7 +188,7 @@ struct ModelProposal {
     func tally(_ powers: [Int]) -> ModelTally {
         var sums = [0, 0, 0, 0]
         for (present, weights) in zip(powers, ballots) where !weights.isEmpty {
-            let power = scale * present
+            let power = ballotScale * present
             var parts = weights.map { power * $0 / 10_000 }
             let rest = power - parts.reduce(0, +)
             let most = weights.max() ?? 0
