@@ -10,7 +10,7 @@ extension AuditedChain {
         try auditVotes()
         try auditProposalDeposits()
         // Earlier versions accept payments that nobody can take out again.
-        guard genesis.revision == .newest else { return }
+        guard genesis.revision >= .three else { return }
         try auditBalances()
         try auditStateDeposits()
     }

@@ -63,6 +63,32 @@ extension RandomHistory {
         }
     }
 
+    /// Passes an upgrade to the newest version under mainnet rules. It activates one to two epochs
+    /// later, so that the next steps leave open votes and waiting stake for it.
+    mutating func scheduleUpgrade() throws(AuditFailure) {
+        let first = chain.instance.epoch.advanced(by: 2)
+        let plan = UpgradePlan(
+            name: "next", version: Revision.newest.version, firstEpoch: first,
+            lastEpoch: first.advanced(by: 100))
+        let draft = ProposalDraft(
+            title: "t", body: "", decisions: [.upgrade(plan)],
+            deposit: Amount(10_000 * Community.token))
+        let richest = Community.accounts.max {
+            Queries.balance(of: $0, over: chain.state) < Queries.balance(of: $1, over: chain.state)
+        }
+        let submission = chain.transaction(
+            [.submitProposal(draft)], from: richest ?? Community.members[0])
+        try append([chain.signed(submission)])
+        let ballot = GovernanceQueries.proposals(limit: 1, over: chain.state).map(
+            \.proposal.approval)
+        try append()
+        try append(Community.accounts.map { chain.signed(chain.transaction(ballot, from: $0)) })
+        // The voting period and the timelock. Other proposals may be due in the same block.
+        for ticks: UInt64 in [112, 56, 1, 1] { try append(ticks: ticks) }
+        try chain.require(
+            Queries.scheduledUpgrade(over: chain.state)?.plan == plan, "the upgrade did not pass")
+    }
+
     /// Like `run`, with dozens of transactions in each step.
     ///
     /// - Parameter focus: selects the accounts and features that most transactions involve.

@@ -120,7 +120,7 @@ struct RandomHistory {
         let tick = chain.genesis.parameters.row(.text).period / 40
         let executed = try chain.append(transactions, evidence: evidence, after: ticks * tick)
         try chain.audit()
-        if chain.genesis.revision == .newest { try chain.auditEndings(in: executed) }
+        if chain.genesis.revision >= .three { try chain.auditEndings(in: executed) }
         executedCount += executed.execution.receipts.count
         for (signed, receipt) in zip(executed.block.body.transactions, executed.execution.receipts)
         {

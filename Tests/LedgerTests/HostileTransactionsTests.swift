@@ -57,6 +57,19 @@ import Testing
         #expect(unexecuted == [])
     }
 
+    @Test(arguments: Revision.allCases.filter { $0 != .newest })
+    func `random histories keep the books balanced across an upgrade`(from old: Revision) throws {
+        var prepared = try RandomHistory.prepared(old, kind: .main)
+        try prepared.scheduleUpgrade()
+        for seed in 1...scaled(1, full: 8) as ClosedRange<UInt64> {
+            var history = prepared
+            #expect(throws: Never.self, "seed \(seed)") {
+                try history.runCrowded(RandomHistory.program(seed: seed, steps: 32), focus: seed)
+            }
+            #expect(history.chain.parameters.revision == .newest, "seed \(seed)")
+        }
+    }
+
     @Test(arguments: Revision.allCases)
     func `SEC-18 bytes of any kind are no transaction or one that is judged`(
         revision: Revision

@@ -4,15 +4,19 @@ import Chain
 @testable import LedgerFixtures
 
 extension FuzzTarget {
-    /// Each is built once. Half of the inputs run under the newest protocol version.
-    private static let preparedChains = [Revision.newest, .newest, .two, .one].enumerated().map {
-        index, revision in
-        MadeOnce {
-            Result {
-                try RandomHistory.prepared(revision, kind: index % 2 == 0 ? .main : .development)
+    /// Each is built once. The version 3 chain upgrades within about 16 steps.
+    private static let preparedChains = [Revision.newest, .newest, .two, .one, .three].enumerated()
+        .map {
+            index, revision in
+            MadeOnce {
+                Result {
+                    var history = try RandomHistory.prepared(
+                        revision, kind: index % 2 == 0 ? .main : .development)
+                    if revision == .three { try history.scheduleUpgrade() }
+                    return history
+                }
             }
         }
-    }
 
     /// The first step's bytes select the chain and the focus; the rest is a `RandomHistory`
     /// program.
