@@ -262,7 +262,7 @@ import Testing
     }
 
     @Test(arguments: Revision.allCases)
-    func `a decision that is gone makes its cancellation expire`(revision: Revision) throws {
+    func `a cancellation of an executed decision changes nothing`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let target = try world.openProposal([.pay(5)])
         try world.vote(0, .allYes, on: target)
@@ -273,8 +273,9 @@ import Testing
         for voter in 0..<2 { try world.vote(voter, .allYes, on: id) }
         world.advance()
         world.advance(by: 5_000)
-        #expect(world.status(id) == .expired)
-        #expect(world.reason(id).hasPrefix("gov.not_queued"))
+        #expect(world.status(target) == .executed)
+        #expect(world.status(id) == (revision < .four ? .expired : .executed))
+        #expect(world.reason(id).hasPrefix("gov.not_queued") == (revision < .four))
     }
 
     @Test(arguments: Revision.allCases)

@@ -49,8 +49,11 @@ import Testing
 
     // MARK: The first week
 
-    @Test func `no spend opens before the stake that votes is as old as the warm-up`() throws {
-        var world = try world()
+    @Test(arguments: [Revision.three, .newest])
+    func `no spend opens before the stake that votes is as old as the warm-up`(revision: Revision)
+        throws
+    {
+        var world = try world(revision: revision)
         let begun = world.block.now
         endEpoch(&world)
         let asset = AssetCreation(
@@ -61,16 +64,20 @@ import Testing
             try world.submit([.createAsset(asset), .pay(1)]),
             try world.submit([.set("treasury.outflowFloorLarge", 2_000_000_000)]),
         ]
-        // These spend nothing, and wait for nothing.
+        // These spend nothing. From version 4, only the poll opens at once.
         let others = [
             try world.submit(), try world.submit([.set("staking.minDelegation", 2)]),
             try world.submit([.set("block.gasLimit", 30_000_000)]),
         ]
         world.advance()
-        #expect(others.map { world.status($0) } == [.voting, .voting, .voting])
+        let change: ProposalStatus = revision == .three ? .voting : .deposit
+        #expect(others.map { world.status($0) } == [.voting, change, change])
         world.advance(to: begun.advanced(by: 2 * Self.warmUp - 1))
         #expect(spends.allSatisfy { world.status($0) == .deposit })
         world.advance(by: 1)
+        #expect(world.status(spends[0]) == .voting)
+        // A block opens four votes, and from version 4 six are waiting.
+        if revision > .three { world.advance(by: 0) }
         #expect(spends.allSatisfy { world.status($0) == .voting })
         #expect(world.isSound)
     }

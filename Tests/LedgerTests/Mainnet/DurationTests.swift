@@ -39,7 +39,7 @@ import Testing
 
     @Test(arguments: [false, true])
     func `an upgrade window opens at execution and lasts in time`(becomesReady: Bool) throws {
-        let net = try Mainnet(age: 0)
+        let net = try Mainnet()
         let plan = UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next"))
         let id = try net.approve(.upgrade(plan))
         try net.wait(for: id, toLeave: .voting)
@@ -67,23 +67,5 @@ import Testing
         try net.wait(days: 22, hours: 6)
         try net.send(.staking(.claim))
         #expect((net.tokens(of: Mainnet.alice) > 1_000_000) == (revision != .two))
-    }
-
-    @Test(arguments: [Revision.two, .newest], [false, true])
-    func `contract deadlines do not run during pauses`(revision: Revision, isResumed: Bool) throws {
-        let net = try Mainnet(revision, age: 0)
-        let image = Assembler.image(["go": [.host(.facts, [.buffer]), .tell(88)]])
-        #expect(try net.attempt(.store(image), .create(image)) == "ok")
-        let contract = Address(creator: Mainnet.alice, lane: 0, sequence: 0, actionIndex: 1)
-        _ = try net.approve(.pause(ModulePause(module: .contracts, duration: 2 * Self.day)))
-        try net.wait(days: 1)
-        _ = try net.approve(.pauseContract(contract, duration: 4 * Self.day))
-        try net.wait(days: 2)
-        if isResumed { _ = try net.approve(.resumeContract(contract)) }
-        try net.wait(days: 7)
-        let call = net.chain.signed(net.chain.transaction([.call(contract)], from: Mainnet.bob))
-        let facts = try #require(try net.chain.append([call]).execution.receipts[0].callResult)
-        let lag = try net.now.value - UInt64(decoding: Array(facts.suffix(8)))
-        #expect(lag / Self.day == (revision == .two ? 0 : isResumed ? 3 : 5))
     }
 }

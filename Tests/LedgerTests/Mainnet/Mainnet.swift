@@ -171,6 +171,18 @@ final class Mainnet {
         return id
     }
 
+    /// The vote and the timelock take 21 days. Call `activate` to finish them.
+    func approveUpgrade() throws -> ProposalID {
+        try approve(.upgrade(UpgradePlan(name: "next", version: Revision.newest.version)))
+    }
+
+    /// Stops at the first block of the newest version, less than a minute after the execution.
+    func activate(_ upgrade: ProposalID) throws {
+        try outcome(of: upgrade)
+        for _ in 0..<48 where chain.parameters.revision != .newest { try append([]) }
+        try #require(chain.parameters.revision == .newest)
+    }
+
     /// Returns the code of the last signature's receipt.
     @discardableResult
     func petition(_ kind: PetitionKind, _ id: ProposalID, signers: Int) throws -> String? {

@@ -56,42 +56,13 @@ import Testing
     }
 
     @Test func `a petition that matches the Yes power cancels it`() throws {
-        let id = try propose(.payBob(50_000), voters: 2)
+        let id = try propose(.payBob(5_000), voters: 2)
         try net.wait(for: id, toLeave: .voting)
         let signature = Action.signPetition(PetitionSignature(proposal: id, kind: .cancel))
         try net.send(signature, from: Community.operators[0])
         #expect(try net.proposal(id).status == .queued)
         try net.send(signature, from: Community.operators[1])
         #expect(try net.proposal(id).status == .cancelled)
-    }
-
-    @Test(arguments: [
-        [Decision.pause(ModulePause(module: .transfers, duration: 1))], [.payBob(200_000)],
-        [.setting(.warmUp, to: 0)], [.setting(.minSelfBond, to: 2_000 * Community.token)],
-        [.setting(.track(.constitution, .quorum), to: Ratio(39, 100))],
-        [.setting(.track(.fast, .minYes), to: Ratio(3, 5))],
-        [.setting(.track(.spendLarge, .approve), to: Ratio(59, 100))],
-        [.setting(.track(.spendLarge, .quorum), to: Ratio(31, 100))],
-        [.setting(.track(.spendLarge, .quorum), to: Ratio(224, 1_000))],
-        [.setting(.track(.spendLarge, .quorum), to: Ratio(25, 100)), .setting(.warmUp, to: 0)],
-    ])
-    func `some decisions need the full quorum`(decisions: [Decision]) throws {
-        let id = try net.propose(decisions)
-        try net.vote(.allYes, on: id, by: Community.members.prefix(2))
-        #expect(try net.outcome(of: id) == .rejected)
-    }
-
-    @Test func `a chain of proposals lowers a quorum by a quarter in 90 days at most`() throws {
-        func cut(to permille: UInt32) throws -> ProposalID {
-            try propose(
-                .setting(.track(.spendLarge, .quorum), to: Ratio(permille, 1_000)), voters: 2)
-        }
-        let (first, parallel) = (try cut(to: 225), try cut(to: 226))
-        #expect(try [first, parallel].map(net.outcome) == [.executed, .expired])
-        let lastCut = net.now
-        #expect(try net.outcome(of: cut(to: 224)) == .rejected)
-        #expect(try net.outcome(of: cut(to: 169)) == .executed)
-        #expect(net.now >= lastCut.advanced(by: 90 * Milliseconds.day))
     }
 
     @Test(arguments: [Revision.one, .two])

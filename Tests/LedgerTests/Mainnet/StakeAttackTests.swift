@@ -14,7 +14,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [Revision.two, .newest])
+    @Test(arguments: [Revision.two, .three, .newest])
     func `new stake takes no power with it when it is redelegated`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 0)
         let (victim, accomplice) = (Community.operators[2], Community.operators[3])
@@ -24,14 +24,15 @@ import Testing
             counted(net)[2...3] == (revision == .two ? [100_000, 300_000] : [200_000, 200_000]))
     }
 
-    @Test func `counted stake keeps counting when it is redelegated`() throws {
-        let net = try Mainnet(age: 0)
+    @Test(arguments: [Revision.three, .newest])
+    func `counted stake keeps counting when it is redelegated`(revision: Revision) throws {
+        let net = try Mainnet(revision, age: 0)
         let (old, new) = (Community.operators[0], Community.operators[1])
         try net.send(.staking(.redelegate(from: .pool(old), to: new, amount: .all)))
         #expect(counted(net)[0...1] == [100_000, 300_000])
     }
 
-    @Test(arguments: [Revision.two, .newest], 1...4 as ClosedRange<UInt64>)
+    @Test(arguments: [Revision.two, .three, .newest], 1...4 as ClosedRange<UInt64>)
     func `no delegator can lower the counted stake of others`(revision: Revision, seed: UInt64)
         throws
     {

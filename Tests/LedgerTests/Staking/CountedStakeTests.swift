@@ -104,19 +104,25 @@ import Testing
         return shares
     }
 
-    @Test func `stake that comes at once takes a chain over in weeks, not in an hour`() throws {
+    @Test(arguments: [Revision.three, .newest])
+    func `stake that comes at once takes a chain over in weeks, not in an hour`(revision: Revision)
+        throws
+    {
         // Twenty times the bond of one of four is 87 % of everything.
         #expect(try shares(.one, .test)[0] > 3_000)
-        let shares = try shares(.newest, .test)
+        let shares = try shares(revision, .test)
         // The clock of the chain adds at most two minutes for each block: sixteen are 32 minutes.
         #expect((2_500..<2_525).contains(shares[0]), "\(shares)")
         #expect((shares[0] + 1..<2_600).contains(shares[3]), "\(shares)")
     }
 
     /// A world whose validators have bonds of 1,000 of which all count.
-    private func counting() throws -> StakeWorld {
+    private func counting(_ revision: Revision) throws -> StakeWorld {
         var world = try StakeWorld(
-            validators: 3, accounts: 1, selfBond: 1_000, revision: .newest, kind: .test)
+            validators: 3, accounts: 1, selfBond: 1_000, revision: revision, kind: .test)
+        for validator in world.validators {
+            CountedStake.startIndex(of: validator, world.clock, in: &world.state)
+        }
         let records = world.validators.compactMap {
             world.state.read(.validator($0), as: ValidatorRecord.self)
         }
@@ -130,8 +136,9 @@ import Testing
         world.validators.map { CountedStake.counted(of: $0, in: world.state) }
     }
 
-    @Test func `waiting stake moves first and takes no counted stake along`() throws {
-        var world = try counting()
+    @Test(arguments: [Revision.three, .newest])
+    func `waiting stake moves first and takes no counted stake along`(revision: Revision) throws {
+        var world = try counting(revision)
         try world.delegate(3_000, to: 0, by: 3)
         // A quarter of what is there counts.
         #expect(counted(world) == [1_000, 1_000, 1_000])
@@ -139,8 +146,10 @@ import Testing
         #expect(counted(world) == [1_000, 1_000, 1_000])
     }
 
-    @Test func `who is in jail gains nothing and takes nothing from the others`() throws {
-        var world = try counting()
+    @Test(arguments: [Revision.three, .newest])
+    func `who is in jail gains nothing and takes nothing from the others`(revision: Revision) throws
+    {
+        var world = try counting(revision)
         try world.delegate(9_000, to: 0, by: 3)
         try world.delegate(3_000, to: 1, by: 3)
         let key = StateKey.validator(world.validators[0])
