@@ -62,9 +62,11 @@ import Testing
                 let isAboutPeople = id.definition.track == .people
                 guard actions.isEmpty || isAboutPeople == areAboutPeople else { continue }
                 let old = merged[id]
-                let known = merged.validate(supply: supply)
+                let (before, known) = (merged, merged.validate(supply: supply))
                 try merged.set(id, to: wanted[id])
-                guard merged.validate(supply: supply).allSatisfy(known.contains) else {
+                guard merged.validate(supply: supply).allSatisfy(known.contains),
+                    before.problem(changingTo: merged, supply: supply, decimals: 6) == nil
+                else {
                     try merged.set(id, to: old)
                     continue
                 }

@@ -181,6 +181,7 @@ final class Mainnet {
         try outcome(of: upgrade)
         for _ in 0..<48 where chain.parameters.revision != .newest { try append([]) }
         try #require(chain.parameters.revision == .newest)
+        try append([])
     }
 
     /// Returns the code of the last signature's receipt.
