@@ -38,7 +38,7 @@ struct AuditedChain {
     }
 
     var point: ChainPoint { ChainPoint(height: head.height, time: head.timestamp) }
-    var parameters: Parameters { Rules(over: state).parameters }
+    var parameters: Parameters { Queries.parameters(over: state) }
 
     // MARK: Transactions
 
