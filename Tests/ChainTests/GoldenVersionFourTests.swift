@@ -23,6 +23,13 @@ import Testing
         )
     }
 
+    @Test func `a genesis invitation has a key, an amount and a lifetime`() throws {
+        let key = PublicKey([UInt8](repeating: 7, count: 32))
+        try expect(
+            GenesisInvitation(key: key, amount: Amount(1), lifetime: 2),
+            String(repeating: "07", count: 32), "0100000000000000", "0200000000000000")
+    }
+
     @Test func `a cap on delegated power has three amounts`() throws {
         var cap = DelegatedPowerCap()
         (cap.atSnapshot, cap.atOpening, cap.overridden) = (1, 2, 3)

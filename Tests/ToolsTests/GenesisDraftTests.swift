@@ -175,6 +175,31 @@ import Testing
             })
     }
 
+    @Test(arguments: [
+        (ParameterID.general(.unbonding), ParameterValue.integer(20 * Milliseconds.day)),
+        (.general(.warmUp), .integer(11 * Milliseconds.hour)),
+    ])
+    func `a period that weakens a defence is warned of`(_ id: ParameterID, _ value: ParameterValue)
+        throws
+    {
+        var genesis = GenesisSample.genesis
+        genesis.parameters = Parameters.standard.rehearsal
+        #expect(!GenesisAdvice(genesis).warnings.contains { $0.contains(id.name) })
+        try genesis.parameters.set(id, to: value)
+        #expect(GenesisAdvice(genesis).warnings.contains { $0.contains(id.name) })
+    }
+
+    @Test(arguments: [(Revision.three, Amount(100)), (.four, Amount(100_000))])
+    func `an omitted storage deposit follows the decimals from version 4`(
+        _ revision: Revision, _ deposit: Amount
+    ) throws {
+        var genesis = GenesisSample.genesis
+        (genesis.revision, genesis.nativeAsset) = (revision, Asset(symbol: "alt", decimals: 9))
+        genesis.parameters = Parameters(kind: .main, decimals: 9, for: revision)
+        let json = genesis.json.changing(["parameters", "contracts.byteDeposit"], to: nil)
+        #expect(try Genesis(parsing: json.compact).parameters.byteDeposit == deposit)
+    }
+
     @Test(arguments: [Revision.one, .newest])
     func `the least balance is that of the ledger`(_ revision: Revision) {
         var genesis = GenesisSample.genesis

@@ -89,6 +89,7 @@ class Readers:
         """Vesting tokens count as the asset `vesting`."""
         draft = self.net.directory / "genesis.json"
         shutil.copy(self.net.directory / "empty.json", draft)
+        draft.with_name("genesis-invitations.csv").unlink(missing_ok=True)
         output = self._run("genesis add-accounts", sheet)
         if isinstance(output, Reading):
             return output
@@ -100,6 +101,8 @@ class Readers:
         ]
         for stream in genesis.get("vesting", []):
             payments.append(Payment(stream["recipient"], "vesting", int(stream["amount"])))
+        for invitation in genesis.get("invitations", []):
+            payments.append(Payment("", "alt", int(invitation["amount"])))
         return Reading(sorted(payments))
 
     def _run(self, command: str, sheet: Sheet) -> str | Reading:

@@ -46,6 +46,7 @@ class Table:
     rows: list[list[Cell]] = field(default_factory=list)
     meaning: list[Payment] = field(default_factory=list)
     vesting: set[str] = field(default_factory=set)  # Recipients; only a genesis can honour this.
+    erased: str | None = None  # A recipient whose address is missing; a genesis invites them.
     quirks: set[str] = field(default_factory=set)
     defect: str | None = None
 
@@ -228,6 +229,8 @@ class Author:
         foreign = "0x" + self.random.randbytes(20).hex()
         shortened = f"{text[:9]}…{text[-4:]}"
         row["address"] = self.pick([typo, text[:-1], shortened, foreign, "", "TBD", "n/a"])
+        if not row["address"]:
+            self.table.erased = text
         return "invalid address"
 
     def break_amount(self) -> str:

@@ -34,6 +34,12 @@ def as_allocations(table: Table) -> tuple[list[Payment] | None, str]:
     """The meaning and cause for a genesis, which has one asset but supports vesting."""
     if any(payment.asset != "alt" for payment in table.meaning):
         return None, "invalid: another asset"
+    if table.erased:
+        allocations = [
+            payment._replace(recipient="") if payment.recipient == table.erased else payment
+            for payment in table.meaning
+        ]
+        return sorted(allocations), "unusual: a row to invite"
     if table.defect and not table.vesting:
         return None, cause_of(table)
     allocations = [

@@ -206,6 +206,14 @@ enum Fixture {
         chainID: chainID, operatorKey: key(10), consensusKey: key(11),
         networkKey: key(12).publicKey, endpoint: "127.0.0.1:26656", moniker: "first",
         commission: 500, selfBond: Amount(1_000_000_000))
+    static var invitingGenesis: Genesis {
+        var result = genesis
+        result.invitations = [
+            GenesisInvitation(key: entry.networkKey, amount: Amount(5_000_000), lifetime: 1_000)
+        ]
+        return result
+    }
+
     static let genesis = Genesis(
         chainID: chainID, revision: .newest, time: Timestamp(1_700_000_000_000), prefix: "alth",
         nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: .development,

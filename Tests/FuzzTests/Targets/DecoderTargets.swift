@@ -151,7 +151,7 @@ extension FuzzTarget {
     ]
 
     private static let genesis: [Decoder] = [
-        Decoder(Genesis.self, [Fixture.genesis]) {
+        Decoder(Genesis.self, [Fixture.genesis, Fixture.invitingGenesis]) {
             _ = $0.check()
             _ = $0.hash
         },

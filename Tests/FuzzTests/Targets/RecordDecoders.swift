@@ -237,6 +237,8 @@ extension FuzzTarget {
         Decoder(RepresentativeList.self),
         Decoder(RepresentativeTable.self),
         Decoder(ShareKey.self),
+        // Last, because the stored corpus selects decoders by position.
+        Decoder(GenesisInvitation.self),
     ]
 }
 

@@ -119,7 +119,8 @@ extension FuzzTarget {
     private static let files: [[String]] = {
         let key = try? KeyFile(Fixture.key(1), password: nil, cost: .least)
         return [
-            [Fixture.genesis.json.compact], [Fixture.entry.json.compact],
+            [Fixture.genesis.json.compact, Fixture.invitingGenesis.json.compact],
+            [Fixture.entry.json.compact],
             [key?.json.compact ?? "{}"],
         ]
     }()

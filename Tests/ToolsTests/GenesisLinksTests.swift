@@ -1,0 +1,121 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import Terminal
+import Testing
+
+@testable import GenesisTool
+
+@Suite final class GenesisLinksTests {
+    private let directory = NSTemporaryDirectory() + "/links-\(UUID())"
+    private let address = Address(GenesisSample.key(60).publicKey).text()
+    private let (zoe, yan) = ("Zoe,zoe@example.org,,30", "Yan,yan@example.org,,20")
+
+    private var draftPath: String { directory + "/genesis.json" }
+    private var linksPath: String { directory + "/genesis-invitations.csv" }
+    private var draft: Genesis { get throws { try GenesisFile.read(draftPath) } }
+    private var entries: [LinksFile.Entry] {
+        get throws { try LinksFile(reading: linksPath, option: "") { _ in true }.entries }
+    }
+
+    init() throws {
+        try FileManager.default.createDirectory(
+            atPath: directory, withIntermediateDirectories: true)
+        try GenesisFile.write(GenesisSample.genesis, to: draftPath)
+    }
+
+    deinit { try? FileManager.default.removeItem(atPath: directory) }
+
+    /// Returns the error code, or `ok`.
+    private func run(_ words: [String]) throws -> String {
+        var command = try GenesisCommand.parseAsRoot(words + ["-q", "--genesis", draftPath])
+        do { try command.run() } catch let error as CommandError { return error.code }
+        return "ok"
+    }
+
+    private func load(_ rows: [String], _ flags: String...) throws -> String {
+        let path = directory + "/members.csv"
+        try GenesisFile.write(
+            (["name,email,address,amount"] + rows).joined(separator: "\n"), to: path)
+        return try run(["add-accounts", path, "--home", directory] + flags)
+    }
+
+    @Test func `rows without an address get private links to genesis invitations`() throws {
+        #expect(try load([zoe, yan], "--expires", "40d") == "ok")
+        let (genesis, entries) = (try draft, try entries)
+        let expected = zip(entries, [Amount(30_000_000), Amount(20_000_000)]).map {
+            GenesisInvitation(key: $0.link.key, amount: $1, lifetime: 40 * Milliseconds.day)
+        }
+        #expect(Set(genesis.invitations) == Set(expected) && genesis.check().isEmpty)
+        #expect(entries.map(\.label) == ["Zoe", "Yan"])
+        let attributes = try FileManager.default.attributesOfItem(atPath: linksPath)
+        #expect((attributes[.posixPermissions] as? NSNumber)?.intValue == 0o600)
+        let electorate = Electorate(genesis).json
+        #expect(electorate["invitations"]?.compact == "2")
+        #expect(electorate["unstakedAmount"]?.text == "5000050000000")
+    }
+
+    @Test func `a repeated or interrupted import gives the same genesis`() throws {
+        #expect(try load([zoe, yan]) == "ok")
+        let genesis = try draft
+        #expect(try load([zoe, yan]) == "list.invalid")
+        #expect(try load([yan, zoe], "--replace") == "ok" && draft == genesis)
+        // As after a crash between the two writes.
+        try GenesisFile.write(GenesisSample.genesis, to: draftPath)
+        #expect(try load([zoe, yan]) == "ok" && draft == genesis)
+    }
+
+    @Test func `corrections fund nobody twice and lose no secret`() throws {
+        #expect(try load([zoe, yan]) == "ok")
+        let (supply, keys) = (try draft.supply, try entries.map(\.key))
+        let joined = zoe.replacing(",,", with: ",\(address),")
+        #expect(try load([joined]) == "list.invalid")
+        #expect(try load([joined], "--replace") == "ok" && draft.supply == supply)
+        #expect(try draft.invitations.map(\.key) == [keys[1]])
+        #expect(try load([joined, yan], "--replace", "--inviter", address) == "ok")
+        #expect(try draft.supply == supply && draft.invitations.isEmpty)
+        #expect(try entries.map(\.key) == keys && entries[0].cells.contains("0 ALT"))
+    }
+
+    @Test func `lost links are replaced only on request`() throws {
+        #expect(try load([zoe, yan]) == "ok")
+        try FileManager.default.removeItem(atPath: linksPath)
+        #expect(try load([zoe, yan], "--replace") == "genesis.links_missing")
+        #expect(try run(["links", "--page", "https://a.example"]) == "genesis.links_missing")
+        #expect(try load([zoe, yan], "--replace", "--remove-unlisted") == "ok")
+        #expect(try draft.invitations.map(\.key) == entries.map(\.key).sorted())
+    }
+
+    @Test func `the draft is unchanged unless the links are saved`() throws {
+        #expect(try load([zoe], "--links", directory + "/absent/links.csv") == "file.write")
+        #expect(try load([zoe], "--links", directory + "/members.csv") == "file.exists")
+        #expect(try load([zoe], "--links", draftPath) == "file.exists")
+        #expect(throws: ValidationError.self) { try self.load([self.zoe], "--expires", "181d") }
+        #expect(try draft == GenesisSample.genesis)
+    }
+
+    @Test func `links follow the final genesis and keep their secrets`() throws {
+        #expect(try load([zoe]) == "ok")
+        let secret = try entries[0].link.secret
+        #expect(try run(["set", "community.name=Harbour"]) == "ok")
+        #expect(try GenesisLinks(path: linksPath, of: draft).isOutdated(for: draft))
+        let checkpoint = Checkpoint(epoch: Epoch(3), hash: .zero)
+        #expect(
+            try run(["links", "--page", "https://a.example", "--checkpoint", "\(checkpoint)"])
+                == "ok")
+        let expected = InvitationLink(
+            page: "https://a.example", genesisHash: try draft.hash,
+            funder: ModuleID.treasury.address.text(), checkpoint: checkpoint, secret: secret)
+        #expect(try entries.map(\.link.text) == [expected.text])
+    }
+
+    @Test func `a draft of version 3 needs an inviter`() throws {
+        var genesis = GenesisSample.genesis
+        genesis.revision = .three
+        try GenesisFile.write(genesis, to: draftPath)
+        #expect(try load([zoe]) == "list.invalid")
+        #expect(try load([zoe, "Al,al@example.org,\(address),5"], "--inviter", address) == "ok")
+        #expect(!FileManager.default.fileExists(atPath: linksPath))
+    }
+}
