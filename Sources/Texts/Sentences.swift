@@ -353,9 +353,10 @@ public enum Sentences {
             The reason has {characters} characters; at most 280 are allowed.
             - Shorten the reason.
         gov.no_power
-            The account {account} has no voting power: it had no stake at height {snapshot}, and
-            no votes were delegated to it then.
-            - Stake and vote delegations count only in votes that open after their warm-up.
+            The account {account} has no voting power here: it had none at height {snapshot}, or
+            that power no longer counts.
+            - New stake counts only after its warm-up, and petitions count only your own stake.
+            From protocol version 4, stake must also stay locked until the vote or timelock ends.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.

@@ -59,8 +59,15 @@ public struct WeightJSON: Codable, Sendable {
     public let lent: [Part]
     public let received: Amount
     public let takenBack: Amount
-    /// What a ballot carries: own and received, less what was taken back.
+    /// The part of `own` that is paid out, or can be, before the vote ends; absent for none.
+    public let ownExcluded: Amount?
+    /// The part of `received` that was no longer delegated at the opening; absent for none.
+    public let receivedExcluded: Amount?
+    /// What a ballot carries: own and received, less what was taken back or is excluded.
     public let power: Amount
+    /// What a changed ballot or a petition signature would carry now. Absent unless unbonding has
+    /// made that less than `power` or, for a petition, less than `own`.
+    public var cappedPower: Amount?
     @Nullable public var ballot: BallotJSON?
     /// There only after a vote whose stake the state may have let go of: then the figures can be
     /// too low, and the ballot alone has the power that counted.
@@ -79,6 +86,8 @@ public struct WeightJSON: Codable, Sendable {
         }
         received = Amount(view.received)
         takenBack = Amount(view.takenBack)
+        ownExcluded = view.ownExcluded > 0 ? Amount(view.ownExcluded) : nil
+        receivedExcluded = view.receivedExcluded > 0 ? Amount(view.receivedExcluded) : nil
         power = Amount(view.power)
         ballot = view.ballot.map { BallotJSON(view.voter, $0, chain) }
         isForgotten = view.isForgotten ? true : nil

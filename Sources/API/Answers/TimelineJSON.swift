@@ -130,8 +130,7 @@ public struct TimelineJSON: Codable, Sendable {
             return [
                 Next(
                     "opens", at: nil,
-                    "once its track has a free slot and, for a spend or slashing refund, the "
-                        + "voting stake is old enough"),
+                    "once its track has a free slot and any opening delay has ended"),
                 Next("expires", at: dates.date(of: until), "if no slot becomes free by then"),
             ]
         case .voting:

@@ -255,6 +255,10 @@ public enum Routes {
         problems: [.parameterNotFound])
     public static let pauses = Route<Page<PauseJSON>>.ofState(
         "/v1/gov/pauses", "Paused modules.", Parameter.page())
+    public static let openingDelay = Route<OpeningDelayJSON>(
+        "/v1/gov/opening-delay", "When a new chain's votes can open, and whom early votes omit.",
+        [.number("proposal", "Also report whether this proposal's vote is early.")],
+        problems: [.proposalNotFound])
     public static let proposals = Route<Page<ProposalJSON>>.ofState(
         "/v1/gov/proposals", "Proposals, newest first.",
         [.status, .voter] + Parameter.page())

@@ -67,7 +67,7 @@ extension Handlers {
         var simulation = SimulationJSON(
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
-        simulation.warnings = await warnings(about: transaction)
+        simulation.warnings = await warnings(about: transaction, answer)
         let sentences = await sentences(for: transaction, over: state)
         return BuildJSON(transaction, simulation, sentences, node.chain)
     }

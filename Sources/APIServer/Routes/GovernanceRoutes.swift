@@ -13,6 +13,7 @@ extension Handlers {
             let dates = await dates()
             return try page(of: pauses.entries.map { PauseJSON($0, dates) }, request.query)
         }
+        table.answer(Routes.openingDelay) { request, _ in try await openingDelay(request) }
         table.answer(Routes.proposals) { request, _ in try await proposals(request) }
         table.answer(Routes.proposal) { _, context in
             let view = try proposal(context, over: await node.state())
@@ -30,6 +31,19 @@ extension Handlers {
             let deposits = GovernanceQueries.deposits(of: id, over: state)
             return try page(of: deposits.map { DepositorJSON($0, node.chain) }, request.query)
         }
+    }
+
+    private func openingDelay(_ request: Request) async throws -> OpeningDelayJSON {
+        let status = await node.status()
+        let point = await point(of: status)
+        let state = await node.state()
+        let early = try request.query.integer("proposal").flatMap {
+            GovernanceQueries.earlyVote(
+                on: try proposal(ProposalID($0), over: state), at: point, over: state)
+        }
+        return OpeningDelayJSON(
+            GovernanceQueries.openingDelay(at: point, over: state),
+            earlyVote: early.map { EarlyVoteJSON($0, node.chain) }, DeadlineDates(after: status))
     }
 
     /// How a proposal stands: its tally, its time line, and what it would do.
@@ -124,13 +138,9 @@ extension Handlers {
         }
         let dates = await dates()
         let items = found.map { view in
-            let weight = voter.flatMap {
-                GovernanceQueries.weight(
-                    of: $0, on: view.proposal.id, over: state, archived: node.archive.ballot)
-            }
-            return ProposalJSON(
+            ProposalJSON(
                 node.archive.restore(view), node.chain, dates, hasBody: false,
-                mine: weight.map { WeightJSON($0, node.chain) })
+                mine: voter.flatMap { weight(of: $0, on: view.proposal.id, over: state) })
         }
         return Page(items: items, next: next?.description)
     }
@@ -138,7 +148,12 @@ extension Handlers {
     func proposal(
         _ context: APIContext, over reader: some StateReader
     ) throws(Problem) -> ProposalView {
-        let id = ProposalID(try context.number("id"))
+        try proposal(ProposalID(try context.number("id")), over: reader)
+    }
+
+    private func proposal(
+        _ id: ProposalID, over reader: some StateReader
+    ) throws(Problem) -> ProposalView {
         guard let view = GovernanceQueries.proposal(id, over: reader) else {
             throw Problem(.proposalNotFound, "There is no proposal \(id).")
         }

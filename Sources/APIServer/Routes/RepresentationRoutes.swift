@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import StateTree
 
 extension Handlers {
     func addRepresentationRoutes(to table: inout RouteTable) {
@@ -16,13 +17,21 @@ extension Handlers {
             let id = ProposalID(try context.number("id"))
             let account = try address(in: context)
             let state = await node.state()
-            guard
-                let view = GovernanceQueries.weight(
-                    of: account, on: id, over: state, archived: node.archive.ballot)
-            else {
+            guard let weight = weight(of: account, on: id, over: state) else {
                 throw Problem(.proposalNotFound, "There is no proposal \(id).")
             }
-            return WeightJSON(view, node.chain)
+            return weight
+        }
+    }
+
+    func weight(of account: Address, on id: ProposalID, over state: some StateReader) -> WeightJSON?
+    {
+        let view = GovernanceQueries.weight(
+            of: account, on: id, over: state, archived: node.archive.ballot)
+        return view.map {
+            var weight = WeightJSON($0, node.chain)
+            weight.cappedPower = GovernanceQueries.cappedPower($0, on: id, over: state)
+            return weight
         }
     }
 }

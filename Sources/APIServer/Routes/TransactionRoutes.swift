@@ -22,7 +22,7 @@ extension Handlers {
             var json = SimulationJSON(
                 answer, isSigned: !transaction.signatures.isEmpty,
                 objection: await objection(to: transaction, answer), node.chain, await dates())
-            json.warnings = await warnings(about: transaction.transaction)
+            json.warnings = await warnings(about: transaction.transaction, answer)
             json.congestion = await congestionPrice().map { GasPriceJSON($0) }
             return json
         }

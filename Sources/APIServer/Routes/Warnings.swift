@@ -9,14 +9,15 @@ import Texts
 // every wallet does.
 extension Handlers {
     /// Nil where there is nothing.
-    func warnings(about transaction: Transaction) async -> [String]? {
+    func warnings(about transaction: Transaction, _ answer: SimulationAnswer) async -> [String]? {
         let state = await node.state()
+        let early = await earlyVote(among: answer.simulation?.proposals ?? [], over: state)
         let all =
             changes(passedOverBy: transaction, await dates(), over: state)
             + contracts(paidBy: transaction, over: state)
             + accountsWithoutFees(in: transaction, over: state)
             + rankedConditions(in: transaction, over: state)
-            + longDiscussions(in: transaction, over: state)
+            + longDiscussions(in: transaction, over: state) + early
         return all.isEmpty ? nil : all
     }
 
@@ -35,6 +36,20 @@ extension Handlers {
                     + "cancel it with `althing account stop` and contact your guardians."
             }
         }
+    }
+
+    /// One warning is enough, because the figures are the same for all proposals.
+    private func earlyVote(among proposals: [ProposalView], over state: some StateReader) async
+        -> [String]
+    {
+        guard !proposals.isEmpty else { return [] }
+        let point = await point(of: await node.status())
+        for proposal in proposals {
+            if let view = GovernanceQueries.earlyVote(on: proposal, at: point, over: state) {
+                return [EarlyVoteJSON(view, node.chain).message]
+            }
+        }
+        return []
     }
 
     private func rankedConditions(in transaction: Transaction, over state: some StateReader)

@@ -7,10 +7,8 @@ import Texts
 
 /// The earliest time at which a vote can begin, however much is deposited.
 ///
-/// In the beginning hardly more than the stake of the genesis can vote, and a holder who has most
-/// of it would have the treasury. So votes about the treasury begin two warm-ups after the first
-/// epoch has ended. And so that no slashed stake votes on its own return, that vote begins when the
-/// slash is as old as the warm-up. Version 1 of the rules waits for neither.
+/// Binding votes wait for a new chain's opening delay. A vote on refunding slashed stake waits until
+/// the slash is as old as the warm-up. Protocol version 1 waits for neither.
 struct EarliestVote {
     /// For votes about the treasury; nil if there is no such time.
     private let treasury: Timestamp?
@@ -18,6 +16,10 @@ struct EarliestVote {
     private let returns: [EscrowID: Timestamp]
     /// Tracks on which every vote waits as long as those about the treasury.
     private var delayedTracks: [Track] = []
+    /// The milliseconds that pauses have added to the opening delay.
+    private var pausedTime: UInt64 = 0
+    /// Whom the vote leaves out, if it does not wait for the opening delay.
+    private(set) var warning: String?
 
     /// For a chain that is old enough for every vote.
     static let none = EarliestVote(treasury: nil)
@@ -27,30 +29,66 @@ struct EarliestVote {
         self.returns = returns
     }
 
+    init(_ delay: OpeningDelayJSON, returns: [EscrowID: Timestamp] = [:]) {
+        self.init(treasury: delay.end?.atMs, returns: returns)
+        delayedTracks = delay.tracks.compactMap(\.value)
+        pausedTime = delay.pausedFor.value
+        warning = delay.earlyVote.map { printable($0.message) }
+    }
+
+    init(_ client: Client, _ chain: ChainInfo, for proposal: ProposalJSON) async throws {
+        let isPending = proposal.status == .draft || proposal.status == .deposit
+        try await self.init(
+            client, chain, escrows: isPending ? Self.escrows(of: proposal) : [], id: proposal.id)
+    }
+
     /// - Parameter escrows: whose return may be asked for.
-    init(_ client: Client, _ chain: ChainInfo, escrows: [EscrowID]) async throws {
+    init(_ client: Client, _ chain: ChainInfo, escrows: [EscrowID], id: ProposalID? = nil)
+        async throws
+    {
         let warmUp = chain.parameters.warmUp
-        let upgrade = warmUp > 0 ? try await client.get(Routes.upgrade).value : nil
-        guard let upgrade, upgrade.number >= 2 else {
+        guard warmUp > 0 else {
             self = .none
             return
         }
+        var returns: [EscrowID: Timestamp] = [:]
+        for escrow in escrows where chain.revision >= .two {
+            let height = try await client.get(Routes.escrow, escrow).height
+            let block = try? await client.get(Routes.block, height)
+            returns[escrow] = block?.timeMs.advanced(by: warmUp)
+        }
+        if let delay = try await Self.reportedDelay(for: id, client) {
+            self.init(delay, returns: returns)
+        } else {
+            self.init(treasury: try await Self.computedEnd(client, chain), returns: returns)
+            delayedTracks = Track.allCases.filter {
+                chain.revision.delaysEarlyRuleChanges && $0.waitsForWarmUp(chain.revision)
+            }
+        }
+    }
+
+    /// Nil from a node of release 0.3 or earlier.
+    private static func reportedDelay(for id: ProposalID?, _ client: Client) async throws
+        -> OpeningDelayJSON?
+    {
+        do {
+            let query = id.map { [("proposal", "\($0)")] } ?? []
+            return try await client.get(Routes.openingDelay, query: query).value
+        } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
+            return nil
+        }
+    }
+
+    /// For those older nodes, whose protocol versions never extend the delay.
+    private static func computedEnd(_ client: Client, _ chain: ChainInfo) async throws -> Timestamp?
+    {
+        guard chain.revision >= .two else { return nil }
         var end = try await client.get(Routes.epoch, 0).endTime.flatMap { TimeText.parse($0.text) }
         if end == nil {
             // The set of epoch 2 is elected when the first epoch ends.
             end = try await client.get(Routes.staking).nextElection.expected.atMs
         }
-        var returns: [EscrowID: Timestamp] = [:]
-        for escrow in escrows {
-            let height = try await client.get(Routes.escrow, escrow).height
-            let block = try? await client.get(Routes.block, height)
-            returns[escrow] = block?.timeMs.advanced(by: warmUp)
-        }
-        self.init(
-            treasury: end?.advanced(by: warmUp).advanced(by: warmUp), returns: returns)
-        if let revision = Revision(version: upgrade.version), revision.delaysEarlyRuleChanges {
-            delayedTracks = Track.allCases.filter { $0.waitsForWarmUp(revision) }
-        }
+        return end?.advanced(by: chain.parameters.warmUp).advanced(by: chain.parameters.warmUp)
     }
 
     /// The escrows whose return a proposal asks for.
@@ -80,7 +118,10 @@ struct EarliestVote {
     }
 
     private var afterWarmUp: (time: Timestamp, reason: String)? {
-        treasury.map { ($0, "a new chain waits until its members' stake has warmed up") }
+        let pauses = pausedTime > 0 ? "; pauses added \(DurationText.print(pausedTime))" : ""
+        return treasury.map {
+            ($0, "a new chain waits until its members' stake has warmed up" + pauses)
+        }
     }
 
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {

@@ -44,9 +44,8 @@ package struct GovernanceCommand: ParsableCommand {
             let missing = proposal.deposit.missing
             let amount = try amount.map { try builder.chain.amount($0, "the amount") } ?? missing
             let text = builder.chain.text(amount)
-            let opening = try await EarliestVote(
-                builder.client, builder.chain, escrows: EarliestVote.escrows(of: proposal)
-            ).opening(of: proposal)
+            let opening = try await EarliestVote(builder.client, builder.chain, for: proposal)
+                .opening(of: proposal)
             let next =
                 opening.map { "\(WhenText.print(opening: $0.time)): \($0.reason)" }
                 ?? (proposal.status == .draft ? "after the discussion" : "if a voting slot is free")
@@ -117,8 +116,9 @@ package struct GovernanceCommand: ParsableCommand {
             if ballot.supports, !unread, !options.dryRun, proposal.status == .voting {
                 try await DocumentList(proposal, builder.client).confirmYes()
             }
-            let actions = try await ProposalView(builder.chain, home: options.client.home)
-                .knowing(proposal, builder.client).actionLines(proposal)
+            let view = try await ProposalView(builder.chain, home: options.client.home)
+                .knowing(proposal, builder.client)
+            let actions = view.actionLines(proposal) + view.sideEffectLines(proposal)
             try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
@@ -182,7 +182,10 @@ package struct GovernanceCommand: ParsableCommand {
             for sender in builder.senders {
                 let weight = try await builder.client.get(
                     Routes.weight, id, try builder.address(of: sender))
-                lines.append("\(sender)  votes with \(chain.text(weight.power))")
+                lines.append(
+                    "\(sender)  votes with \(chain.text(weight.cappedPower ?? weight.power))")
+                lines += RepresentationText(chain: chain, names: names).exclusions(weight.value)
+                    .map { "\(sender)  \($0)" }
                 for part in weight.lent where weight.ballot == nil && part.power > .zero {
                     lines.append(
                         "\(sender)  overrides \(chain.text(part.power)) delegated to "
@@ -220,7 +223,7 @@ package struct GovernanceCommand: ParsableCommand {
             for case .depositDestroyed(_, let amount) in events {
                 lines.append("  burned       \(chain.text(amount)) of others' deposits")
             }
-            return lines
+            return lines.isEmpty ? ["  refund       all deposits, with `gov claim`"] : lines
         }
     }
 

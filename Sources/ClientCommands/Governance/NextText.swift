@@ -108,7 +108,7 @@ struct NextText {
                     ["gov", "vote", "\(proposal.id)", "--rank=" + order], from: hands)
         }
         return voters == []
-            ? "none of your keys had voting power at this proposal's snapshot"
+            ? "none of your keys has voting power in this vote"
             : "to vote (yes, no, abstain or veto): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }

@@ -60,6 +60,13 @@ extension GovernanceCommand {
                 case .reopen: proposal.petitions.reopen
                 case .cancel: proposal.petitions.cancel
                 }
+            let text = RepresentationText(chain: builder.chain, names: builder.names)
+            var caps: [String] = []
+            for sender in builder.senders where builder.chain.revision.capsVotesByLockedStake {
+                let weight = try await builder.client.get(
+                    Routes.weight, id, try builder.address(of: sender))
+                if let cap = text.cap(weight.value) { caps.append("\(sender)  \(cap)") }
+            }
             try await builder.send(
                 [.signPetition(signature)],
                 summary: "sign the petition to \(kind.name) proposal \(id): "
@@ -68,7 +75,7 @@ extension GovernanceCommand {
                     "signed by    \(builder.chain.text(petition.power)) of "
                         + "\(builder.chain.text(petition.needed)) so far",
                     "counts       your own stake, once; votes delegated to you do not count",
-                ],
+                ] + caps,
                 details: { simulation in
                     for case .proposalStatusChanged in simulation.events {
                         return ["  decides      this signature is enough to \(kind.name) it"]

@@ -68,11 +68,7 @@ extension GovernanceCommand {
                 ? try await client.list(Routes.deposits, id, limit: 100).map(\.value) : nil
             view.names = await view.names.adding(in: depositors ?? [], client, chain)
             let outage = isTable ? try await OutageText.line(proposal, client, chain) : nil
-            let earliest =
-                (proposal.status == .deposit || proposal.status == .draft) && isTable
-                ? try await EarliestVote(
-                    client, chain, escrows: EarliestVote.escrows(of: proposal))
-                : .none
+            let earliest = isTable ? try await EarliestVote(client, chain, for: proposal) : .none
             let documents = try await DocumentList(proposal, client)
             options.output.show(documents.adding(to: answer.json), id: String(id)) {
                 var lines = view.lines(

@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
+import Ledger
 import Terminal
 import Texts
 
@@ -139,6 +140,7 @@ struct ProposalView {
         lines += actionLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
+        if let warning = earliest.warning { lines.append("warning   " + warning) }
         lines += petitionLines(proposal.petitions)
         if proposal.status == .queued, let failure = proposal.failure {
             lines.append(
@@ -198,7 +200,9 @@ struct ProposalView {
     }
 
     /// What a submission would make, before anybody signs it.
-    func preview(_ proposal: ProposalJSON, _ earliest: EarliestVote = .none) -> [String] {
+    func preview(
+        _ proposal: ProposalJSON, _ earliest: EarliestVote = .none, decisions: [Decision] = []
+    ) -> [String] {
         let opening = earliest.opening(of: proposal)
         let rules = proposal.rules
         let missing = proposal.deposit.missing
@@ -218,8 +222,7 @@ struct ProposalView {
         ]
         if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
         {
-            lines.append(
-                "  low turnout  once the vote opens, `gov show` says if a second call applies")
+            lines.append("  low turnout  " + secondCall(for: decisions, on: proposal.track))
         }
         // Behind labels as wide as the others.
         lines += (actionLines(proposal) + dryRunLines(of: proposal)).map { line in
@@ -240,6 +243,15 @@ struct ProposalView {
             lines.append("  next         the vote opens in the next block if a slot is free")
         }
         return lines
+    }
+
+    private func secondCall(for decisions: [Decision], on track: Name<Track>) -> String {
+        guard chain.revision.restrictsSecondCalls, let track = track.value else {
+            return "once the vote opens, `gov show` says if a second call applies"
+        }
+        return GovernanceQueries.allowsSecondCall(for: decisions, on: track)
+            ? "with clear support, a second call adds one period with a reduced quorum"
+            : "no second call: this proposal needs its full quorum"
     }
 
     func actionLines(_ proposal: ProposalJSON) -> [String] {
@@ -285,7 +297,7 @@ struct ProposalView {
         if let step = proposal.history.last, step.code == "gov.outflow_wait" {
             lines.append("WARNING   \(printable(step.reason))")
         }
-        lines += proposal.actions.compactMap(sideEffect).map { "WARNING   \($0)" }
+        lines += sideEffectLines(proposal)
         if let error = run.error {
             lines.append("WARNING   it would fail now: \(reason(error))")
         }
@@ -300,10 +312,16 @@ struct ProposalView {
 
     // MARK: Parts
 
+    func sideEffectLines(_ proposal: ProposalJSON) -> [String] {
+        proposal.actions.compactMap(sideEffect).map { "WARNING   \($0)" }
+    }
+
     /// A consequence that the dry run's changes do not show.
     private func sideEffect(of action: ActionJSON) -> String? {
-        if case .decision(.pauseContract) = action, chain.revision.stopsContractClock {
-            return "deadlines and interest stop in all contracts during the pause"
+        if case .decision(.pauseContract) = action {
+            return chain.revision.stopsContractClock && !chain.revision.isolatesContractPauses
+                ? "deadlines and interest stop in all contracts during the pause"
+                : "the contract's deadlines and interest keep running while nobody can call it"
         }
         guard case .decision(.setParameter(let name, .digits(let bond), _, _, _)) = action,
             name == ParameterID.general(.minSelfBond).name,

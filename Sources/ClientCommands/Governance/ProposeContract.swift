@@ -96,6 +96,9 @@ extension ProposeCommand {
         static let configuration = CommandConfiguration(
             commandName: "pause-contract", abstract: "Pause a contract for up to 7 days.",
             discussion: """
+                From protocol version 4, the contract's deadlines keep running. To stop the clock \
+                of all contracts, use `gov propose pause contracts`.
+
                 Example:
                   althing gov propose pause-contract $pool 7d --from alice
                 """)

@@ -61,7 +61,13 @@ extension ProposeCommand {
     struct CancelQueued: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel", abstract: "Cancel a passed proposal during its timelock.",
-            discussion: "Example:\n  althing gov propose cancel 1 --from alice")
+            discussion: """
+                To cancel several proposals in one vote, use `gov propose custom`. From protocol \
+                version 4, targets that have ended by then are skipped.
+
+                Example:
+                  althing gov propose cancel 1 --from alice
+                """)
 
         @Argument(help: "The number of the proposal to cancel.")
         var id: UInt64

@@ -69,7 +69,8 @@ struct Proposer {
                 + documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
             details: { simulation in
                 guard let proposal = simulation.proposals.first else { return [] }
-                return try await view.knowing(proposal, builder.client).preview(proposal, earliest)
+                return try await view.knowing(proposal, builder.client)
+                    .preview(proposal, earliest, decisions: decisions)
             })
         for result in results {
             try await report(result, view, earliest)

@@ -31,7 +31,8 @@ struct RepresentationText {
 
     /// One's own weight in a vote, and how it was used; no lines if there never was any.
     func lines(_ weight: WeightJSON, as name: String, labels: [String] = []) -> [String] {
-        guard weight.power > .zero || weight.ballot != nil else { return [] }
+        let excluded = exclusions(weight).map { "          " + $0 }
+        guard weight.power > .zero || weight.ballot != nil || !excluded.isEmpty else { return [] }
         var first = name.padding(to: 10, gap: 2) + chain.text(weight.power)
         first += ": own \(chain.text(weight.own))"
         if weight.received > .zero { first += ", received \(chain.text(weight.received))" }
@@ -45,15 +46,34 @@ struct RepresentationText {
         }
         if let ballot = weight.ballot {
             let answer = RepresentationText.answer(ballot.weights, ballot.ranks, labels)
-            return [first, "          voted \(answer) with \(chain.text(ballot.power))"]
+            return [first, "          voted \(answer) with \(chain.text(ballot.power))"] + excluded
         }
-        return [first, "          has not voted"]
+        return [first, "          has not voted"] + excluded
             + (isForgotten ? [] : weight.lent).map { part in
                 "          \(names.short(part.representative.text)) has "
                     + "\(chain.text(part.power)) of it, and "
                     + (part.votes.map { "voted \(Self.answer($0, part.ranks, labels)) with it" }
                         ?? "has not voted with it")
             }
+    }
+
+    /// Why an account counts for less than it had at the snapshot.
+    func exclusions(_ weight: WeightJSON) -> [String] {
+        guard weight.isForgotten != true else { return [] }
+        let own = weight.ownExcluded.map {
+            "\(chain.text($0)) does not count: that stake is not locked until the vote ends"
+        }
+        let received = weight.receivedExcluded.map {
+            "\(chain.text($0)) does not count: it was no longer delegated when the vote opened"
+        }
+        return [own, received, cap(weight)].compactMap(\.self)
+    }
+
+    func cap(_ weight: WeightJSON) -> String? {
+        weight.cappedPower.map {
+            "a new ballot or petition signature counts only \(chain.text($0)): the other stake is "
+                + "not locked until the deadline"
+        }
     }
 
     /// `yes`, `yes 60 %, no 40 %`, or a ranking.

@@ -74,7 +74,24 @@ struct NoticeSource {
                 exit: .notReached)
         }
         let moment = proposal.moment(of: status, at: place.height)
-        return moment.isAnnounced ? notice(for: moment, of: proposal, key: place.cursor.text) : nil
+        guard moment.isAnnounced else { return nil }
+        return notice(
+            for: moment, of: proposal, key: place.cursor.text,
+            remark: try await openingRemark(on: proposal, at: moment))
+    }
+
+    /// Whether a new chain delays a draft's vote, or opens a vote before its members can take part.
+    private func openingRemark(on proposal: ProposalJSON, at moment: ProposalMoment) async throws
+        -> String?
+    {
+        let isDraft = moment.kind == .draftPublished && proposal.status == .draft
+        guard isDraft || moment.kind == .voteOpened else { return nil }
+        // Without escrows: one that has expired must not hold up later notices.
+        let earliest = try await EarliestVote(client, chain, escrows: [], id: proposal.id)
+        guard isDraft else { return earliest.warning }
+        return earliest.opening(of: proposal).map {
+            "Voting cannot open before \($0.time.minuteText): \($0.reason)."
+        }
     }
 
     private func keyChange(in event: EventJSON) -> (type: String, AddressJSON, String)? {
@@ -95,11 +112,13 @@ struct NoticeSource {
     }
 
     /// The title comes last, so that it cannot imitate the facts.
-    private func notice(for moment: ProposalMoment, of proposal: ProposalJSON, key: String)
-        -> ChainNotice
-    {
+    private func notice(
+        for moment: ProposalMoment, of proposal: ProposalJSON, key: String, remark: String? = nil
+    ) -> ChainNotice {
         let title = proposal.title.isEmpty ? nil : printable(proposal.title)
-        let parts = [moment.headline + ".", moment.details, title.map { "Title: " + $0 } ?? ""]
+        let parts = [
+            moment.headline + ".", moment.details, remark ?? "", title.map { "Title: " + $0 } ?? "",
+        ]
         var notice = notice(
             moment.kind.rawValue, key, moment.headline,
             parts.filter { !$0.isEmpty }.joined(separator: " "), path: "proposals/\(proposal.id)")

@@ -167,17 +167,7 @@ extension StakeDesk {
             "active       from the election for epoch \(election.epoch), "
                 + WhenText.print(election.expected),
         ]
-        if chain.parameters.rulesKind != .development, validator.counted != nil {
-            lines.append(
-                "             gradually: new stake adds at most 10 % to the total voting power "
-                    + "per day"
-            )
-        }
-        if chain.parameters.warmUp > 0 {
-            lines.append(
-                "votes        on proposals that open \(DurationText.print(chain.parameters.warmUp))"
-                    + " from now or later")
-        }
+        lines += warmUp(isGradual: validator.counted != nil)
         lines += [
             shares(validator, "including for past offences that are proven later"),
             "unbonding    takes \(unbonding), starting one epoch after the exit period ends; "
@@ -191,13 +181,32 @@ extension StakeDesk {
         return lines + cap(of: validator)
     }
 
+    /// How newly bonded stake comes to count in elections and in votes.
+    private func warmUp(isGradual: Bool) -> [String] {
+        var lines: [String] = []
+        if chain.parameters.rulesKind != .development, isGradual {
+            lines.append(
+                "             gradually: new stake adds at most 10 % to the total voting power "
+                    + "per day")
+        }
+        if chain.parameters.warmUp > 0 {
+            lines.append(
+                "votes        on proposals that open \(DurationText.print(chain.parameters.warmUp))"
+                    + " from now or later")
+        }
+        return lines
+    }
+
     package func effects(ofExitFrom source: ValidatorJSON, _ place: StakePlace) -> [String] {
         var liable = printable(source.moniker)
         if case .lot(let id) = place {
             liable += " and " + book.name(id.origin.validator)
         }
         return part(place) + [
-            "exits        at the end of epoch \(exit.epoch); rewards and voting power stop now",
+            "exits        at the end of epoch \(exit.epoch); rewards stop now",
+            "votes        only on proposals with an earlier snapshot"
+                + (chain.revision.capsVotesByLockedStake
+                    ? ", and only if their vote or petition ends before the payout" : ""),
             "paid         \(release), with `\(command("stake", "claim"))` or your first "
                 + "transaction after that",
             "until then   slashable for offences by \(liable) up to the end of the epoch after "
@@ -207,10 +216,12 @@ extension StakeDesk {
     }
 
     package func effects(ofReturnTo validator: ValidatorJSON, from bucket: BucketID) -> [String] {
+        let isGradual = chain.revision.countsStakePerPosition
         var lines = [
-            "then         the stake earns rewards and has voting power again",
-            shares(validator),
+            "then         the stake earns rewards again"
+                + (isGradual ? ", and must activate like new stake" : "")
         ]
+        lines += warmUp(isGradual: isGradual) + [shares(validator)]
         if let origin = bucket.origin {
             lines.append(
                 "slashable    also for \(book.name(origin.validator)), as it was while unbonding")

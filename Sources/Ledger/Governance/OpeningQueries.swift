@@ -68,22 +68,22 @@ extension GovernanceQueries {
         decisions.allSatisfy { SecondCall.isAllowed($0, on: track) }
     }
 
-    /// The part of an account's own power that a new ballot or petition signature would keep
-    /// (<doc:Governance#Locked-stake>).
-    public static func lockedPower(
-        _ power: UInt64, of account: Address, on id: ProposalID, over reader: some StateReader
-    ) -> UInt64 {
+    /// What a changed ballot or a petition signature would carry now. Nil unless that is lowered
+    /// by <doc:Governance#Locked-stake>.
+    public static func cappedPower(
+        _ weight: WeightView, on id: ProposalID, over reader: some StateReader
+    ) -> Amount? {
         let state = State(over: reader)
-        guard let proposal: Proposal = state.read(.proposal(id)) else { return power }
-        let end: Timestamp? =
-            switch proposal.phase {
-            case .voting: proposal.vote?.end
-            case .queued(let eta): eta
-            case .draft, .collecting, .waiting, .ended: nil
-            }
-        guard let end, let locked = LockedStake(Rules(over: reader)) else { return power }
-        return locked.cap(
-            power, of: account, until: end, in: state, counting: SearchMeter.uncounted)
+        guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
+        func cap(_ own: UInt64, until end: Timestamp) -> Amount? {
+            let locked = LockedStake(Rules(over: reader))?.cap(
+                own, of: weight.voter, until: end, in: state, counting: SearchMeter.uncounted)
+            return locked.flatMap { $0 < own ? Amount($0) : nil }
+        }
+        if case .queued(let eta) = proposal.phase { return cap(weight.own, until: eta) }
+        guard proposal.phase == .voting, let vote = proposal.vote, let ballot = weight.ballot
+        else { return nil }
+        return cap(ballot.own, until: vote.end)?.advanced(by: ballot.received)
     }
 
     /// When a vote opened or can open. Nil if it waits for the delay or will never open.
