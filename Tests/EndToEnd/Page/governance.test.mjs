@@ -46,3 +46,17 @@ test('a review mentions a second call only if the proposal can get one', () => {
   assert.ok(!may('1', 'constitution', { name: 'staking.maxValidators' }));
   assert.ok(!may('1', 'people', { type: 'returnStake' }));
 });
+
+test('version 4 gives a second call only to polls, lower spends and upgrades', () => {
+  const may = (track, ...types) =>
+    mayGetSecondCall(
+      { protocolVersion: 4, parameter: () => '1' },
+      { track, actions: types.map((type) => ({ type })) },
+    );
+  assert.ok(may('text'));
+  assert.ok(may('spend-M', 'recallStream', 'budget'));
+  assert.ok(may('protocol', 'upgrade'));
+  assert.ok(!may('spend-L', 'spend'));
+  assert.ok(!may('spend-S', 'spend', 'mint'));
+  assert.ok(!may('param', 'setParameter'));
+});

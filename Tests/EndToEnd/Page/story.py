@@ -123,22 +123,28 @@ def name_representative(browser, net):
 
 
 def warm_up(browser, net):
-    """New stake cannot vote, and a new chain delays constitution votes."""
-    def check_proposal(change, *texts):
-        proposal = net.output("gov", "propose", "param", change, "--from", "alice", "-y", "-q")
+    """New stake cannot vote, and a new chain opens only polls."""
+    def check_proposal(words, *texts):
+        proposal = net.output(f"gov propose {words}", "--from", "alice", "-y", "-q")
         browser.open(f"{net.page}/#/proposals/{proposal}")
+        if words.startswith("text"):
+            browser.wait("No votes yet.")
+            browser.press("All thresholds")
         for text in texts:
             browser.wait(text)
         assert "If the deposit is incomplete" not in browser.text(), browser.text()
         net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
-    check_proposal("staking.minDelegation=3alt", "Your voting power\n\nNone", WARM_UP)
-    check_proposal("gov.spendSmallDelay=1d", "cannot open before about", "The deposit is complete",
-                   "Come back when the vote opens")
+    check_proposal("text Early", "Your voting power\n\nNone", WARM_UP, "can get a second call",
+                   "of the supply outside the treasury", "No invitations are still open")
+    check_proposal("param staking.minDelegation=3alt", "cannot open before about",
+                   "The deposit is complete", "Come back when the vote opens")
     browser.check()
     # An open page reloads its data during a warp, which slows the warp down.
     browser.leave()
     net.output("devnet", "warp", f"{WARM_UP_DAYS}d")
+    # The opening delay lasts two warm-ups from the end of the first epoch.
+    net.skip(WARM_UP_DAYS + 1)
     browser.open(f"{net.page}/#/wallet", "Staked")
 
 
@@ -156,8 +162,7 @@ def decide(browser, net, name, value, period, timelock):
     browser.wait("No votes yet.")
     browser.press("All thresholds")
     browser.wait("Minimum support: 0%")
-    # Changing a timelock is a constitution vote, which gets no second call.
-    assert ("can get a second call" in browser.text()) != name.startswith("gov."), browser.text()
+    assert "can get a second call" not in browser.text(), browser.text()
     browser.focus("Yes", "input")
     browser.type(Keys.SPACE)
     browser.wait("With your Yes vote, it would")

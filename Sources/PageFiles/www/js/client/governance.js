@@ -1,6 +1,7 @@
 // Governance rules that the web app derives from API responses.
 
 import { date, duration } from './format.js';
+import { protocolVersion } from './protocol.js';
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
@@ -109,6 +110,8 @@ export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
  */
 export const expectsSecondCall = ({ passing, secondCall }) => !passing && Boolean(secondCall?.met);
 
+const SPENDS = ['spend', 'stream', 'budget', 'grant', 'vesting', 'recallStream'];
+/** Protocol version 3 lists exclusions instead. */
 const NEEDS_FULL_QUORUM = [
   'returnStake',
   'createContract',
@@ -118,19 +121,40 @@ const NEEDS_FULL_QUORUM = [
 ];
 
 /**
- * Rules out a second call for a proposal that is not submitted yet. The ledger decides the remaining
- * cases when the vote opens.
+ * Rules out a second call for a proposal that is not submitted yet. The ledger decides at the
+ * opening.
  * @param {{parameter: (name: string) => unknown}} chain
  * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
  */
 export function mayGetSecondCall(chain, { track, actions }) {
   if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
+  if (protocolVersion(chain) >= 4) {
+    const isLow = track === 'spend-S' || track === 'spend-M';
+    return actions.every(({ type }) => type === 'upgrade' || (isLow && SPENDS.includes(type)));
+  }
   return actions.every(({ type, name = '', value }) => {
     if (track === 'constitution')
       return /^gov\.(?!fast|constitution)\w+(Quorum|MinYes)$/.test(name);
     if (name === 'staking.minSelfBond') return Number(value) <= Number(chain.parameter(name));
     return !NEEDS_FULL_QUORUM.includes(type);
   });
+}
+
+/**
+ * What withdrawing a proposal costs its proposer now.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{status: string, deposit: {missing: string}, history?: Step[], revisions?: object}} proposal
+ */
+export function withdrawalCost(chain, { status, deposit, history, revisions }) {
+  const fifth = 'A fifth of your deposit goes to the treasury';
+  if (status === 'draft') return `${fifth}. You can claim the rest.`;
+  if (status === 'deposit' && deposit.missing === '0') {
+    const now = revisions ? `${fifth}, because it began as a draft.` : 'You can claim your deposit.';
+    return `${now} Once the vote opens, withdrawing costs your whole deposit.`;
+  }
+  return protocolVersion(chain) >= 4 && history?.at(-1)?.code === 'gov.deposit_rose'
+    ? 'You can claim your whole deposit, because the required amount rose after it was met.'
+    : 'Your own deposit goes to the treasury.';
 }
 
 /**

@@ -1,6 +1,6 @@
 // What depends on the chain's protocol version.
 
-/** @typedef {{parameter: (name: string) => unknown}} Chain */
+/** @typedef {{parameter: (name: string) => unknown, protocolVersion?: number}} Chain */
 /** @typedef {{name: string, fields?: Field[]} & Record<string, unknown>} Field */
 
 export const FILE_LIFETIME_MS = 7 * 86_400_000;
@@ -8,10 +8,11 @@ export const FILE_LIFETIME_MS = 7 * 86_400_000;
 export const FILE_BLOCKS_MAX = 1_999_000;
 
 /**
- * Each version added a parameter. `/v1/upgrade.number` counts upgrades, which can skip versions.
+ * Nodes of release 0.3 and earlier do not report the version, but each of theirs added a parameter.
  * @param {Chain} chain
  */
 export function protocolVersion(chain) {
+  if (chain.protocolVersion) return chain.protocolVersion;
   if (chain.parameter('gov.secondCall') != null) return 3;
   return chain.parameter('contracts.byteDeposit') != null ? 2 : 1;
 }

@@ -59,7 +59,9 @@ export function useChain(description) {
 
 /** A vote or a protocol upgrade may have changed the parameters since this tab was opened. */
 export async function refreshParameters() {
-  chain.parameters = (await get('chain')).parameters;
+  const current = await get('chain');
+  chain.parameters = current.parameters;
+  chain.protocolVersion = current.protocolVersion;
 }
 
 export async function begin() {

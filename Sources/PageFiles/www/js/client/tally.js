@@ -21,8 +21,11 @@ function tallyWith({ tally }, weight, answer) {
   const before = weight.ballot
     ? [amounts(weight.ballot.amounts)]
     : weight.lent.filter(({ votes: cast }) => cast).map((part) => split(part.power, part.votes));
-  for (const cast of before) for (const each of answers) votes[each] -= cast[each];
-  votes[answer] += BigInt(weight.power);
+  for (const cast of before) for (const each of answers) {
+    // A representative's ballot may be capped below the delegated part.
+    votes[each] -= cast[each] < votes[each] ? cast[each] : votes[each];
+  }
+  votes[answer] += BigInt(weight.cappedPower ?? weight.power);
   return votes;
 }
 

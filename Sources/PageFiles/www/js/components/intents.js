@@ -13,7 +13,8 @@ import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, userText }
   from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
-import { amountOf, effects, fill, particulars, profileFields, topics } from './say.js';
+import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
+  whileUnbonding } from './say.js';
 
 const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, asset));
 const json = (value) => JSON.stringify(value);
@@ -105,8 +106,10 @@ const words = {
   leaveValidator: 'Retires its validator',
   rotateKey: 'Rotates its consensus key to {consensusKey}',
   delegate: 'Stakes {amount} with {validator}',
-  undelegate: (each) => [['Unbonds', [sum(each), ' from ', inFull(each.from.validator)]]],
-  cancelUnbonding: (each) => [['Rebonds', [sum(each), ' to ', inFull(each.validator)]]],
+  undelegate: (each) => [['Unbonds', [sum(each), ' from ', inFull(each.from.validator)],
+    whileUnbonding()]],
+  cancelUnbonding: (each) => [['Rebonds', [sum(each), ' to ', inFull(each.validator)],
+    afterRebonding()]],
   redelegate: (each) => [['Redelegates',
     [sum(each), ' from ', inFull(each.from.validator), ' to ', inFull(each.to)]]],
   setStakeMode: 'Sets the reward mode of its stake with {validator} to {mode}',

@@ -68,22 +68,46 @@ const TREASURY_ACTIONS =
 const concernsTreasury = ({ type, name }) =>
   (type === 'setParameter' ? name.startsWith('treasury.') : TREASURY_ACTIONS.includes(type));
 
-/**
- * Explains the wait for a vote that a new chain delays (Governance.md, “Opening delays”).
- * @param {{track: string, actions: {type: string}[]}} proposal
- * @returns {Promise<string | null>} null if the rule does not apply, or the node cannot tell
- */
-export async function earlyVoteText({ track, actions }) {
-  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+/** Nodes of release 0.3 and earlier lack the route, and their versions never extend the delay. */
+async function computedDelay() {
   const version = protocolVersion(chain);
-  const isDelayed = (version >= 2 && actions.some(concernsTreasury))
-    || (version >= 3 && ['people', 'constitution'].includes(track));
-  const epoch = warmUpMs > 0 && isDelayed && await get('epochs/0').catch(() => null);
-  if (!epoch) return null;
-  const opensAtMs = (epoch.endTime ? Date.parse(epoch.endTime) : chainNow()) + 2 * warmUpMs;
-  return opensAtMs > chainNow() ? `This vote cannot open before about ${date(opensAtMs)}, because a
-    new chain waits for its members’ stake to warm up.` : null;
+  if (version < 2) return null;
+  const { endTime } = await get('epochs/0');
+  const startMs = endTime ? Date.parse(endTime) : chainNow();
+  return { end: { atMs: startMs + 2 * Number(chain.parameter('staking.warmUp')) },
+    tracks: version >= 3 ? ['people', 'constitution'] : [] };
 }
+
+/**
+ * What a new chain's opening delay means for a proposal: its vote either waits, or is early and
+ * leaves members out. Says neither if the node cannot tell.
+ * @param {{id?: number, track: string, actions: {type: string}[]}} proposal no `id` before submission
+ * @returns {Promise<{delay?: string, early?: string}>}
+ */
+export async function openingNotices({ id, track, actions }) {
+  if (!Number(chain.parameter('staking.warmUp'))) return {};
+  const request = chain.protocolVersion ? get('gov/opening-delay', id ? { proposal: id } : {})
+    : computedDelay();
+  const { end, tracks, pausedFor, earlyVote } = await request.catch(() => null) ?? {};
+  if (earlyVote) return { early: earlyVote.message };
+  const waits = end?.atMs > chainNow() && (tracks.includes(track) || actions.some(concernsTreasury));
+  const pauses = pausedFor > 0 ? ` Pauses have added ${duration(pausedFor)}.` : '';
+  return waits ? { delay: `This vote cannot open before about ${date(end.atMs)}, because a new chain
+    waits for its members’ stake to warm up.${pauses}` } : {};
+}
+
+/**
+ * Why a ballot counts for less than the account had at the snapshot; empty if it does not.
+ * @param {{ownExcluded?: string, receivedExcluded?: string, cappedPower?: string}} weight
+ */
+export const exclusionText = ({ ownExcluded, receivedExcluded, cappedPower }) => [
+  ownExcluded && `${chain.exact(ownExcluded)} of your stake does not count, because it is not
+    locked until this vote ends.`,
+  receivedExcluded && `${chain.exact(receivedExcluded)} does not count, because it was no longer
+    delegated to you when this vote opened.`,
+  cappedPower && `If you change your vote, it counts only ${chain.exact(cappedPower)}, because less
+    of your stake is now locked until the end.`,
+].filter(Boolean).join(' ');
 
 /**
  * What the depositors lost in the vote, if anything.

@@ -7,6 +7,7 @@ import { capital, date, exactDuration, grouped, inUnits } from '../client/format
 import { hasPart } from '../client/governance.js';
 import { labelOf, loadLabels, lookUp } from '../client/labels.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
+import { protocolVersion } from '../client/protocol.js';
 import { isRanked, winnerOf } from '../client/ranking.js';
 import { chain, short } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/streams.js';
@@ -22,8 +23,11 @@ export const topics = {
 
 export const refund = `Deposits are refundable after the vote. You lose a fifth if the quorum is not
   met, and everything if the proposal is heavily opposed.`;
-export const whileUnbonding = `Unbonding stake earns no rewards. It still counts in votes with an
-  earlier stake snapshot.`;
+export const whileUnbonding = () => `Unbonding stake earns no rewards. It still counts in votes with
+  an earlier stake snapshot${protocolVersion(chain) >= 4
+    ? ', but not in any vote or petition that ends after the stake becomes available' : ''}.`;
+export const afterRebonding = () => protocolVersion(chain) >= 4
+  && 'Like new stake, it must activate again before it adds to the validator’s power.';
 export const becomesFree =
   { terms: [['Paid to', 'Your available balance']], done: 'Claimed' };
 
@@ -223,9 +227,26 @@ export function particulars(proposal) {
   return html`<div class="stack">${[
     paymentList(actions),
     actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
+    sideEffects(proposal.actions),
     proposal.conditions?.map((each) =>
       paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
     bytesGiven({ actions })]}</div>`;
+}
+
+/**
+ * Consequences that neither an action's sentence nor its dry run shows.
+ * @param {{type: string}[]} actions
+ */
+function sideEffects(actions) {
+  const version = protocolVersion(chain);
+  const count = (wanted) => actions.filter(({ type }) => type === wanted).length;
+  return [
+    count('pauseContract') > 0 && paragraph(version === 3
+      ? 'Deadlines and interest stop in all contracts during the pause.'
+      : 'The contract’s deadlines and interest keep running while nobody can call it.', 'care'),
+    count('cancelQueued') > 1 && soft(version >= 4 ? 'Proposals that have ended are skipped.'
+      : 'If one of these proposals ends first, none is cancelled.'),
+  ];
 }
 
 /** What a parameter is about, as the node says it. */

@@ -8,7 +8,7 @@ import { learnKeys } from '../client/authority.js';
 import { utf8 } from '../client/bytes.js';
 import { commentCharge } from '../client/debate.js';
 import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/format.js';
-import { eligibleVotes } from '../client/governance.js';
+import { eligibleVotes, withdrawalCost } from '../client/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
@@ -24,10 +24,10 @@ import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
 import { bdi, bold, caution, inFull, paragraph, paragraphs, plainText, quoted, time, userText, who }
   from '../components/parts.js';
-import { depositLoss, earlyVoteText, titleOf } from '../components/proposals.js';
+import { depositLoss, exclusionText, openingNotices, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
-import { amountOf, becomesFree, effects, fill, holder, particulars, refund, series, topics,
-  whileUnbonding } from '../components/say.js';
+import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
+  topics, whileUnbonding } from '../components/say.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return,
   draftedActions as actions };
@@ -194,7 +194,7 @@ export async function leave(query) {
   return {
     title: `Unbond from ${whoText(query.validator)}`,
     lead: `Amount: ${amount === 'all' ? 'all stake' : chain.exact(amount)}.`,
-    terms: [['Available', html`on <b>${free}</b>`, whileUnbonding]],
+    terms: [['Available', html`on <b>${free}</b>`, whileUnbonding()]],
     after: [['Reversible', 'Until unbonding ends, you can rebond the stake from your wallet.'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,
@@ -207,7 +207,8 @@ async function putBack(query) {
   const exitEpoch = parseQuery('epoch', epoch, parseInteger);
   return {
     title: 'Rebond stake', lead: html`to ${who(validator)}.`,
-    terms: [['Rewards', 'Resume immediately', `This stake counts in ${await futureVotes()}.`]],
+    terms: [['Rewards', 'Resume immediately', `This stake counts in ${await futureVotes()}.`],
+      afterRebonding() && ['Activation', afterRebonding()]],
     action: { type: 'cancelUnbonding', validator, exitEpoch,
       origin: place(query).origin, amount: amountFrom(query) },
     command: `stake cancel ${named(validator)} all`, done: 'Stake rebonded',
@@ -289,8 +290,9 @@ async function voting(proposal, id, { isInFavour, rows = [], fields }) {
       [isRanked(proposal) ? 'Options' : 'If it passes',
         [sentences(proposal), proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
-      isOpen && ['Voting power', bold(chain.exact(weight.power)),
+      isOpen && ['Voting power', bold(chain.exact(weight.cappedPower ?? weight.power)),
         !weight.ballot && followers(weight)],
+      isOpen && exclusionText(weight) && ['Not counted', exclusionText(weight)],
     ],
     costRemark,
     after: [
@@ -355,7 +357,7 @@ export const deposit = about('addDeposit', async ({
   title: `Deposit ${chain.exact(missing)}`, fields: { amount: missing },
   terms: [['Voting opens', `As soon as a voting slot is free${
     discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
-    await earlyVoteText({ track, actions })]],
+    (await openingNotices({ track, actions })).delay]],
   after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
     protocolVersion(chain) >= 3
     && `If the proposer cancels the vote, deposits are ${settledByTally}`],
@@ -368,15 +370,13 @@ const claimDeposit = about('claimDeposit', (proposal) => ({
   warning: depositLoss(proposal) && caution('care', depositLoss(proposal)),
 }));
 
-export const cancel = about('cancelProposal', ({ id, status, revisions, deposit: { sum } }) => ({
+export const cancel = about('cancelProposal', (proposal) => ({
   title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],
-  after: [['Your deposit', status === 'draft'
-    ? `A fifth of your ${chain.exact(sum)} goes to the treasury. You can claim the rest.`
-    : `goes to the treasury, unless the deposit is complete and the
-    vote has not opened${revisions ? '; then a fifth does, because it began as a draft' : ''}`],
-  status === 'voting' && protocolVersion(chain) >= 3
+  after: [['Your deposit', withdrawalCost(chain, proposal),
+    `You have deposited ${chain.exact(proposal.deposit.own)}.`],
+  proposal.status === 'voting' && protocolVersion(chain) >= 3
     && ['Other deposits', `are ${settledByTally}`]],
-  command: `gov cancel ${id}`, done: 'Proposal withdrawn',
+  command: `gov cancel ${proposal.id}`, done: 'Proposal withdrawn',
 }));
 
 export const execute = about('executeProposal', (proposal) => ({
@@ -384,10 +384,19 @@ export const execute = about('executeProposal', (proposal) => ({
   command: `gov execute ${proposal.id}`, done: 'Execution attempted',
 }));
 
-export const petition = about('signPetition', ({ id, petitions }, { kind }) => ({
+/** @param {number} id of a queued proposal */
+async function signatureRow(id) {
+  const { own, cappedPower } = await get(`gov/proposals/${id}/votes/${me.address}`);
+  return ['Your signature', bold(chain.exact(cappedPower ?? own)), cappedPower
+    && `You had ${chain.exact(own)} at the snapshot, but only stake that is locked until the
+    timelock ends counts.`];
+}
+
+export const petition = about('signPetition', async ({ id, petitions }, { kind }) => ({
   title: kind === 'cancel' ? 'Petition to cancel' : 'Petition to reopen the vote', fields: { kind },
   terms: [['Threshold', chain.exact(petitions[kind].needed),
-    `${chain.exact(petitions[kind].power)} has signed so far. Only your own stake counts.`]],
+    `${chain.exact(petitions[kind].power)} has signed so far. Only your own stake counts.`],
+  await signatureRow(id)],
   after: [['Irreversible', 'Your signature is permanently public.']],
   command: `gov petition ${kind} ${id}`, done: 'Petition signed',
 }));

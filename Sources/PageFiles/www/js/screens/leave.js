@@ -18,7 +18,7 @@ const steps = (isMove, free, name) => times(isMove ? [
   ['', ['About ', time(free)], 'Restrictions end', `Until then, the stake can also be slashed for
     offences by ${name}, and you can only unbond it or move it back.`],
 ] : [
-  ['now', 'Now', 'Unbonding starts', `${whileUnbonding} You can rebond it to ${name}.`],
+  ['now', 'Now', 'Unbonding starts', `${whileUnbonding()} You can rebond it to ${name}.`],
   ['', ['About ', time(free)], 'Available',
     `Until then, it can be slashed if ${name} double-signed.`],
 ]);

@@ -16,6 +16,15 @@ const units = { ms: (value) => exactDuration(value) || '0', baseUnits: chain.exa
   ratio: ({ numerator, denominator }) => `${numerator}/${denominator}` };
 const bound = (value, unit) => (units[unit] ?? grouped)(value);
 
+/** @param {{name: string, track: string}} parameter */
+function trackOf({ name, track }) {
+  if (name === 'staking.maxValidators' && protocolVersion(chain) >= 3) {
+    return `${track} to raise, constitution to lower`;
+  }
+  return name === 'staking.minValidators' && protocolVersion(chain) >= 4
+    ? `${track} to lower, constitution to raise` : track;
+}
+
 export const view = ({ data }) =>
   html`${heading('Parameters',
     'Governance can change each parameter within its range.')}
@@ -24,7 +33,6 @@ export const view = ({ data }) =>
     ['Value', (parameter) => sure(parameter, parameter.text), 'n'],
     ['Range', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
       ${Number(max) > 1e18 ? 'unlimited' : bound(max, unit)}</span>`, 'n'],
-    ['Track', ({ name, track }) => (name === 'staking.maxValidators' && protocolVersion(chain) >= 3
-      ? `${track} to raise, constitution to lower` : track)],
+    ['Track', trackOf],
     ['', ({ name }) => act('Change', `propose/param?name=${name}`, name)],
   ], data.items)}${terminal('gov params')}`;

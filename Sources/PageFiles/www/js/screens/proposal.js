@@ -6,7 +6,7 @@ import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/format.js';
-import { eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd }
+import { eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd, withdrawalCost }
   from '../client/governance.js';
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
@@ -26,8 +26,9 @@ import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bdi, button, caution, goTo, heading, icon, instant, link, listed,
   numbered, paragraph, section, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
-import { changes, depositLoss, earlyVoteText, isPoll, leaderText, outflowWarning, petitionSizes,
-  phaseOf, reducedTestText, secondCallNotice, titleOf } from '../components/proposals.js';
+import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
+  petitionSizes, phaseOf, reducedTestText, secondCallNotice, titleOf }
+  from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
 import { rankedResults, results, voterCount } from '../components/results.js';
@@ -67,6 +68,7 @@ export function load({ id, recall, state }) {
       staking: weight?.then(({ power }) => power === '0' && get('staking')),
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
+      opening: proposal.then(openingNotices),
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
     Object.assign(data, await state.thread.load(data.proposal));
@@ -74,7 +76,6 @@ export function load({ id, recall, state }) {
       data.proposal.slates?.map(({ account }) => rightsOf(account)) ?? []);
     data.canReopen = isReopenable(data.proposal);
     data.warning = await contractWarning(data.proposal.actions);
-    data.earlyVote = data.proposal.status === 'deposit' && await earlyVoteText(data.proposal);
     data.documents = await held(data.proposal);
     data.votes.sort((one, other) => Number(BigInt(other.power) - BigInt(one.power)));
     const deposits = me && data.proposal.status !== 'voting'
@@ -243,22 +244,22 @@ function ballots({ data: { proposal, votes, ballotsMax }, state, reload }) {
 const depositText = ({ sum, required, missing }) => (missing === '0' ? 'The deposit is complete.'
   : `${chain.exact(sum)} of ${chain.exact(required)} is deposited.`);
 
-function waits({ deposit, depositUntilMs }, earlyVote) {
-  if (deposit.missing === '0') return ['Voting has not opened yet.', earlyVote ??
+function waits({ deposit, depositUntilMs }, delay) {
+  if (deposit.missing === '0') return ['Voting has not opened yet.', delay ??
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
-    chain, votes on spending and basic rules also wait until members’ stake has warmed up.`];
+    chain, most votes also wait until members’ stake has warmed up.`];
   return [`${chain.lacks(deposit.missing)} more deposit is needed.`,
     `${depositText(deposit)} ${refund}
-    Without a full deposit, the proposal expires on ${date(depositUntilMs)}. ${earlyVote ?? ''}`];
+    Without a full deposit, the proposal expires on ${date(depositUntilMs)}. ${delay ?? ''}`];
 }
 
-function story(proposal, canReopen, earlyVote) {
+function story(proposal, canReopen, delay) {
   const { status, etaMs, failure, result } = proposal;
   switch (status) {
     case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
       ${depositText(proposal.deposit)} Only the proposer can deposit on a draft.`];
-    case 'deposit': return waits(proposal, earlyVote);
+    case 'deposit': return waits(proposal, delay);
     case 'queued': return failure ? [failure.error.message, `No action took effect. Execution
       is retried until ${date(failure.untilMs)}, and then fails permanently.`]
       : [`Executes in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
@@ -285,7 +286,7 @@ function requirement(proposal, { failing, isReduced }) {
     failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
 }
 
-function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
+function outcome({ data: { proposal, weight, canReopen, opening }, state }) {
   const { status, totalPower, tally: { ranked } } = proposal;
   const isVoting = status === 'voting';
   const answer = isVoting && !ranked && state.answer;
@@ -294,7 +295,7 @@ function outcome({ data: { proposal, weight, canReopen, earlyVote }, state }) {
   const explanation = isVoting && requirement(proposal, result);
   const [head, text] = isVoting
     ? [ranked ? leaderText(proposal) : result.fact, answer && 'Preview: this vote is not cast yet.']
-    : story(proposal, canReopen, earlyVote);
+    : story(proposal, canReopen, opening?.delay);
   return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
       && (ranked && isRanked(proposal) ? rankedResults(proposal, explanation)
@@ -319,6 +320,7 @@ function bystander({ proposal, weight, staking }) {
     link('wallet', 'Open the wallet', 'button'));
   }
   if (weight.power !== '0') return null;
+  if (exclusionText(weight)) return weighs('Your voting power', 'None', exclusionText(weight));
   return weighs('Your voting power', 'None', html`${who(me.address)} had no stake at this
     vote’s snapshot, block ${proposal.snapshot}. New stake counts in
     ${eligibleVotes(chain, staking)}.`,
@@ -337,7 +339,8 @@ const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weigh
     : 'has not voted'} with your ${chain.staked(power)}</span>`),
 small('Your own vote overrides your representatives.')];
 
-const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power))),
+const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power)),
+  exclusionText(data.weight)),
   data.weight.ballot ? paragraph(['You voted ', castBy(me.address, data.weight.ballot, data),
     '. You can change it until voting ends.'], 'small') : lent(data)];
 
@@ -378,9 +381,8 @@ function deeds({ proposal, ownDeposit, canReopen }) {
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Claim deposit refund',
       'do/claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(proposal) ?? ''}`],
     status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'do/cancel',
-      deposit.missing === '0' ? 'You can claim your deposit if you withdraw before the vote opens.'
-        : 'Your own deposit goes to the treasury.'],
-    isOwnDraft && ['Withdraw draft', 'do/cancel', 'A fifth of your deposit goes to the treasury.'],
+      withdrawalCost(chain, proposal)],
+    isOwnDraft && ['Withdraw draft', 'do/cancel', withdrawalCost(chain, proposal)],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
     ${link(asked(path, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
@@ -413,6 +415,7 @@ export function view(page) {
   return html`<div class="two">
     <div class="main">${top(data)}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
+      ${data.opening?.early && caution('care', 'Early vote', sure(null, data.opening.early))}
       ${effect(data)}${data.upgrades?.map(upgradePreview)}
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}
       ${outcome(page)}

@@ -20,7 +20,7 @@ import { draftOf } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
 import { bold, note, paragraphs, quoted, userText } from '../components/parts.js';
-import { changes, earlyVoteText, outflowWarning } from '../components/proposals.js';
+import { changes, openingNotices, outflowWarning } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { effects, particulars, refund } from '../components/say.js';
 
@@ -66,6 +66,9 @@ function trackReason(track, actions) {
   if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
     return ': with fewer validator seats, less stake can halt or control the chain';
   }
+  if (track === 'constitution' && actions.some(({ name }) => name === 'staking.minValidators')) {
+    return ': jailed validators keep their seats while the set would be below its minimum';
+  }
   if (actions.some(({ type }) => type === 'setParameter')) return ', which governs this parameter';
   return actions.some(({ type }) =>
     ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type),
@@ -89,10 +92,12 @@ function votingRows(proposal) {
       [bold(duration(rules.period)), timelock, '.'],
       `${thresholdText(rules)} ${source}.`,
     ],
-    mayGetSecondCall(chain, { track, actions }) && [
+    [
       'Low turnout',
-      `A vote with clear support may get a second call: one more period, with a reduced
-      quorum${doubled}.`,
+      mayGetSecondCall(chain, { track, actions })
+        ? `A vote with clear support may get a second call: one more period, with a reduced
+          quorum${doubled}.`
+        : 'This proposal fails without its full quorum.',
     ],
   ];
 }
@@ -176,7 +181,7 @@ export async function propose() {
     deposit !== required &&
     `, for a total of ${chain.exact(deposited + deposit)}.
     Voting requires ${chain.exact(required)}.`;
-  const earlyVote = await earlyVoteText(proposal);
+  const { delay } = await openingNotices({ track: proposal.track, actions: proposal.actions });
   const files = documents.map((/** @type {Fields} */ { name, length }) => [
     userText(name),
     `, ${grouped(length)} bytes`,
@@ -212,7 +217,7 @@ export async function propose() {
         yourself on the proposal’s page.`,
       ],
       discuss && ['Discussion', bold(exactDuration(discuss)), 'Voting can open only afterwards.'],
-      earlyVote && ['Delayed start', earlyVote],
+      delay && ['Delayed start', delay],
       ...votingRows(proposal),
       [id ? 'Deposit top-up' : 'Deposit', [bold(chain.exact(deposit)), share], refund],
     ],
