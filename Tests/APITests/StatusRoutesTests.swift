@@ -44,7 +44,7 @@ struct StatusRoutesTests {
             #expect(
                 answer.keys == [
                     "asset", "chainID", "genesisHash", "genesisTime", "genesisTimeMs", "kind",
-                    "parameters", "prefix",
+                    "parameters", "prefix", "protocolVersion",
                 ])
             #expect(answer.string("kind") == "dev")
             #expect(answer.string("prefix") == "alth")

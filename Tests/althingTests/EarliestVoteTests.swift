@@ -32,6 +32,21 @@ import Texts
         }
     }
 
+    @Test func `the node's delay covers its tracks and explains pauses`() throws {
+        let end = now.advanced(by: 21 * Milliseconds.day)
+        let delay: OpeningDelayJSON = try Sample.value(
+            """
+            {"end": {"at": "", "atMs": \(end.value), "isEstimate": false}, "pausedFor": 604800000,
+             "tracks": ["param"]}
+            """)
+        func opening(on track: String) throws -> (time: Timestamp, reason: String)? {
+            EarliestVote(delay).opening(of: try Sample.value(#"{"track": "\#(track)"}"#), now: now)
+        }
+        #expect(try opening(on: "param")?.time == end)
+        #expect(try opening(on: "param")?.reason.hasSuffix("pauses added 7d") == true)
+        #expect(try opening(on: "text") == nil)
+    }
+
     @Test func `a return of slashed stake waits for the latest of its slashes`() throws {
         let times = [UInt64(3), 4].map { now.advanced(by: $0 * Milliseconds.day) }
         let earliest = EarliestVote(

@@ -148,6 +148,8 @@ public struct ChainJSON: Codable, Sendable {
     public let kind: String
     /// `mainnet` on a `dev` chain that follows mainnet rules; absent otherwise.
     public let rules: String?
+    /// The number of the protocol version in force. Nodes of release 0.3 and earlier omit it.
+    public let protocolVersion: UInt8?
     public let prefix: String
     public let asset: Asset
     public let genesisTime: TimeJSON
@@ -163,6 +165,7 @@ public struct ChainJSON: Codable, Sendable {
         genesisHash = chain.genesisHash
         kind = chain.kind
         rules = parameters.isRehearsal ? "mainnet" : nil
+        protocolVersion = parameters.revision.rawValue
         prefix = chain.addressPrefix
         asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         (genesisTime, genesisTimeMs) = chain.genesisTime.told

@@ -88,6 +88,12 @@ extension Handlers {
         return DryRunJSON(run, node.chain, DeadlineDates(after: status))
     }
 
+    /// Nil before version 4: the CLI derives these responses from proofs, and the proofs of release
+    /// 0.3 lack the supply.
+    func supplyForBounds(over state: some StateReader) -> Amount? {
+        Rules(over: state).revision >= .four ? Queries.supply(over: state) : nil
+    }
+
     private func addParameterRoutes(to table: inout RouteTable) {
         table.answer(Routes.kinds) { _, _ in
             KindsJSON(Queries.parameters(over: await node.state()))
@@ -95,7 +101,7 @@ extension Handlers {
         table.answer(Routes.parameters) { request, _ in
             let state = await node.state()
             let (parameters, supply) = (
-                Queries.parameters(over: state), Queries.supply(over: state)
+                Queries.parameters(over: state), supplyForBounds(over: state)
             )
             return try page(
                 of: parameters.all.map {
@@ -106,7 +112,7 @@ extension Handlers {
         table.answer(Routes.parameter) { _, context in
             let state = await node.state()
             let (parameters, supply) = (
-                Queries.parameters(over: state), Queries.supply(over: state)
+                Queries.parameters(over: state), supplyForBounds(over: state)
             )
             guard let id = ParameterID(name: context.parameter("name")),
                 id.revision <= parameters.revision

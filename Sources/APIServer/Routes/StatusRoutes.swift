@@ -50,7 +50,7 @@ extension Handlers {
         table.answer(Routes.chain) { _, _ in
             let state = await node.state()
             return ChainJSON(
-                node.chain, Queries.parameters(over: state), supply: Queries.supply(over: state))
+                node.chain, Queries.parameters(over: state), supply: supplyForBounds(over: state))
         }
         table.answer(Routes.mempool) { _, _ in MempoolJSON(await node.status()) }
         table.answer(Routes.peers) { request, context in

@@ -7,8 +7,8 @@ import Texts
 
 /// The earliest time at which a vote can begin, however much is deposited.
 ///
-/// Binding votes wait for a new chain's opening delay. A vote on refunding slashed stake waits until
-/// the slash is as old as the warm-up. Protocol version 1 waits for neither.
+/// Binding votes wait for a new chain's opening delay. A vote on refunding slashed stake waits
+/// until the slash is as old as the warm-up. Protocol version 1 waits for neither.
 struct EarliestVote {
     /// For votes about the treasury; nil if there is no such time.
     private let treasury: Timestamp?

@@ -49,10 +49,14 @@ package final class ChainInfo: Sendable {
             else { continue }
             try? parameters.set(id, to: value)
         }
+        // Older nodes omit the number, but each of their versions has its own list of parameters.
+        if let number = answer.protocolVersion {
+            parameters = parameters.under(Revision(rawValue: number) ?? .newest)
+        }
         self.parameters = answer.rules == "mainnet" ? parameters.rehearsal : parameters
     }
 
-    /// The protocol version in force, as its list of parameters shows it.
+    /// The protocol version in force, or the newest that this binary knows.
     package var revision: Revision { parameters.revision }
 
     package func amount(_ text: String, _ name: String) throws -> Amount {

@@ -1,0 +1,74 @@
+"""What the CLI tells members about who can vote, and when."""
+
+import unittest
+
+from cli import ProxyTestCase, net, quiet, relay, run
+from harness.devnet import Devnet
+from harness.expect import wait_for
+
+REVIEW = "--dry-run -o table"
+
+
+def review(chain: Devnet, command: str) -> str:
+    result = chain.attempt(f"{command} {REVIEW}")
+    return result.stdout + result.stderr
+
+
+class OpeningDelayTests(ProxyTestCase):
+    def test_an_early_poll_says_whom_it_leaves_out(self) -> None:
+        warning = r"\d+% of the supply outside the treasury .* still open"
+        text = review(net, "gov propose text Early --from grace")
+        self.assertRegex(text, warning)
+        self.assertIn("a second call adds", text)
+        proposal = quiet("gov propose text Early --from grace")
+        self.assertRegex(run(f"gov show {proposal} -o table").stdout, warning)
+
+    def test_a_parameter_change_waits_and_needs_its_quorum(self) -> None:
+        text = review(net, "gov propose param staking.minDelegation=3alt --from grace")
+        self.assertIn("a new chain waits", text)
+        self.assertIn("needs its full quorum", text)
+        self.assertNotIn("early vote", text)
+
+    def test_the_delay_is_computed_for_a_node_without_the_route(self) -> None:
+        def respond(request) -> None:
+            request.path = request.path.replace("opening-delay", "absent")
+            relay(request)
+
+        command = f"gov propose spend bob 5alt --from grace --node {self.serve(respond)}"
+        self.assertIn("a new chain waits", review(net, command))
+
+
+class LockedStakeTests(unittest.TestCase):
+    """Needs a chain of its own, because it advances the clock."""
+
+    def test_reviews_explain_lost_power(self) -> None:
+        chain = self.enterContext(Devnet("locked-stake"))
+        chain.up("gov.constitutionPeriod=28d", "gov.constitutionDelay=7d")
+        for member in "alice", "bob", "carol":
+            chain.run(f"stake delegate validator1 100alt --from {member}")
+        chain.run("gov propose param gov.spendSmallDelay=6s --from alice")
+        for voter in "validator1", "carol":
+            chain.run(f"gov vote 1 yes --from {voter}")
+        unbond = "stake undelegate validator1"
+        self.assertIn("ends before the payout", review(chain, f"{unbond} all --from bob"))
+        for member, amount in ("alice", "40alt"), ("bob", "all"), ("carol", "30alt"):
+            chain.run(f"{unbond} {amount} --from {member}")
+        chain.run("devnet warp 1d")
+
+        self.assertIn("ALT does not count", review(chain, "gov vote 1 no --from alice"))
+        self.assertRegex(review(chain, "gov vote 1 no --from bob"), "(?s)gov.no_power.*stay locked")
+        self.assertIn("ALT does not count", chain.output("gov show 1 --account bob -o table"))
+        self.check_cap(chain, "gov vote 1 no", "carol", lambda now: now["tally"]["no"])
+        chain.skip(28)
+        wait_for("the timelock", lambda: chain.get("gov/proposals/1")["status"] == "queued")
+        petition = "gov petition cancel 1"
+        self.check_cap(chain, petition, "alice", lambda now: now["petitions"]["cancel"]["power"])
+
+    def check_cap(self, chain: Devnet, command: str, member: str, counted) -> None:
+        """The announced power is the one that counts, apart from rewards earned in between."""
+        self.assertIn("counts only", review(chain, f"{command} --from {member}"))
+        weight = chain.get(f"gov/proposals/1/votes/{chain.address(member)}")
+        chain.run(f"{command} --from {member}")
+        power = int(counted(chain.get("gov/proposals/1")))
+        self.assertAlmostEqual(int(weight["cappedPower"]), power, delta=power // 100)
+        self.assertLess(power, int(weight["own"]))
