@@ -217,7 +217,7 @@ struct ProposalView {
                 + (proposal.track == .fast ? ", or until it passes" : "")
                 + (proposal.actions.isEmpty
                     ? "" : ", then a timelock of \(DurationText.print(rules.delay.value))")
-                + dates(rules, from: opening?.time ?? proposal.discussion?.untilMs ?? .now),
+                + dates(proposal, from: opening?.time ?? proposal.discussion?.untilMs ?? .now),
             "  deposit      \(deposit(proposal))",
         ]
         if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
@@ -414,10 +414,11 @@ struct ProposalView {
     }
 
     /// The dates that a vote would have.
-    private func dates(_ rules: RowJSON, from opening: Timestamp) -> String {
+    private func dates(_ proposal: ProposalJSON, from opening: Timestamp) -> String {
+        let rules = proposal.rules
         let end = opening.advanced(by: rules.period.value)
         return ": until about \(WhenText.time(end))"
-            + (rules.delay.value > 0
+            + (rules.delay.value > 0 && proposal.history.last?.code != "gov.outflow_wait"
                 ? " and \(WhenText.time(end.advanced(by: rules.delay.value)))" : "")
     }
 

@@ -1,16 +1,16 @@
 """What the CLI tells members about who can vote, and when."""
 
 import unittest
+from collections.abc import Callable
 
 from cli import ProxyTestCase, net, quiet, relay, run
 from harness.devnet import Devnet
 from harness.expect import wait_for
-
-REVIEW = "--dry-run -o table"
+from harness.proxy import Request
 
 
 def review(chain: Devnet, command: str) -> str:
-    result = chain.attempt(f"{command} {REVIEW}")
+    result = chain.attempt(f"{command} --dry-run -o table")
     return result.stdout + result.stderr
 
 
@@ -30,7 +30,7 @@ class OpeningDelayTests(ProxyTestCase):
         self.assertNotIn("early vote", text)
 
     def test_the_delay_is_computed_for_a_node_without_the_route(self) -> None:
-        def respond(request) -> None:
+        def respond(request: Request) -> None:
             request.path = request.path.replace("opening-delay", "absent")
             relay(request)
 
@@ -64,7 +64,7 @@ class LockedStakeTests(unittest.TestCase):
         petition = "gov petition cancel 1"
         self.check_cap(chain, petition, "alice", lambda now: now["petitions"]["cancel"]["power"])
 
-    def check_cap(self, chain: Devnet, command: str, member: str, counted) -> None:
+    def check_cap(self, chain: Devnet, command: str, member: str, counted: Callable) -> None:
         """The announced power is the one that counts, apart from rewards earned in between."""
         self.assertIn("counts only", review(chain, f"{command} --from {member}"))
         weight = chain.get(f"gov/proposals/1/votes/{chain.address(member)}")

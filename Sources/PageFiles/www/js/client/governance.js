@@ -149,7 +149,9 @@ export function withdrawalCost(chain, { status, deposit, history, revisions }) {
   const fifth = 'A fifth of your deposit goes to the treasury';
   if (status === 'draft') return `${fifth}. You can claim the rest.`;
   if (status === 'deposit' && deposit.missing === '0') {
-    const now = revisions ? `${fifth}, because it began as a draft.` : 'You can claim your deposit.';
+    const now = revisions
+      ? `${fifth}, because it began as a draft.`
+      : 'You can claim your deposit.';
     return `${now} Once the vote opens, withdrawing costs your whole deposit.`;
   }
   return protocolVersion(chain) >= 4 && history?.at(-1)?.code === 'gov.deposit_rose'
