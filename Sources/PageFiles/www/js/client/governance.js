@@ -143,7 +143,8 @@ export function mayGetSecondCall(chain, { track, actions }) {
 /**
  * What withdrawing a proposal costs its proposer now.
  * @param {{parameter: (name: string) => unknown}} chain
- * @param {{status: string, deposit: {missing: string}, history?: Step[], revisions?: object}} proposal
+ * @param {{status: string, deposit: {missing: string}, history?: Step[],
+ *   revisions?: object}} proposal
  */
 export function withdrawalCost(chain, { status, deposit, history, revisions }) {
   const fifth = 'A fifth of your deposit goes to the treasury';

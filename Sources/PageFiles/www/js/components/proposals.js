@@ -81,7 +81,7 @@ async function computedDelay() {
 /**
  * What a new chain's opening delay means for a proposal: its vote either waits, or is early and
  * leaves members out. Says neither if the node cannot tell.
- * @param {{id?: number, track: string, actions: {type: string}[]}} proposal no `id` before submission
+ * @param {{id?: number, track: string, actions: {type: string}[]}} proposal `id` once submitted
  * @returns {Promise<{delay?: string, early?: string}>}
  */
 export async function openingNotices({ id, track, actions }) {
@@ -90,7 +90,8 @@ export async function openingNotices({ id, track, actions }) {
     : computedDelay();
   const { end, tracks, pausedFor, earlyVote } = await request.catch(() => null) ?? {};
   if (earlyVote) return { early: earlyVote.message };
-  const waits = end?.atMs > chainNow() && (tracks.includes(track) || actions.some(concernsTreasury));
+  const waits = end?.atMs > chainNow()
+    && (tracks.includes(track) || actions.some(concernsTreasury));
   const pauses = pausedFor > 0 ? ` Pauses have added ${duration(pausedFor)}.` : '';
   return waits ? { delay: `This vote cannot open before about ${date(end.atMs)}, because a new chain
     waits for its members’ stake to warm up.${pauses}` } : {};
