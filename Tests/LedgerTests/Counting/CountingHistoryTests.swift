@@ -53,7 +53,7 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test(arguments: [Revision.one, .two])
+    @Test(arguments: [Revision.one, .two, .three])
     func `G-R36 the same history of votes has the same root in every process`(revision: Revision)
         throws
     {
@@ -78,6 +78,12 @@ import Testing
             "9ddfaf17a0d2d2730ee1f274d5fffb52e5ce0def79b6f203ed02871555136e85",
             "538e5d80a49952548533373987298c4064a5fd25b380a7ec7bea80e77ac109d5",
             "ec697dbb09969408990eebe8bd14f39ba6f1f2a8601e7b326c4d7942acfa7ec8",
+        ],
+        .three: [
+            "756e1be4d84f4d6cda7c23e1eadce88cddf1f134f72aee7ab0facc09a2a25cfb",
+            "5a8a700890903318f28de77286997cc14cd0f3f2fd446eb57c5acecf84634b85",
+            "4679eb751bfa8874103b283e8661e728db7ba386285d20b6db5d271a2dd621ac",
+            "26a1eceec34d0c543697c54d5eb56d83362056c69f1de68889ecc0d4631bd218",
         ],
     ]
 

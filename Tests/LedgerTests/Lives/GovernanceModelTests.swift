@@ -56,7 +56,7 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test(arguments: [Revision.one, .two])
+    @Test(arguments: [Revision.one, .two, .three])
     func `G-R36 the same lives of proposals have the same root in every process`(revision: Revision)
     {
         let roots = (1...6).map { (seed: UInt64) in
@@ -83,6 +83,14 @@ import Testing
             "3143cb53a498e6f4466b93951dd0142765eba7bd9c57c182a21ead1564d99cd1",
             "4cfef87716fc92bac931c30123573c4b0f3d1ffc50c2bfba55dcb573dbb8a981",
             "ea27dea7c8e6f9a62b70816274a283fc3ee03d1e6fc425c12629750b7c9d7f3d",
+        ],
+        .three: [
+            "fac54bda457ebb32f8469cfc6e2cc39587b40583039fcad0e2521d42ff994404",
+            "3a08b27363b7f83a1c125c1cee7394995b3de7caa8299a4dc0eb4624481148cb",
+            "1498735fe70357e336b3b5fb55c2da031c57ea4537184aa0eb1a707f8ca0f69b",
+            "bf9d10533c9588b6d4614f6a1547a8b51bd08823b992b6e12a888578aa9b18af",
+            "768002cd56e8b32509fa04e2d2713b52354cbc1ba1ac2b2888bdd3d5a1bcfc4a",
+            "67443208ec35712b652009c671d0e8e3cac30e975b37d75caa950857079eb7d1",
         ],
     ]
 }
