@@ -26,16 +26,18 @@ extension Governance {
         let before: Ballot? = state.read(key)
         var own: UInt64
         let received: UInt64
+        var replacesVote = before?.own ?? 0 > 0
         if let before {
             // Everything is read at the snapshot, so that it is what it was.
             (own, received) = (before.own, before.received)
             vote.subtract(before)
         } else {
-            (own, received) = try enter(old, &vote, context, in: &state)
+            (own, received, replacesVote) = try enter(old, &vote, context, in: &state)
             vote.ballots += 1
         }
         own = try locked(own, until: vote.end, context, in: &state)
-        guard own + received > 0 else {
+        // Stake that has lost its power can still withdraw a vote that counts in its name.
+        guard own + received > 0 || replacesVote else {
             throw .governance(.noPower(voter: context.sender, snapshot: vote.snapshot))
         }
         let amounts = Tally.split(own + received, by: cast.weights)

@@ -112,6 +112,22 @@ import Testing
         #expect(net.state.firstEntry(in: .delegatedPowerCaps(of: id)) == nil)
     }
 
+    @Test(arguments: [true, false])
+    func `a voter without locked stake can withdraw the vote cast in its name`(isDelegated: Bool)
+        throws
+    {
+        let net = try Mainnet(age: 7)
+        try delegateVotes(of: alice, to: bob, net)
+        let plan = UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next"))
+        let id = try leaveAndPropose(net, .all, [.upgrade(plan)])
+        try net.vote(.allYes, on: id, by: isDelegated ? [bob] : [alice, bob])
+        try net.wait(days: 15)
+        #expect(try yes(on: id, net) == 200)
+        try net.vote(BallotWeights(no: 10_000), on: id, by: [alice])
+        #expect(try yes(on: id, net) == 100)
+        #expect(try net.proposal(id).vote?.tally.no == 0)
+    }
+
     @Test func `a ranking is capped like any ballot`() throws {
         let net = try Mainnet(age: 7)
         try delegateVotes(of: alice, to: bob, net)

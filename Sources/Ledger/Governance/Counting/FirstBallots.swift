@@ -4,11 +4,12 @@ import Cryptography
 // An account's first ballot in a vote weighs its stake and overrides its representatives
 // (<doc:Governance#Vote-delegation>).
 extension Governance {
-    /// - Returns: the sender's own power at the snapshot, and the delegated power that it carries.
+    /// - Returns: the sender's own power at the snapshot, the delegated power that it carries, and
+    ///   whether it overrides a representative.
     static func enter(
         _ proposal: Proposal, _ vote: inout ProposalVote, _ context: ActionContext,
         in state: inout State
-    ) throws(Rejection) -> (own: UInt64, received: UInt64) {
+    ) throws(Rejection) -> (own: UInt64, received: UInt64, overrides: Bool) {
         let (voter, snapshot, locked) = (context.sender, vote.snapshot, LockedStake(context.rules))
         let (held, received, cap) = try state.searching { state, count throws(Rejection) in
             var prices = StakePrices(at: snapshot)
@@ -20,10 +21,12 @@ extension Governance {
                 received: received, of: voter, on: proposal, in: state, counting: count)
             return (held, received, cap)
         }
+        var overrides = false
         for lent in held.lent {
             let representative = lent.representative.account
             let part = try counted(lent, proposal.group, at: snapshot, in: &state)
             guard part > 0 else { continue }
+            overrides = true
             state.write(
                 .representation(.retracted(proposal.id, representative)),
                 retracted(from: representative, proposal.id, in: state) + part)
@@ -32,12 +35,12 @@ extension Governance {
         if let height = locked?.delegationHeight(of: vote) {
             try lowerCaps(for: voter, at: height, proposal, &vote, in: &state)
         }
-        guard received > 0 else { return (held.own, 0) }
+        guard received > 0 else { return (held.own, 0, overrides) }
         let retracted = retracted(from: voter, proposal.id, in: state)
         guard state.require(retracted <= received, "overridden power was delegated: \(retracted)")
-        else { return (held.own, 0) }
+        else { return (held.own, 0, overrides) }
         if let cap { state.write(.representation(.cap(proposal.id, voter)), cap) }
-        return (held.own, cap?.power(retracted: retracted) ?? received - retracted)
+        return (held.own, cap?.power(retracted: retracted) ?? received - retracted, overrides)
     }
 
     /// The power that accounts have taken back from a representative by voting themselves.
