@@ -211,6 +211,7 @@ extension FuzzTarget {
         Decoder(Milestone.self),
         Decoder(VestingPlan.self),
         Decoder(GenesisVesting.self),
+        Decoder(GenesisInvitation.self),
         Decoder(Invitation.self),
         Decoder(InvitationID.self),
         Decoder(PublicProfile.self),
@@ -237,8 +238,6 @@ extension FuzzTarget {
         Decoder(RepresentativeList.self),
         Decoder(RepresentativeTable.self),
         Decoder(ShareKey.self),
-        // Last, because the stored corpus selects decoders by position.
-        Decoder(GenesisInvitation.self),
     ]
 }
 
