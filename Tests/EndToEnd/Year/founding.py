@@ -15,7 +15,7 @@ from harness.expect import equal
 
 COMMUNITY = "Harbour"
 MEMBERS = 300
-FOUNDERS = 100  # These members have an address at genesis; the others are invited.
+FOUNDERS = 100  # These members have an address at genesis; the others have a genesis invitation.
 VESTING_FOUNDERS = 10
 ALLOCATION = 500
 PATRONS = "alice bob carol dave erin frank grace heidi ivan judy".split()
@@ -70,7 +70,8 @@ def hold_the_ceremony(net: Community) -> None:
             f"--self-bond 100000alt --endpoint {net.peers[node]} --output entries/{name}.json"
         )
     net.output("genesis collect entries --balance 1000alt")
-    net.output(f"genesis add-accounts members.csv --stake 90% --inviter judy --home {DEVNET}")
+    net.output(f"genesis add-accounts members.csv --stake 90% --home {DEVNET}")
+    net.output(f"genesis links --page {net.apis[PRUNED]}")
     net.output("genesis check")
     assert not re.search(r"member\d|example.org", (net.directory / "genesis.json").read_text())
 

@@ -1,6 +1,8 @@
 """Invitations, profiles and vote delegation."""
 
 import csv
+import json
+from collections import Counter
 
 import web
 from community import Community, Member
@@ -12,11 +14,10 @@ from harness.expect import equal
 STATEMENT = "I vote for open accounts."
 
 
-def invite_members(net: Community) -> None:
-    net.run(f"invite create --csv members.csv --page {net.apis[PRUNED]} --to links.csv --from judy")
+def accept_the_invitations(net: Community) -> None:
     net.run(f"account describe --name Grace --statement '{STATEMENT}' --from grace")
     grace = net.address("grace")
-    with open(net.directory / "links.csv", encoding="utf-8-sig") as file:
+    with open(net.directory / "genesis-invitations.csv", encoding="utf-8-sig") as file:
         *rows, in_browser, _ = csv.DictReader(file)  # The last invitation expires.
 
     def accept(number: int, row: Json) -> Member:
@@ -34,7 +35,11 @@ def invite_members(net: Community) -> None:
     net.members += in_parallel(accept, range(len(rows)), rows)
     equal(len(set(net.member_addresses())), MEMBERS)
     equal(net.run("gov delegates")["profile"]["name"], "Grace")
-    equal(net.run(f"invite list --from judy --node {net.apis[ARCHIVE]}")["status"], "open")
+    listed = net.output(
+        f"invite list --links genesis-invitations.csv --from treasury --node {net.apis[ARCHIVE]}"
+    )
+    statuses = Counter(json.loads(line)["status"] for line in listed.splitlines())
+    equal(statuses, {"accepted": MEMBERS - FOUNDERS, "open": 1})
 
 
 def delegate_the_founders_votes(net: Community) -> None:

@@ -41,7 +41,7 @@ CHAPTERS = (
     founding.vote_on_day_one,
     governance.pause_on_the_fast_track,
     staking.stake,
-    membership.invite_members,
+    membership.accept_the_invitations,
     membership.delegate_the_founders_votes,
     funding.resume_a_killed_bulk_payment,
     elections.create_the_candidates,
