@@ -46,6 +46,15 @@ struct GovernanceRoutesTests {
         }
     }
 
+    @Test func `a parameter's range includes the limits on votes`() {
+        let parameters = Parameters(kind: .main, decimals: 6, for: .four)
+        let json = ParameterJSON(
+            .general(.minSelfBond), of: parameters, supply: Amount(20_000_000_000_000),
+            ChainDescription(FakeChain().genesis))
+        #expect(json.min.value == .integer(10_000_000))
+        #expect(json.max.value == .integer(200_000_000_000))
+    }
+
     @Test func `one parameter is found by its name`() async throws {
         try await withServer(FakeChain()) { client in
             let time = try await client.get("/v1/gov/params/consensus.blockInterval")

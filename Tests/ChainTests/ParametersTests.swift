@@ -3,6 +3,14 @@ import Codec
 import Testing
 
 @Suite struct ParametersTests {
+    @Test func `only a version with the same parameters can adopt a stored record`() {
+        let stored = Parameters(kind: .main, decimals: 6, for: .three)
+        #expect(stored.under(.four).revision == .four)
+        #expect(Set([stored, stored.under(.four)]).count == 1)
+        #expect(Parameters.standard.under(.four).revision == .one)
+        #expect(Parameters.standard != stored)
+    }
+
     @Test(arguments: ChainKind.allCases)
     func `the defaults of every kind are valid`(kind: ChainKind) {
         let parameters = Parameters(kind: kind)

@@ -15,8 +15,8 @@ import Testing
         to: Mainnet.bob, asset: .native, amount: Amount(1))
     private static let bulk = Action.contract(.store(image: [UInt8](repeating: 0, count: 60_000)))
 
-    private let net: Mainnet
-    private let ballot: Action
+    private var net: Mainnet
+    private var ballot: Action
     private let rules: Rules
     private var pool = Mempool()
     private var clearingPrices: [GasOffer] = []
@@ -51,6 +51,7 @@ import Testing
         let isFirstOverdue = pool.promoteOverdue(in: &candidates)
         var draft = net.chain.draft(candidates.map(\.value))
         draft.isFirstOverdue = isFirstOverdue
+        draft.reservedBallots = pool.reservedBallots
         let executed = try net.chain.append(draft)
         let (block, receipts) = (executed.block, executed.execution.receipts)
         if let price = FeeEstimate.clearingPrice(of: block, receipts: receipts) {
@@ -272,6 +273,55 @@ import Testing
         #expect(pool.count == 6)
         #expect(pool.offerToExceed == GasOffer(maxFee: Amount(25_000), gasLimit: 50_000))
         #expect(Set(try nextBlock()).isSuperset(of: ballots.compactMap(\.self)))
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `failing ballots of small accounts keep no larger holder out`(isFull: Bool) throws
+    {
+        let keys = (1_000..<2_030).map { Community.signingKey($0).publicKey }
+        net = try Mainnet(age: 0) { genesis in
+            genesis.accounts += keys.map {
+                GenesisAccount(address: Address($0), balances: [AssetBalance(amount: .whole(1))])
+            }
+            genesis.delegations += keys.map {
+                GenesisDelegation(
+                    delegator: Address($0), validator: Community.operators[0], amount: .whole(1))
+            }
+        }
+        ballot = try net.ballot(on: net.propose([]))
+        var limits = Mempool.Limits()
+        if isFull { limits.transactions = 2_400 }
+        pool = Mempool(limits: limits)
+        try flood()
+        let invalid = Action.castBallot(
+            BallotCast(proposal: ProposalID(1), contentHash: .zero, weights: .allYes))
+        for key in keys {
+            var transaction = net.chain.transaction([invalid], from: Address(key))
+            (transaction.gasLimit, transaction.maxFee) = (200_000, Amount(400))
+            let signed = SignedTransaction(
+                transaction: transaction,
+                signatures: [TransactionSignature(key: key, signature: Community.signature)])
+            let facts = AdmissionFacts(
+                signed, nextSequence: 0, source: nil, rules, over: net.chain.state)
+            _ = try? pool.admit(
+                .restored(signed), facts: facts, height: net.chain.head.height, view: .zero)
+        }
+        #expect(pool.reservedBallots.count == limits.reservedBallots)
+        let displaced = try #require(pool.reservedBallots.last)
+        let honest = try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1)
+        #expect(pool.reservedBallots.count == limits.reservedBallots)
+        #expect(pool.contains(displaced) != isFull)
+        #expect(try nextBlock().first == honest)
+    }
+
+    @Test mutating func `a ballot that is capped to no power gets no reserved slot`() throws {
+        try net.wait(days: 15)
+        try net.send(.staking(.undelegate(from: .pool(Community.operators[0]), amount: .all)))
+        try net.wait(days: 4)
+        ballot = try net.ballot(on: net.propose([.setting(.secondCall, to: 0)]))
+        try offer(ballot, lane: 0, gas: 200_000, price: 1)
+        let backed = try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1)
+        #expect(pool.reservedBallots == [backed])
     }
 
     @Test mutating func `one balance cannot back many offers`() throws {
