@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { date } from '../../../Sources/PageFiles/www/js/client/format.js';
 import {
+  canCastBallot,
   eligibleVotes,
   isReopenable,
   mayGetSecondCall,
@@ -59,4 +60,11 @@ test('version 4 gives a second call only to polls, lower spends and upgrades', (
   assert.ok(!may('spend-L', 'spend'));
   assert.ok(!may('spend-S', 'spend', 'mint'));
   assert.ok(!may('param', 'setParameter'));
+});
+
+test('a ballot without power can still override a representative, once', () => {
+  const lent = [{ power: '5' }];
+  assert.ok(canCastBallot({ power: '0', lent }));
+  assert.ok(!canCastBallot({ power: '0', lent, ballot: {} }));
+  assert.ok(!canCastBallot({ power: '0', lent: [{ power: '0' }] }));
 });

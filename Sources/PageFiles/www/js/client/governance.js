@@ -141,6 +141,14 @@ export function mayGetSecondCall(chain, { track, actions }) {
 }
 
 /**
+ * Whether the ledger accepts an account's ballot. One without power can still override the
+ * account's representatives.
+ * @param {{power: string, ballot?: object | null, lent: {power: string}[]}} weight
+ */
+export const canCastBallot = ({ power, ballot, lent }) =>
+  power !== '0' || (!ballot && lent.some((part) => part.power !== '0'));
+
+/**
  * What withdrawing a proposal costs its proposer now.
  * @param {{parameter: (name: string) => unknown}} chain
  * @param {{status: string, deposit: {missing: string}, history?: Step[],

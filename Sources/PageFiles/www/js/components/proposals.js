@@ -2,7 +2,8 @@
 
 import { chainNow } from '../client/clock.js';
 import { date, duration, exact, grouped, left, ratioPercent } from '../client/format.js';
-import { expectsSecondCall, hasPart, outflowWaitEnd } from '../client/governance.js';
+import { canCastBallot, expectsSecondCall, hasPart, outflowWaitEnd }
+  from '../client/governance.js';
 import { units } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
@@ -178,7 +179,7 @@ function mine({ mine: weight, options }) {
     (ranks ? sure(null, rankingText(ranks, options)) : answerText(weights));
   const [voter, has] = accounts.length > 1 ? [bdi(me.name), 'has'] : ['You', 'have'];
   if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
-  if (weight.power === '0') return [voter, ` ${has} no eligible stake`];
+  if (!canCastBallot(weight)) return [voter, ` ${has} no eligible stake`];
   const cast = weight.lent.filter(({ votes }) => votes);
   return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
     [who(representative), ' voted ', text(votes, ranks)])), ' for you']

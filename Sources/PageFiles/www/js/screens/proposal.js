@@ -6,8 +6,8 @@ import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/format.js';
-import { eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd, withdrawalCost }
-  from '../client/governance.js';
+import { canCastBallot, eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd,
+  withdrawalCost } from '../client/governance.js';
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
 import { isRanked, slatesIn } from '../client/ranking.js';
@@ -319,7 +319,7 @@ function bystander({ proposal, weight, staking }) {
       ? 'Setup takes about three minutes.' : 'Voting needs HTTPS.',
     link('wallet', 'Open the wallet', 'button'));
   }
-  if (weight.power !== '0') return null;
+  if (canCastBallot(weight)) return null;
   if (exclusionText(weight)) return weighs('Your voting power', 'None', exclusionText(weight));
   return weighs('Your voting power', 'None', html`${who(me.address)} had no stake at this
     vote’s snapshot, block ${proposal.snapshot}. New stake counts in
