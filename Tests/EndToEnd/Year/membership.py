@@ -8,7 +8,7 @@ import web
 from community import Community, Member
 from founding import FOUNDERS, MEMBERS
 from harness.api import Json
-from harness.dao import ALT, ARCHIVE, NODES, PRUNED, in_parallel
+from harness.dao import ALT, ARCHIVE, NODES, in_parallel
 from harness.expect import equal
 
 STATEMENT = "I vote for open accounts."
