@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
+import GenesisTool
 import Terminal
 
 /// What the journal says about a list that was started before.
