@@ -32,29 +32,31 @@ package struct LinksFile {
     ///   - option: the flag that selects another file.
     ///   - isOwn: whether a link has the expected funder and chain.
     package init(reading path: String, option: String, isOwn: (InvitationLink) -> Bool) throws {
-        func unusable(_ cause: String) -> CommandError {
-            CommandError(
-                "file.exists", "cannot use \(path): \(cause)",
-                hint: "if it holds this list's links, restore it; only for other people, choose "
-                    + "another file with \(option)", exit: .refused)
-        }
         self.path = path
         guard let table = try? Self.table(ListFile.text(at: path)) else {
-            throw unusable("it is not a file of invitation links")
+            throw Self.unusable(path, option: option, "it is not a file of invitation links")
         }
         titles = table.titles
         entries = try table.body.map { row in
             guard let entry = Self.entry(row, of: table) else {
-                throw unusable("line \(row.line) has no complete invitation link")
+                throw Self.unusable(
+                    path, option: option, "line \(row.line) has no complete invitation link")
             }
             return entry
         }
         guard !entries.isEmpty, Set(entries.map(\.key)).count == entries.count else {
-            throw unusable("it has no links, or one link twice")
+            throw Self.unusable(path, option: option, "it has no links, or one link twice")
         }
         guard entries.map(\.link).allSatisfy(isOwn) else {
-            throw unusable("it has links of another account or chain")
+            throw Self.unusable(path, option: option, "it has links of another account or chain")
         }
+    }
+
+    package static func unusable(_ path: String, option: String, _ cause: String) -> CommandError {
+        CommandError(
+            "file.exists", "cannot use \(path): \(cause)",
+            hint: "if it holds this list's links, restore it; only for other people, choose "
+                + "another file with \(option)", exit: .refused)
     }
 
     /// Whom each link is for. Rows without a link are skipped, because nothing is funded from this.

@@ -94,7 +94,8 @@ extension BulkSender {
         guard signed.contains(where: { !saved.contains($0.payee) }),
             rows.contains(where: { !saved.contains($0.action.payee) })
         else { return }
-        throw LinksFile.unusable(links.file, "rows with funded links have been removed from it")
+        throw LinksFile.unusable(
+            links.file, option: "--to", "rows with funded links have been removed from it")
     }
 
     private func refusal(
