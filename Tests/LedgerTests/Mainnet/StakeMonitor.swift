@@ -177,7 +177,8 @@ extension AuditedChain {
         CountedStake.counted(of: validator, in: State(over: state))
     }
 
-    fileprivate var totalCounted: UInt64 {
+    /// The counted stake of the genesis validators.
+    var totalCounted: UInt64 {
         Community.operators.reduce(0) { $0 + counted(with: $1) }
     }
 }

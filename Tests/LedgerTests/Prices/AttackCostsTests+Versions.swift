@@ -126,6 +126,84 @@ extension AttackCostsTests {
         return (net.chain.counted(with: target) - before + Community.token / 2) / Community.token
     }
 
+    // MARK: The upgrade to version 4
+
+    private static let takeovers = [
+        ("Take a third", Ratio(1, 3)), ("Take two thirds", Ratio(2, 3)),
+    ]
+
+    @Test(arguments: takeovers, budgets)
+    func `staking just before the upgrade`(row: (attack: String, share: Ratio), budget: UInt64)
+        throws
+    {
+        let stake = try AttackPrices.figures(row.attack)[0] * budget / 100
+        let net = try awaitingUpgrade()
+        net.chain.software = SoftwareVersions()
+        try delegateEvenly(stake, net)
+        let rest = try upgradeAndRedelegate(stake, net)
+        let taken = net.chain.counted(with: Mainnet.alice)
+        #expect(row.share.isReached(by: taken, of: taken + rest) == (budget > 100))
+        #expect(rest < 450_000 * Community.token)
+    }
+
+    @Test(arguments: ["Take a third", "Take two thirds"])
+    func `pausing staking before the upgrade`(attack: String) throws {
+        let figures = try AttackPrices.figures(attack)
+        let (net, stake) = (try awaitingUpgrade(), figures[0] * 103 / 100)
+        let honest = net.chain.totalCounted
+        try delegateEvenly(stake, net)
+        let pause = ModulePause(module: .staking, duration: ModulePause.durationMax)
+        let day = try (0..<13 as Range<UInt64>).first { day in
+            // From day 7, Alice's stake could block a renewal.
+            if day == 0 || day == 6 {
+                let id = try net.propose([.pause(pause)])
+                for voter in Community.operators {
+                    _ = try net.attempt(net.ballot(on: id), from: voter)
+                }
+            }
+            try net.wait(days: 1)
+            return Community.operators.allSatisfy {
+                net.chain.counted(with: $0) == Staking.bonded(with: $0, in: net.state).value
+            }
+        }
+        #expect(day == figures[1] && Pauses.table(in: net.state)[.staking] != nil)
+        net.chain.software = SoftwareVersions()
+        try net.wait(days: 3)
+        #expect(try upgradeAndRedelegate(stake, net) >= honest)
+    }
+
+    /// Version 4 is scheduled, no validator signals readiness, and an epoch has just begun.
+    private func awaitingUpgrade() throws -> Mainnet {
+        let net = try Mainnet.young(.three)
+        net.chain.software = SoftwareVersions(signalsReadiness: false)
+        let plan = UpgradePlan(name: Revision.four.name, version: Revision.four.version)
+        try #require(try net.outcome(of: net.approve(.upgrade(plan))) == .executed)
+        try net.wait(hours: 12)
+        while net.chain.head.height != net.chain.instance.base.height { try net.chain.append() }
+        return net
+    }
+
+    /// Holds back a twentieth, which Alice's validator needs as its self-bond.
+    private func delegateEvenly(_ stake: UInt64, _ net: Mainnet) throws {
+        let amount = Amount.whole(stake * 19 / 20 / 6)
+        for validator in Community.operators {
+            try net.send(.staking(.delegate(validator: validator, amount: amount)))
+        }
+    }
+
+    /// Returns the counted stake that the honest validators keep.
+    private func upgradeAndRedelegate(_ stake: UInt64, _ net: Mainnet) throws -> UInt64 {
+        for _ in 0..<16 { try net.chain.append() }
+        try #require(Queries.revision(over: net.chain.state) == .four)
+        // Slightly more than a twentieth, to back the rewards too.
+        try net.bond(stake * 51 / 1_000)
+        for source in Community.operators {
+            try net.send(
+                .staking(.redelegate(from: .pool(source), to: Mainnet.alice, amount: .all)))
+        }
+        return net.chain.totalCounted
+    }
+
     // MARK: Founders
 
     /// Bob tries to stake 1,000 tokens a day, so his power tells how many days were in time.

@@ -12,7 +12,7 @@ import Testing
 /// price. `CensorshipTests` has the one on block space.
 @Suite struct AttackCostsTests {
     /// In percent of the price. The margin covers the rewards that accrue during an attack.
-    private static let budgets: [UInt64] = [97, 103]
+    static let budgets: [UInt64] = [97, 103]
 
     static let upgrade = Decision.upgrade(
         UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next")))
