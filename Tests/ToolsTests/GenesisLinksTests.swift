@@ -110,6 +110,12 @@ import Testing
         #expect(try entries.map(\.link.text) == [expected.text])
     }
 
+    @Test func `an outdated total or a forgotten address is not invited`() throws {
+        #expect(try load(["Al,,\(address),125", "Zoe,,,77", "Altogether,,,212"]) == "list.invalid")
+        #expect(try load([",,\(address),125", ",,,77"]) == "list.invalid")
+        #expect(try load(["Al,,\(address),125", "Zoe,,,77", "Yan,,,130"]) == "ok")
+    }
+
     @Test func `a draft of version 3 needs an inviter`() throws {
         var genesis = GenesisSample.genesis
         genesis.revision = .three

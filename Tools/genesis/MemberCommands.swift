@@ -93,6 +93,7 @@ extension GenesisCommand {
                 genesis.credit([address], reserve)
                 lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
             } else if !guests.isEmpty {
+                try checkArePeople(guests, beside: members.map(\.total), in: list)
                 links?.invite(guests, lifetime: try lifetime(), in: &genesis)
                 lines += invitationSummary(of: guests, genesis)
             }

@@ -26,6 +26,28 @@ extension GenesisCommand.AddAccounts {
         }
     }
 
+    /// No flag confirms that invitations are wanted, so a forgotten address or an outdated total
+    /// must not become one.
+    func checkArePeople(_ guests: [Guest], beside members: [Amount], in list: AccountList) throws {
+        let amounts = (members + guests.map(\.amount)).sorted()
+        let rest = Array(amounts.dropLast()).clampedSum
+        let nearTotal = rest.lowered(by: rest.value / 4)...rest.advanced(by: rest.value / 4)
+        let secondLargest = amounts.dropLast().last ?? .zero
+        let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
+        _ = try list.map(Array(zip(rows, guests)), row: \.0) { _, guest in
+            guard members.isEmpty || !guest.person.isEmpty else {
+                throw ListProblem(
+                    "no address; add a name or e-mail address to invite, or pass --skip-missing")
+            }
+            if guest.amount > secondLargest, nearTotal.contains(guest.amount),
+                !guest.person.contains("@")
+            {
+                throw ListProblem(
+                    "this row may be a total; remove it, or give it an address or e-mail address")
+            }
+        }
+    }
+
     func lifetime() throws -> UInt64 {
         let lifetime = try PeriodText.parse(expires ?? "90d", "--expires")
         guard (1...Invitation.lifetimeMax).contains(lifetime) else {

@@ -34,6 +34,8 @@ package struct InvitationLink {
 
 extension InvitationLink {
     package init?(_ text: String) {
+        // Every cell of a links file is tried, and most are too short for a hash and a secret.
+        guard text.utf8.count > 128 else { return nil }
         // Mail programs wrap long lines and put links in angle brackets.
         let compact = text.filter { !$0.isWhitespace && !"<>\"".contains($0) }
             .replacing("&amp;", with: "&").replacing("%3A", with: ":")
