@@ -9,6 +9,19 @@ import Testing
 
 @Suite(.timeLimit(.minutes(10)))
 struct StatusRoutesTests {
+    @Test func `a proof has the version history that an older CLI reads`() async throws {
+        let chain = FakeChain()
+        chain.makeBlock()
+        chain.keepState()
+        try await withServer(chain) { client in
+            let answer = try await client.get("/v1/chain?proof=1")
+            #expect(answer["protocolVersion"] as? Int == Int(Revision.newest.rawValue))
+            let records = (answer["proof"] as? [String: Any])?["records"] as? [[String: Any]]
+            let key = StateKey.revisions.bytes.hex
+            #expect(records?.contains { $0["key"] as? String == key } == true)
+        }
+    }
+
     @Test func `status has the fields that scripts rely on`() async throws {
         let chain = FakeChain()
         let block = chain.makeBlock()

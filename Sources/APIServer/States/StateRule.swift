@@ -38,6 +38,10 @@ struct StateRule: Sendable {
             return record
         }
         guard let answer = try await answers.answer(to: request.head.path ?? "") else { return nil }
+        if hasProof, Rules(over: state.reader).revision >= .four {
+            // A CLI that does not know the version in force reads the earlier ones instead.
+            _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
+        }
         var proof = hasProof ? ProofJSON(recorder.records(), state.block) : nil
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }

@@ -8,7 +8,7 @@ extension LightClientError {
         case .needsEpochs(let epoch): "the validator set of epoch \(epoch) is missing"
         case .forgottenEpoch(let header):
             "block \(header.height) is older than the light client's stored epochs"
-        case .invalidGenesis: "its genesis is invalid"
+        case .invalidGenesis: "its genesis is invalid, or of a newer protocol version"
         case .otherCheckpoint(.none): "the checkpoint's epoch has not ended on that node"
         case .otherCheckpoint(.some): "the node's history does not match the checkpoint"
         case .otherChain: "it belongs to a different chain with the same chain ID"
@@ -32,7 +32,8 @@ extension LightClientError {
         case .otherChain, .otherValidators:
             "use another node. If the chain restarted from a new genesis, delete its file from "
                 + "`light` in your home directory, and replace any genesis.json there"
-        case .invalidGenesis, .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,
+        case .invalidGenesis: "update this binary, or use another node"
+        case .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,
             .repeatedRecord:
             "do not trust this node; use another one"
         }

@@ -8,6 +8,12 @@ from harness.devnet import Devnet
 from harness.expect import wait_for
 from harness.proxy import Request
 
+SHORT_EPOCHS = (
+    "consensus.epochLength=8",
+    "consensus.blockInterval=50ms",
+    "consensus.idleInterval=200ms",
+)
+
 
 def review(chain: Devnet, command: str) -> str:
     result = chain.attempt(f"{command} --dry-run -o table")
@@ -43,7 +49,7 @@ class LockedStakeTests(unittest.TestCase):
 
     def test_reviews_explain_lost_power(self) -> None:
         chain = self.enterContext(Devnet("locked-stake"))
-        chain.up("gov.constitutionPeriod=28d", "gov.constitutionDelay=7d")
+        chain.up("gov.constitutionPeriod=28d", "gov.constitutionDelay=7d", *SHORT_EPOCHS)
         for member in "alice", "bob", "carol":
             chain.run(f"stake delegate validator1 100alt --from {member}")
         chain.run("gov propose param gov.spendSmallDelay=6s --from alice")
@@ -53,7 +59,9 @@ class LockedStakeTests(unittest.TestCase):
         self.assertIn("ends before the payout", review(chain, f"{unbond} all --from bob"))
         for member, amount in ("alice", "40alt"), ("bob", "all"), ("carol", "30alt"):
             chain.run(f"{unbond} {amount} --from {member}")
-        chain.run("devnet warp 1d")
+        # The payout date is known once the epoch after the exit has ended.
+        last = f"gov/proposals/1/votes/{chain.address('carol')}"
+        wait_for("the payout date", lambda: "cappedPower" in chain.get(last))
 
         self.assertIn("ALT does not count", review(chain, "gov vote 1 no --from alice"))
         self.assertRegex(review(chain, "gov vote 1 no --from bob"), "(?s)gov.no_power.*stay locked")
