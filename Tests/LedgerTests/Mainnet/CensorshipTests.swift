@@ -92,12 +92,13 @@ import Testing
         try flood()
         let invalid = Action.castBallot(
             BallotCast(proposal: ProposalID(1), contentHash: .zero, weights: .allYes))
+        // Of Bob's two ballots, the earlier one holds his slot in the reserve.
+        let first = try offer(ballot, from: Mainnet.bob, lane: 2, gas: 200_000, price: 1)
         let others = [
             try offer(ballot, lane: 0, gas: 200_000, price: 2),
             try offer(invalid, from: Community.members[2], lane: 1, gas: 200_000, price: 2),
-            try offer(ballot, from: Mainnet.bob, lane: 2, gas: 200_000, price: 1),
+            try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 2),
         ]
-        let first = try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 2)
         let block = try nextBlock()
         #expect(block.first == first)
         #expect(block.count > 1_000)
