@@ -81,8 +81,9 @@ import Testing
             try net.wait(days: 6)
             #expect(Pauses.table(in: net.state)[.transfers] != nil)
         }
-        try net.wait(days: 2)
-        #expect(try #require(expiries(net).first) > net.now.advanced(by: 19 * day))
+        // The record says day 28 until it falls due again. 25 paused days then move it to day 46.
+        try net.wait(days: 5)
+        #expect(try #require(expiries(net).first) > net.now.advanced(by: 17 * day))
         #expect(try net.attempt(.acceptInvitation(first), by: Mainnet.bob) == "ok")
     }
 
