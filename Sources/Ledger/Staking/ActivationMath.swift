@@ -3,21 +3,27 @@ import Chain
 // The arithmetic of <doc:Staking#Counted-stake-of-a-position>. Activations and slashes apply the
 // same linear function to every share of a pool. The index follows one baseline share, and every
 // difference from that baseline shrinks by a common factor, so no position needs to be visited.
+// All rounding goes against the position, so that it takes nothing from the others.
 extension ActivationIndex {
     /// The counted stake of `held` pool shares.
     func counted(of held: UInt128, since checkpoint: ActivationCheckpoint?) -> UInt64 {
         let baseline = baseline(of: held)
         guard let checkpoint else { return baseline }
-        let decayed = decay.applied(to: checkpoint.offset.magnitude, since: checkpoint.decay)
-        let offset = scaledDown(decayed, min(held, checkpoint.shares), by: checkpoint.shares) ?? 0
+        let scaled = checkpoint.offset < 0 ? scaledUp : scaledDown
+        let halvings = decay.halvings - min(decay.halvings, checkpoint.decay.halvings)
+        guard halvings < UInt128.bitWidth else { return baseline }
+        var offset = UInt128(checkpoint.offset.magnitude)
+        offset = scaled(offset, UInt128(decay.mantissa), UInt128(checkpoint.decay.mantissa)) ?? 0
+        offset = scaled(offset, 1, 1 << halvings) ?? 0
+        offset = scaled(offset, min(held, checkpoint.shares), checkpoint.shares) ?? 0
         return UInt64(
             clamping: Int128(baseline) + Int128(checkpoint.offset.signum()) * Int128(offset))
     }
 
     func checkpoint(counting stake: UInt64, of held: UInt128) -> ActivationCheckpoint {
-        ActivationCheckpoint(
-            offset: Int64(clamping: Int128(stake) - Int128(baseline(of: held))), shares: held,
-            decay: decay)
+        let baseline = UInt64(clamping: scaledUp(held, UInt128(counted), by: shares) ?? 0)
+        return ActivationCheckpoint(
+            offset: Int64(clamping: Int128(stake) - Int128(baseline)), shares: held, decay: decay)
     }
 
     /// Activates the fraction `gained / waiting` of every position's waiting stake.
@@ -52,11 +58,5 @@ extension DecayFactor {
         let shift = product.leadingZeroBitCount
         mantissa = max(Self.mantissaMin, UInt64((product << shift) >> 64))
         halvings += UInt64(shift)
-    }
-
-    /// Multiplies an amount by all fractions since an earlier value of the product.
-    fileprivate func applied(to amount: UInt64, since earlier: DecayFactor) -> UInt128 {
-        let scaled = scaledDown(UInt128(amount), UInt128(mantissa), by: UInt128(earlier.mantissa))
-        return (scaled ?? 0) >> (halvings - min(halvings, earlier.halvings))
     }
 }

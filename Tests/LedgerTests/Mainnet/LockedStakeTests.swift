@@ -135,7 +135,7 @@ import Testing
         let other = Decision.setting(.general(.treasuryShare), to: Ratio(1, 3))
         let id = try net.submit(.of([[amendment], [other]]))
         for account in [bob, alice] {
-            try net.rank([0, 1, 2], on: id, by: [account])
+            try net.rank([1, 2, 3], on: id, by: [account])
             #expect(try yes(on: id, net) == 140)
         }
     }

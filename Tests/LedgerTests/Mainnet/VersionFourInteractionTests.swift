@@ -122,16 +122,16 @@ import Testing
     @Test func `a ranking that is replaced after a slash can change the leader`() throws {
         let net = try Mainnet()
         let id = try net.submit(.of([[.payBob(1)], [.payBob(2)]]))
-        try net.rank([0, 1, 2], on: id, by: [alice, validators[0]])
-        try net.rank([1, 0, 2], on: id, by: [bob, validators[1]])
+        try net.rank([1, 2, 3], on: id, by: [alice, validators[0]])
+        try net.rank([2, 1, 3], on: id, by: [bob, validators[1]])
         try slash(0, on: net)
         #expect(power(of: alice, on: id, net) == 100)
-        try net.rank([0, 1, 2], on: id, by: [alice])
+        try net.rank([1, 2, 3], on: id, by: [alice])
         let capped = power(of: alice, on: id, net)
         #expect((75...76).contains(capped))
         #expect(try net.proposal(id).vote?.ranked?.leader == 1)
         try net.send(stake(100_000, with: 3))
-        try net.rank([0, 1, 2], on: id, by: [alice])
+        try net.rank([1, 2, 3], on: id, by: [alice])
         #expect(power(of: alice, on: id, net) == capped)
     }
 

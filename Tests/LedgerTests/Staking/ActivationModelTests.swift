@@ -33,7 +33,7 @@ import Testing
         let new = index.checkpoint(counting: 0, of: shares / 2)
         index.activate(1, of: 4, in: pool)
         #expect(index.counted(of: shares / 2, since: old) == tokens / 2)
-        #expect((tokens / 8...tokens / 8 + 1).contains(index.counted(of: shares / 2, since: new)))
+        #expect((tokens / 8 - 1...tokens / 8).contains(index.counted(of: shares / 2, since: new)))
     }
 }
 
