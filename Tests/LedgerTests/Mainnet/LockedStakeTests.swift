@@ -128,6 +128,31 @@ import Testing
         #expect(try net.proposal(id).vote?.tally.no == 0)
     }
 
+    @Test func `dust in many lots does not lower a representative's priority`() throws {
+        let net = try Mainnet(age: 0)
+        try delegateVotes(of: alice, to: bob, net)
+        for (index, owner) in Community.accounts[...5].enumerated() {
+            try delegateVotes(of: owner, to: bob, net)
+            for source in [1, 2, 3].map({ Community.operators[(index + $0) % 6] }) {
+                for target in Community.operators.filter({ $0 != source }).prefix(4) {
+                    try net.send(
+                        .staking(.delegate(validator: source, amount: .whole(2))), from: owner)
+                    try net.send(
+                        .staking(.redelegate(from: .pool(source), to: target, amount: .all)),
+                        from: owner)
+                }
+            }
+            try net.wait(days: 6)
+        }
+        try net.wait(days: 2)
+        try #require(net.state.entries(in: .lots, limit: .max).count > 64)
+        let ballot = net.chain.transaction(
+            [try net.ballot(on: net.propose([amendment]))], from: bob)
+        let state = net.chain.state
+        let power = Ledger.firstBallotPower(of: ballot, Rules(over: state), over: state)
+        #expect(power >= 800_000 * Community.token)
+    }
+
     @Test func `a ranking is capped like any ballot`() throws {
         let net = try Mainnet(age: 7)
         try delegateVotes(of: alice, to: bob, net)

@@ -5,10 +5,8 @@ import StateTree
 // First ballots compete for reserved space by voting power, because a ballot that fails or expires
 // pays no fee (<doc:StateAndEncoding#Block-building>). This is policy, not consensus.
 extension Ledger {
-    private struct SearchLimit: Error {}
-
-    /// Bounds the unpaid work on a representative, who is otherwise ranked by own stake alone.
-    private static let delegationSearchesMax = 256
+    /// Bounds the unpaid work on a representative. Pools come before lots, which are cheap to add.
+    private static let delegationSlotsMax = 64
 
     /// The voting power behind a transaction that a leader would try in the reserved block space,
     /// before overrides. Zero for any other transaction.
@@ -25,13 +23,10 @@ extension Ledger {
         var prices = StakePrices(at: vote.snapshot)
         let own = VotingPower.held(by: voter, proposal.group, &prices, in: state) { _ in }.own
         let locked = LockedStake(rules)?.cap(own, of: voter, until: vote.end, in: state) { _ in }
-        var searches = 0
-        let received = try? VotingPower.received(by: voter, proposal.group, &prices, in: state) {
-            count throws(SearchLimit) in
-            searches += count
-            guard searches <= delegationSearchesMax else { throw SearchLimit() }
-        }
-        return (locked ?? own) + (received ?? 0)
+        let received = VotingPower.received(
+            by: voter, proposal.group, &prices, slotsMax: delegationSlotsMax, in: state,
+            counting: SearchMeter.uncounted)
+        return (locked ?? own) + received
     }
 }
 

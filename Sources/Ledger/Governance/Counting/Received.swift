@@ -101,7 +101,7 @@ enum Received {
     ///   found; it may end them.
     /// - Complexity: O(slots ever taken), at most 512 · 2 searches.
     static func all<Failure: Error>(
-        of representative: Address, _ group: TopicGroup, at snapshot: Height,
+        of representative: Address, _ group: TopicGroup, at snapshot: Height, slotsMax: Int = .max,
         in state: State, counting count: (Int) throws(Failure) -> Void
     ) throws(Failure) -> [ReceivedTrace] {
         try count(1)
@@ -111,7 +111,8 @@ enum Received {
         var found: [ReceivedTrace] = []
         let range = StateKeyRange.receivedTraces(of: representative, group)
         var lower = range.lower
-        while let entry = state.firstEntry(from: lower, to: range.upper) {
+        for _ in 0..<slotsMax {
+            guard let entry = state.firstEntry(from: lower, to: range.upper) else { break }
             let slot = RepresentationKey.slot(entry.key)
             func past(_ height: Height) -> StateKey {
                 .representation(.receivedTrace(representative, group, slot: slot, height))

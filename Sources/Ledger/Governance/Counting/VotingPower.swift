@@ -103,11 +103,11 @@ public enum VotingPower {
 
     /// - Parameter count: told of searches as they are made; it may end them.
     static func received<Failure: Error>(
-        by account: Address, _ group: TopicGroup, _ prices: inout StakePrices,
+        by account: Address, _ group: TopicGroup, _ prices: inout StakePrices, slotsMax: Int = .max,
         in state: State, counting count: (Int) throws(Failure) -> Void
     ) throws(Failure) -> UInt64 {
         let traces = try Received.all(
-            of: account, group, at: prices.snapshot, in: state, counting: count)
+            of: account, group, at: prices.snapshot, slotsMax: slotsMax, in: state, counting: count)
         return traces.reduce(into: UInt64(0)) { sum, trace in
             sum += prices.price(of: trace.key, in: state)?.value(of: trace.shares) ?? 0
         }
