@@ -11,7 +11,7 @@ import Testing
 /// Seeded searches for attacks that are cheaper than `AttackCosts.md` says.
 @Suite struct AdversaryTests {
     private static let seeds = 1...scaled(1, full: 40) as ClosedRange<UInt64>
-    private static let days: UInt64 = 240
+    private static let reactiveSeeds = 1...scaled(1, full: 5) as ClosedRange<UInt64>
 
     /// The budgets are below the price of any vote, and below that of a constitution vote.
     @Test(arguments: [28_000, 85_000] as [UInt64], seeds)
@@ -26,23 +26,31 @@ import Testing
         #expect(adversary.succeeded.count >= 20)
     }
 
-    @Test(arguments: seeds)
+    @Test(arguments: reactiveSeeds)
     func `a reactive adversary rediscovers the weaknesses of version 3`(seed: UInt64) throws {
-        let adversary = try ReactiveAdversary(.three, seed: seed)
-        try adversary.run(days: Self.days)
-        let own = adversary.findings.filter(\.isByAdversary)
+        let findings = try search(.three, seed: seed).flatMap(\.findings)
+        let own = findings.filter(\.isByAdversary)
         #expect(own.contains { $0.violation.property == .ownership && $0.followsHonestExit })
         #expect(own.contains { $0.violation.property == .ownBallot })
         #expect(own.contains { $0.violation.property == .delegatedBallot })
-        #expect(adversary.findings.contains { $0.violation.property == .allowance })
+        #expect(findings.contains { $0.violation.property == .allowance })
     }
 
-    @Test(arguments: seeds)
+    @Test(arguments: reactiveSeeds)
     func `a reactive adversary finds nothing under the newest version`(seed: UInt64) throws {
-        let adversary = try ReactiveAdversary(.newest, seed: seed)
-        try adversary.run(days: Self.days)
-        #expect(adversary.findings.first == nil)
-        #expect(adversary.succeeded == Set(ReactiveAdversary.Move.allCases))
+        let runs = try search(.newest, seed: seed)
+        #expect(runs.flatMap(\.findings).first == nil)
+        #expect(Set(runs.flatMap(\.succeeded)) == Set(ReactiveAdversary.Move.allCases))
+    }
+
+    /// Several young chains reveal more than an old one, whose accounts reach the position limit.
+    private func search(_ revision: Revision, seed: UInt64) throws -> [ReactiveAdversary] {
+        let dice = Dice(seed: seed)
+        return try (0..<8 + scaled(2, full: 4)).map { run in
+            let adversary = try ReactiveAdversary(revision, seed: dice.next())
+            try run < 8 ? adversary.searchStaking(rounds: 30) : adversary.search(days: 50)
+            return adversary
+        }
     }
 }
 

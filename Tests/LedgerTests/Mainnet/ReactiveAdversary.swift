@@ -42,24 +42,41 @@ final class ReactiveAdversary {
     /// The moves with which the adversary has succeeded.
     private(set) var succeeded: Set<Move> = []
 
-    /// The adversary starts with one validator and no other stake.
+    /// The adversary starts with one validator, three delegators and four accounts without stake.
     init(_ revision: Revision, seed: UInt64) throws {
         net = try Mainnet(revision, age: 0) { genesis in
-            genesis.delegations.removeAll { Self.hostile.contains($0.delegator) }
+            // Epochs last 16 hours here, so only the first exit period would be longer.
+            try genesis.parameters.set(.general(.exitPeriod), to: .integer(1))
             genesis.accounts = Self.accounts.map {
                 GenesisAccount(address: $0, balances: [AssetBalance(amount: .whole(300_000))])
             }
         }
         dice = Dice(seed: seed)
-        monitor = StakeMonitor(atGenesis: net.chain, accounts: Self.accounts)
+        monitor = StakeMonitor(atGenesis: net, accounts: Self.accounts)
     }
 
-    func run(days: UInt64) throws {
+    /// Searches densely within epochs: every reaction is the three stake moves in a random order.
+    func searchStaking(rounds: Int) throws {
+        for _ in 0..<rounds {
+            var moves: [Move] = [.delegate, .undelegate, .redelegate]
+            let seen = try observe(play(dice.pick(moves), as: dice.pick(Self.honest)))
+            let account = dice.pick(Self.hostile)
+            while !moves.isEmpty {
+                try play(moves.remove(at: dice.below(moves.count)), as: account, on: seen)
+            }
+        }
+        try net.chain.audit()
+    }
+
+    /// Searches with all moves, across voting and unbonding periods.
+    func search(days: UInt64) throws {
         let end = net.now.advanced(by: days * Milliseconds.day)
         while net.now < end {
-            let seen = try observe(act(as: dice.pick(Self.honest), on: Observation()))
-            let account = dice.pick(Self.hostile)
-            for _ in 0..<dice.below(5) { try act(as: account, on: seen) }
+            let (holder, account) = (dice.pick(Self.honest), dice.pick(Self.hostile))
+            let seen = try observe(play(habitualMove(of: holder), as: holder))
+            for _ in 0..<dice.below(5) {
+                try play(habitualMove(of: account), as: account, on: seen)
+            }
         }
         try net.chain.audit()
     }
@@ -81,18 +98,23 @@ final class ReactiveAdversary {
         return seen
     }
 
-    /// An account keeps to a few random moves for a while (swarm testing). Drawn uniformly, moves
+    /// An account votes and keeps to a few other moves for a while (swarm testing). Drawn uniformly, moves
     /// would undo each other long before an unbonding period ends.
+    private func habitualMove(of account: Address) -> Move {
+        if habits[account] == nil || dice.oneIn(12) {
+            habits[account] = [.vote] + Move.allCases.filter { _ in dice.oneIn(2) }
+        }
+        return dice.usually(habits[account] ?? []) ?? dice.pick(Move.allCases)
+    }
+
     @discardableResult
-    private func act(as account: Address, on seen: Observation) throws -> [Event] {
+    private func play(_ move: Move, as account: Address, on seen: Observation = Observation())
+        throws -> [Event]
+    {
         if net.chain.head.height.advanced(by: 1) == net.chain.instance.boundary {
             try append([])
             honestExits = []
         }
-        if habits[account] == nil || dice.oneIn(12) {
-            habits[account] = Move.allCases.filter { _ in dice.oneIn(2) }
-        }
-        let move = dice.usually(habits[account] ?? []) ?? dice.pick(Move.allCases)
         let actions = try actions(for: move, of: account, seen)
         guard !actions.isEmpty else { return [] }
         let executed = try append([net.chain.signed(net.chain.transaction(actions, from: account))])
@@ -105,7 +127,7 @@ final class ReactiveAdversary {
     @discardableResult
     private func append(_ transactions: [SignedTransaction]) throws -> ExecutedBlock {
         let executed = try net.chain.append(transactions, after: Milliseconds.hour)
-        findings += monitor.check(executed, of: net.chain).map {
+        findings += monitor.check(executed).map {
             Finding(
                 violation: $0, height: net.chain.head.height,
                 followsHonestExit: $0.validator.map(honestExits.contains) ?? false)

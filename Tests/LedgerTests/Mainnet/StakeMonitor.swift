@@ -31,7 +31,9 @@ struct StakeMonitor {
     private static let tolerance: UInt64 = 1_000
 
     private let accounts: [Address]
-    private var chain: AuditedChain
+    private let net: Mainnet
+    /// Each validator's counted stake before the block. A copy of the chain would be far slower.
+    private var before: [Address: UInt64] = [:]
     /// An upper bound on the counted stake of each account, by validator.
     private var owned: [Address: [Address: UInt64]] = [:]
     private var epochEnds: [Epoch: Timestamp] = [:]
@@ -39,20 +41,23 @@ struct StakeMonitor {
     private var representatives: [Address: [(since: Height, list: RepresentativeList)]] = [:]
     private var claimedRewards: [Address: UInt64] = [:]
 
+    private var chain: AuditedChain { net.chain }
+    private var totalBefore: UInt64 { before.values.reduce(0, +) }
+
     /// All genesis stake is counted.
-    init(atGenesis chain: AuditedChain, accounts: [Address]) {
-        (self.chain, self.accounts, epochStart) = (chain, accounts, chain.head.timestamp)
+    init(atGenesis net: Mainnet, accounts: [Address]) {
+        (self.net, self.accounts, epochStart) = (net, accounts, net.now)
+        recordCountedStake()
         for account in accounts { owned[account] = bonded(by: account) }
     }
 
     /// A block must have one transaction at most, and an epoch's last block none, so that every
     /// change has one cause. An account must name the same representatives for all topics.
-    mutating func check(_ executed: ExecutedBlock, of next: AuditedChain) -> [Violation] {
-        let before = chain
-        chain = next
-        if chain.head.height == before.instance.boundary {
+    mutating func check(_ executed: ExecutedBlock) -> [Violation] {
+        defer { recordCountedStake() }
+        if chain.head.height == chain.instance.base.height {
             let open = GovernanceQueries.proposals(status: .voting, limit: 100, over: chain.state)
-            return checkElection(after: before) + open.flatMap { checkBallots(on: $0.proposal) }
+            return checkElection() + open.flatMap { checkBallots(on: $0.proposal) }
         }
         guard let transaction = executed.block.body.transactions.first?.transaction else {
             return []
@@ -66,18 +71,20 @@ struct StakeMonitor {
         for case .staking(.rewardsClaimed(let account, _, let amount)) in executed.events {
             claimedRewards[account, default: 0] += amount.value
         }
-        return checkTransaction(of: transaction.sender, after: before)
+        return checkTransaction(of: transaction.sender)
     }
 
     // MARK: Counted stake
 
-    private mutating func checkTransaction(of sender: Address, after before: AuditedChain)
-        -> [Violation]
-    {
+    private mutating func recordCountedStake() {
+        for validator in Community.operators { before[validator] = chain.counted(with: validator) }
+    }
+
+    private mutating func checkTransaction(of sender: Address) -> [Violation] {
         var violations: [Violation] = []
         let stake = bonded(by: sender)
         for validator in Community.operators {
-            let old = before.counted(with: validator)
+            let old = before[validator] ?? 0
             let available = chain.counted(with: validator) + (owned[sender]?[validator] ?? 0)
             if old > available + Self.tolerance {
                 violations.append(
@@ -85,24 +92,24 @@ struct StakeMonitor {
             }
             owned[sender]?[validator] = min(available - min(available, old), stake[validator] ?? 0)
         }
-        if chain.totalCounted > before.totalCounted {
+        if chain.totalCounted > totalBefore {
             violations.append(Violation(property: .ownership, account: sender))
         }
         return violations
     }
 
-    private mutating func checkElection(after before: AuditedChain) -> [Violation] {
+    private mutating func checkElection() -> [Violation] {
         let elapsed = min(chain.head.timestamp.value - epochStart.value, 6 * Milliseconds.hour)
         let allowance = UInt64(
-            UInt128(before.totalCounted) * UInt128(elapsed) / UInt128(10 * Milliseconds.day))
+            UInt128(totalBefore) * UInt128(elapsed) / UInt128(10 * Milliseconds.day))
         epochStart = chain.head.timestamp
-        epochEnds[before.instance.epoch] = epochStart
+        epochEnds[chain.instance.epoch.lowered(by: 1)] = epochStart
         let stakes = accounts.map(bonded)
         var violations: [Violation] = []
         var activated: UInt64 = 0
         for validator in Community.operators {
             let held = accounts.reduce(0) { $0 + (owned[$1]?[validator] ?? 0) }
-            let kept = min(held, before.counted(with: validator))
+            let kept = min(held, before[validator] ?? 0)
             let counted = chain.counted(with: validator)
             if counted + Self.tolerance < kept {
                 violations.append(Violation(property: .retention, validator: validator))
