@@ -36,7 +36,7 @@ import Testing
     @Test(
         arguments: versions,
         [
-            Decision.setting(.warmUp, to: 0), .setting(.maxValidators, to: 30),
+            Decision.setting(.warmUp, to: 12 * Milliseconds.hour), .setting(.maxValidators, to: 30),
         ])
     func `founders cannot change the rules before new stake votes`(
         revision: Revision, change: Decision

@@ -173,7 +173,11 @@ final class Mainnet {
 
     /// The vote and the timelock take 21 days. Call `activate` to finish them.
     func approveUpgrade() throws -> ProposalID {
-        try approve(.upgrade(UpgradePlan(name: "next", version: Revision.newest.version)))
+        // Versions 1 and 2 need a window of epochs.
+        let plan = UpgradePlan(
+            name: "next", version: Revision.newest.version, firstEpoch: .zero, lastEpoch: Epoch(900)
+        )
+        return try approve(.upgrade(plan))
     }
 
     /// Stops at the first block of the newest version, less than a minute after the execution.
