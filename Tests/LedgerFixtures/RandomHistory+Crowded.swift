@@ -70,9 +70,10 @@ extension RandomHistory {
         let plan = UpgradePlan(
             name: "next", version: Revision.newest.version, firstEpoch: first,
             lastEpoch: first.advanced(by: 100))
+        let kind = try? GovernanceQueries.classify([.upgrade(plan)], over: chain.state)
         let draft = ProposalDraft(
             title: "t", body: "", decisions: [.upgrade(plan)],
-            deposit: Amount(10_000 * Community.token))
+            deposit: kind?.requiredDeposit ?? .zero)
         let richest = Community.accounts.max {
             Queries.balance(of: $0, over: chain.state) < Queries.balance(of: $1, over: chain.state)
         }
