@@ -353,10 +353,9 @@ public enum Sentences {
             The reason has {characters} characters; at most 280 are allowed.
             - Shorten the reason.
         gov.no_power
-            The account {account} has no voting power here: it had none at height {snapshot}, or
-            that power no longer counts.
-            - New stake counts only after its warm-up, and petitions count only your own stake.
-            From protocol version 4, stake must also stay locked until the vote or timelock ends.
+            The account {account} has no voting power on this proposal (snapshot: block {snapshot}).
+            - New stake and vote delegations count only in votes that open after their warm-up.
+            If you have unbonded: stake may have to stay locked until the deadline.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.

@@ -31,7 +31,7 @@ public struct EarlyVoteJSON: Codable, Sendable {
     /// The same facts for people.
     public let message: String
 
-    public init(_ view: EarlyVoteView, _ chain: ChainDescription) {
+    public init(_ view: EarlyVoteView, on proposal: ProposalView, _ revision: Revision) {
         let count = view.openInvitations
         openInvitations = Number(UInt64(count))
         (supply, ineligible) = (view.supply, view.ineligible)
@@ -43,8 +43,16 @@ public struct EarlyVoteJSON: Codable, Sendable {
             case EarlyVoteView.invitationsMax: "At least \(count) invitations are"
             default: "\(count) invitations are"
             }
+        let isOver = proposal.proposal.status.isFinal
+        let extendsDelay = (proposal.content?.decisions ?? []).contains {
+            guard case .pause(let pause) = $0 else { return false }
+            return [.transfers, .staking, .streams].contains(pause.module)
+        }
         message =
-            "This is an early vote on a new chain: \(percent)% of the supply outside the treasury "
-            + "(\(chain.amountText(ineligible))) has no say in it. \(invitations) still open."
+            "Because the chain \(isOver ? "was" : "is") new, \(percent)% of the supply outside the "
+            + "treasury \(isOver ? "had" : "has") no say in this vote. \(invitations) still open."
+            + (extendsDelay && revision.suspendsOpeningDelay && !isOver
+                ? " The pause would also postpone every vote that waits for the opening delay."
+                : "")
     }
 }

@@ -38,12 +38,19 @@ extension Handlers {
         let point = await point(of: status)
         let state = await node.state()
         let early = try request.query.integer("proposal").flatMap {
-            GovernanceQueries.earlyVote(
-                on: try proposal(ProposalID($0), over: state), at: point, over: state)
+            earlyVote(on: try proposal(ProposalID($0), over: state), at: point, over: state)
         }
         return OpeningDelayJSON(
             GovernanceQueries.openingDelay(at: point, over: state),
-            earlyVote: early.map { EarlyVoteJSON($0, node.chain) }, DeadlineDates(after: status))
+            earlyVote: early, DeadlineDates(after: status))
+    }
+
+    func earlyVote(on proposal: ProposalView, at point: ChainPoint, over state: some StateReader)
+        -> EarlyVoteJSON?
+    {
+        GovernanceQueries.earlyVote(on: proposal, at: point, over: state).map {
+            EarlyVoteJSON($0, on: proposal, Rules(over: state).revision)
+        }
     }
 
     /// How a proposal stands: its tally, its time line, and what it would do.

@@ -45,8 +45,8 @@ extension Handlers {
         guard !proposals.isEmpty else { return [] }
         let point = await point(of: await node.status())
         for proposal in proposals {
-            if let view = GovernanceQueries.earlyVote(on: proposal, at: point, over: state) {
-                return [EarlyVoteJSON(view, node.chain).message]
+            if let early = earlyVote(on: proposal, at: point, over: state) {
+                return [early.message]
             }
         }
         return []

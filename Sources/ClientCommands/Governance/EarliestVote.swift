@@ -37,9 +37,13 @@ struct EarliestVote {
     }
 
     init(_ client: Client, _ chain: ChainInfo, for proposal: ProposalJSON) async throws {
-        let isPending = proposal.status == .draft || proposal.status == .deposit
-        try await self.init(
-            client, chain, escrows: isPending ? Self.escrows(of: proposal) : [], id: proposal.id)
+        guard proposal.status == .draft || proposal.status == .deposit else {
+            // Only the warning is left, which is not worth failing for.
+            self =
+                (try? await Self(client.trusting, chain, escrows: [], id: proposal.id)) ?? Self.none
+            return
+        }
+        self = try await Self(client, chain, escrows: Self.escrows(of: proposal), id: proposal.id)
     }
 
     /// - Parameter escrows: whose return may be asked for.

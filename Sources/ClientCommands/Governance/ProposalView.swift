@@ -140,7 +140,7 @@ struct ProposalView {
         lines += actionLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
-        if let warning = earliest.warning { lines.append("warning   " + warning) }
+        if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
         lines += petitionLines(proposal.petitions)
         if proposal.status == .queued, let failure = proposal.failure {
             lines.append(

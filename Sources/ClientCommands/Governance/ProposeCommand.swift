@@ -278,8 +278,11 @@ extension ParameterChange {
     private static func check(
         _ value: ParameterValue, of id: ParameterID, _ chain: ChainInfo
     ) throws {
-        let (least, most) = chain.bounds(of: id)
+        var (least, most) = chain.bounds(of: id)
         guard value.isBelow(least) || most.isBelow(value) else { return }
+        if let listed = chain.listedParameters.first(where: { $0.name == id.name }) {
+            (least, most) = (listed.min.value, listed.max.value)
+        }
         throw CommandError(
             "gov.parameter_invalid",
             "\(id.name) `\(chain.text(value, of: id))` is outside the range "

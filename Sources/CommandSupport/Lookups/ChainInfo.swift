@@ -14,6 +14,8 @@ package final class ChainInfo: Sendable {
     package let symbol: String
     package let decimals: UInt8
     package let parameters: Parameters
+    /// As the node lists them, with the range that a proposal may set.
+    package let listedParameters: [ParameterJSON]
     /// For telling actions as a node would.
     package let description: ChainDescription
 
@@ -40,6 +42,7 @@ package final class ChainInfo: Sendable {
             chainID: chainID, genesisHash: genesisHash, kind: answer.kind, addressPrefix: prefix,
             symbol: symbol, decimals: decimals, genesisTime: answer.genesisTimeMs,
             validatorCount: 0)
+        listedParameters = answer.parameters
         var parameters = Parameters(kind: kind, decimals: decimals)
         // A parameter that only a newer node knows means nothing to this client.
         for item in answer.parameters {

@@ -33,7 +33,11 @@ class OpeningDelayTests(ProxyTestCase):
         text = review(net, "gov propose param staking.minDelegation=3alt --from grace")
         self.assertIn("a new chain waits", text)
         self.assertIn("needs its full quorum", text)
-        self.assertNotIn("early vote", text)
+        self.assertNotIn("no say", text)
+
+    def test_a_pause_says_whether_it_extends_the_delay(self) -> None:
+        self.assertIn("also postpone", review(net, "gov propose pause staking 1d --from grace"))
+        self.assertNotIn("also postpone", review(net, "gov propose pause assets 1d --from grace"))
 
     def test_the_delay_is_computed_for_a_node_without_the_route(self) -> None:
         def respond(request: Request) -> None:

@@ -120,7 +120,7 @@ test('a deposit claim says what was lost', async () => {
 
 test('unbonding has an estimated date, keeps earlier votes and risks everything', async () => {
   const { terms, after } = await deeds.leave({ validator: address });
-  assert.match(fullText([terms, after]), /on about .*still counts in votes.*lose all of it/);
+  assert.match(fullText([terms, after]), /around .*still counts in votes.*lose all of it/);
 });
 
 test('stake is safe from a thief only for the unbonding period', () => {

@@ -164,7 +164,7 @@ async function risks(validator) {
   const staking = await get('staking');
   const cut = chain.parameter('staking.equivocationCut');
   return {
-    free: html`about ${time(staking.exit.free.atMs)}`,
+    free: html`around ${time(staking.exit.free.atMs)}`,
     counts: date(staking.nextElection.expected.atMs),
     risk: ['Slashing risk', `If ${whoText(validator)} double-signs, or an earlier offence is proven,
       at least ${ratioPercent(cut)} of this stake is slashed. The loss grows with the offenders’
@@ -181,7 +181,7 @@ export async function delegate({ validator, amount: text }) {
     terms: [['Validator', inFull(validator)], ['Rewards', html`Start with the election at about
       <b>${counts}</b>`, `This stake counts in ${await futureVotes()}.`]],
     after: [['Unbonding', 'Start at any time',
-      html`Stake unbonded now would be available on ${free}.`],
+      html`Stake unbonded now would be available ${free}.`],
       risk],
     action: { type: 'delegate', validator, amount },
     command: `stake delegate ${named(validator)} ${sumOf(amount)}`, done: 'Stake delegated',
@@ -194,7 +194,7 @@ export async function leave(query) {
   return {
     title: `Unbond from ${whoText(query.validator)}`,
     lead: `Amount: ${amount === 'all' ? 'all stake' : chain.exact(amount)}.`,
-    terms: [['Available', html`on <b>${free}</b>`, whileUnbonding()]],
+    terms: [['Available', bold(free), whileUnbonding()]],
     after: [['Reversible', 'Until unbonding ends, you can rebond the stake from your wallet.'], risk],
     action: { type: 'undelegate', from: place(query), amount },
     command: `stake undelegate ${named(query.validator)} ${sumOf(amount)}`,

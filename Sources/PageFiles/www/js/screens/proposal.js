@@ -415,7 +415,7 @@ export function view(page) {
   return html`<div class="two">
     <div class="main">${top(data)}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
-      ${data.opening?.early && caution('care', 'Early vote', sure(null, data.opening.early))}
+      ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${effect(data)}${data.upgrades?.map(upgradePreview)}
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}
       ${outcome(page)}
