@@ -228,7 +228,7 @@ extension AttackCostsTests {
         let net = try Mainnet.young(revision)
         let proposals = try [
             ("Open a poll", net.propose([])),
-            ("Open a param or protocol vote", net.propose([.setting(.minDelegation, to: 2)])),
+            ("Open a param or protocol vote", net.propose([.setting(.byteDeposit, to: 200)])),
             ("Open a param or protocol vote", net.propose([Self.upgrade])),
         ]
         for (attack, id) in proposals {
