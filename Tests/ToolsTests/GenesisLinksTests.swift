@@ -34,10 +34,12 @@ import Testing
         return "ok"
     }
 
-    private func load(_ rows: [String], _ flags: String...) throws -> String {
+    private func load(
+        _ rows: [String], _ flags: String..., header: String = "name,email,address,amount"
+    ) throws -> String {
         let path = directory + "/members.csv"
         try GenesisFile.write(
-            (["name,email,address,amount"] + rows).joined(separator: "\n"), to: path)
+            ([header] + rows).joined(separator: "\n"), to: path)
         return try run(["add-accounts", path, "--home", directory] + flags)
     }
 
@@ -63,7 +65,22 @@ import Testing
         #expect(try load([yan, zoe], "--replace") == "ok" && draft == genesis)
         // As after a crash between the two writes.
         try GenesisFile.write(GenesisSample.genesis, to: draftPath)
-        #expect(try load([zoe, yan]) == "ok" && draft == genesis)
+        #expect(try load([zoe, yan]) == "file.exists")
+        #expect(try load([zoe, yan], "--replace") == "ok" && draft == genesis)
+    }
+
+    @Test func `a repeated import keeps the expiry`() throws {
+        #expect(try load([zoe], "--expires", "180d") == "ok")
+        #expect(try load([zoe], "--replace") == "ok")
+        #expect(try draft.invitations.map(\.lifetime) == [180 * Milliseconds.day])
+    }
+
+    @Test func `people who would not be recognised again are not invited`() throws {
+        #expect(try load(["1,,100", "2,,100"], header: "No,address,amount") == "list.invalid")
+        #expect(try load([zoe]) == "ok")
+        #expect(try load([yan], header: "Full name,E-mail,address,amount") == "list.invalid")
+        #expect(try load([yan + ",Oslo"], header: "name,email,address,amount,city") == "ok")
+        #expect(try draft.invitations.count == 2)
     }
 
     @Test func `corrections fund nobody twice and lose no secret`() throws {

@@ -71,9 +71,15 @@ extension GenesisCommand {
         /// Only the coordinator has the links file, so its absence is no fault.
         private func warnOfOutdatedLinks(_ genesis: Genesis) {
             let path = GenesisLinks.defaultPath(beside: options.genesis)
-            guard !genesis.invitations.isEmpty, !options.quiet,
-                (try? GenesisLinks(path: path, of: genesis))?.isOutdated(for: genesis) == true
-            else { return }
+            guard !genesis.invitations.isEmpty, !options.quiet else { return }
+            guard let links = try? GenesisLinks(path: path, of: genesis),
+                links.missingCount(in: genesis) == 0
+            else {
+                return Console.note(
+                    "note: \(path) is missing or incomplete. If you are the coordinator, confirm "
+                        + "with `althing genesis links` before launch that you have every link")
+            }
+            guard links.isOutdated(for: genesis) else { return }
             Console.note(
                 "warning: the links in \(path) have an earlier genesis hash; update them with "
                     + Shell.command(["genesis", "links", "--page", "URL"] + options.flag))

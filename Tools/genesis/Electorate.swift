@@ -42,9 +42,11 @@ struct Electorate {
     }
 
     var unstakedSummary: String {
+        let held = (Array(stake.values) + [unstaked]).clampedSum.value
         let share = PercentText.print(unstaked.value, of: genesis.supply?.value ?? 0)
         return "\(genesis.print(unstaked)) outside the treasury cannot vote yet: "
-            + "\(share) of the supply"
+            + "\(share) of the supply, or \(PercentText.print(unstaked.value, of: held)) without "
+            + "the treasury"
     }
 
     var summary: String {

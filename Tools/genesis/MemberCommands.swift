@@ -71,6 +71,7 @@ extension GenesisCommand {
             let members = try members(in: list, genesis)
             let guests = try guests(in: list, genesis)
             let reserve = guests.map(\.amount).clampedSum
+            let lifetime = try lifetime(in: genesis)
             var links = try linksFile(for: guests, genesis)
             var notes =
                 try links.map { try removeInvitations(of: guests, list, $0, in: &genesis) } ?? []
@@ -94,8 +95,8 @@ extension GenesisCommand {
                 lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
             } else if !guests.isEmpty {
                 try checkArePeople(guests, beside: members.map(\.total), in: list)
-                links?.invite(guests, lifetime: try lifetime(), in: &genesis)
-                lines += invitationSummary(of: guests, genesis)
+                links?.invite(guests, lifetime: lifetime, in: &genesis)
+                lines += invitationSummary(of: guests, lifetime: lifetime, genesis)
             }
             if !guests.isEmpty {
                 notes.append("warning: " + Electorate.invitedMembersWait(genesis))

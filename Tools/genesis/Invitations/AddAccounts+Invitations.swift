@@ -35,7 +35,9 @@ extension GenesisCommand.AddAccounts {
         let secondLargest = amounts.dropLast().last ?? .zero
         let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
         _ = try list.map(Array(zip(rows, guests)), row: \.0) { _, guest in
-            guard members.isEmpty || !guest.person.isEmpty else {
+            // Nameless rows are matched in order, so nothing else may identify them.
+            let isInterchangeable = members.isEmpty && guest.cells.allSatisfy(\.text.isEmpty)
+            guard isInterchangeable || !guest.person.isEmpty else {
                 throw ListProblem(
                     "no address; add a name or e-mail address to invite, or pass --skip-missing")
             }
@@ -48,7 +50,11 @@ extension GenesisCommand.AddAccounts {
         }
     }
 
-    func lifetime() throws -> UInt64 {
+    /// Without `--expires`, a repeated import keeps the lifetime of the draft's invitations.
+    func lifetime(in genesis: Genesis) throws -> UInt64 {
+        if expires == nil, let earlier = genesis.invitations.map(\.lifetime).max() {
+            return earlier
+        }
         let lifetime = try PeriodText.parse(expires ?? "90d", "--expires")
         guard (1...Invitation.lifetimeMax).contains(lifetime) else {
             throw ValidationError("--expires must be above 0 and at most 180d")
@@ -71,6 +77,17 @@ extension GenesisCommand.AddAccounts {
                 hint: "restore the file, or pass it to --links. To replace lost links, import the "
                     + "whole list with --replace --remove-unlisted", exit: .notFound)
         }
+        let leftovers = inviter == nil ? file.leftoverCount(for: guests, in: genesis) : 0
+        guard leftovers > 0 else { return file }
+        // Links that were shared in a rehearsal must not redeem real funds.
+        guard replace else {
+            throw CommandError(
+                "file.exists",
+                "\(file.path) has links for \(leftovers) of these people that are not in the draft",
+                hint: "for a new chain, choose another file with --links. To reuse their secrets, "
+                    + "as after an interrupted import, pass --replace", exit: .refused)
+        }
+        Console.note("warning: reusing \(leftovers) of the earlier secrets in \(file.path)")
         return file
     }
 
@@ -100,11 +117,12 @@ extension GenesisCommand.AddAccounts {
         return others.map { "removed " + $0 }
     }
 
-    func invitationSummary(of guests: [Guest], _ genesis: Genesis) -> [String] {
+    func invitationSummary(of guests: [Guest], lifetime: UInt64, _ genesis: Genesis) -> [String] {
         let amounts = guests.map(\.amount)
         let total =
             "invited   \(genesis.print(amounts.clampedSum)) for \(guests.count) "
-            + (guests.count == 1 ? "row" : "rows") + " without an address"
+            + (guests.count == 1 ? "row" : "rows") + " without an address, "
+            + "valid for at least \(DurationText.print(lifetime))"
         let flags = options.flag + (links.map { ["--links", $0] } ?? [])
         let next = Shell.command(["genesis", "links", "--page", "URL"] + flags)
         return [total] + amounts.extremes(genesis.print)

@@ -52,9 +52,16 @@ struct GenesisLinks {
         }.map(\.element)
     }
 
+    /// How many guests have a link that is not in the draft, as after an interrupted import.
+    func leftoverCount(for guests: [Guest], in genesis: Genesis) -> Int {
+        let keys = Set(genesis.invitations.map(\.key))
+        return file.positions(of: guests).compactMap(\.self)
+            .count { !keys.contains(file.entries[$0].key) }
+    }
+
     /// Whom each of the draft's invitations is for, and its amount.
     func descriptions(in genesis: Genesis) -> [String] {
-        let labels = Dictionary(file.entries.map { ($0.key, printable($0.label)) }) { $1 }
+        let labels = Dictionary(file.entries.map { ($0.key, $0.labelWithEmail) }) { $1 }
         return genesis.invitations.map {
             "the invitation of \(labels[$0.key] ?? $0.key.hex) with \(genesis.print($0.amount))"
         }
@@ -110,7 +117,7 @@ struct GenesisLinks {
         if !unfunded.isEmpty {
             lines.append(
                 "do not send these links, which are not in the genesis and have the amount 0: "
-                    + LinksFile.names(of: unfunded))
+                    + LinksFile.names(of: unfunded, withEmail: true))
         }
         if missing < keys.count {
             lines.append(

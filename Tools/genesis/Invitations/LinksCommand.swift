@@ -50,7 +50,9 @@ extension GenesisCommand {
             guard count > 0 else {
                 throw CommandError(
                     "genesis.links_missing", "found no links of this genesis in \(file.path)",
-                    hint: "pass the file from `genesis add-accounts` to --links", exit: .notFound)
+                    hint: "pass the file from `genesis add-accounts` to --links. If it is lost, "
+                        + "import the whole list with --replace --remove-unlisted before launch",
+                    exit: .notFound)
             }
             try file.save(for: genesis, page: page, checkpoint: trusted)
             file.warnings(for: genesis).forEach(Console.note)

@@ -16,11 +16,17 @@ package struct LinksFile {
         /// The link's key, which is slow to derive.
         package fileprivate(set) var key: PublicKey
         var cells: [String]
+
+        /// Tells apart two rows with one name, as after a corrected e-mail address.
+        var labelWithEmail: String {
+            printable(person.contains("@") && !label.contains("@") ? "\(label) <\(person)>" : label)
+        }
     }
 
     package let path: String
     package private(set) var entries: [Entry] = []
     private var titles: [String]
+    private var hasNewColumns = false
 
     /// A file that does not exist yet.
     package init(path: String, titles: [String]) {
@@ -90,8 +96,9 @@ package struct LinksFile {
     }
 
     /// The first 20 labels, for a message.
-    package static func names(of entries: [Entry]) -> String {
-        entries.prefix(20).map { printable($0.label) }.joined(separator: ", ")
+    package static func names(of entries: [Entry], withEmail: Bool = false) -> String {
+        entries.prefix(20).map { withEmail ? $0.labelWithEmail : printable($0.label) }.joined(
+            separator: ", ")
             + (entries.count > 20 ? ", …" : "")
     }
 
@@ -102,7 +109,10 @@ package struct LinksFile {
         for (title, cell) in guest.cells + [("link", link.text)] {
             // Titles can repeat, and the list may have gained a column.
             let column = titles.indices.first { titles[$0] == title && !written.contains($0) }
-            if column == nil { titles.append(title) }
+            if column == nil {
+                titles.append(title)
+                hasNewColumns = true
+            }
             written.insert(column ?? titles.count - 1)
             set(cell, column: column ?? titles.count - 1, of: entries.count - 1)
         }
@@ -130,10 +140,22 @@ package struct LinksFile {
         let rows = entries.map { $0.cells + titles.dropFirst($0.cells.count).map { _ in "" } }
         // The byte order mark makes Excel read names as UTF-8.
         let text = "\u{FEFF}" + ([titles] + rows).map { DelimitedText.line($0) + "\n" }.joined()
+        if hasNewColumns { try checkPeople(in: String(text.unicodeScalars.dropFirst())) }
         do {
             try PrivateFile.replace(path, bytes: Array(text.utf8))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
+        }
+    }
+
+    /// Someone who is not recognised when the file is read again would be funded twice.
+    private func checkPeople(in text: String) throws {
+        let people = (try? Self.table(text)).map { $0.body.map($0.person) }
+        guard people == entries.map(\.person) else {
+            throw CommandError(
+                "list.invalid", "the list's name or e-mail columns differ from those of \(path)",
+                hint: "give them the same titles as in that file; nothing was changed", exit: .usage
+            )
         }
     }
 }
