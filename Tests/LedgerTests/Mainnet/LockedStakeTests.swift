@@ -128,7 +128,7 @@ import Testing
         #expect(try net.proposal(id).vote?.tally.no == 0)
     }
 
-    @Test func `dust in many lots does not lower a representative's priority`() throws {
+    @Test func `a representative with many sources is ranked by the first of them`() throws {
         let net = try Mainnet(age: 0)
         try delegateVotes(of: alice, to: bob, net)
         for (index, owner) in Community.accounts[...5].enumerated() {
@@ -136,7 +136,7 @@ import Testing
             for source in [1, 2, 3].map({ Community.operators[(index + $0) % 6] }) {
                 for target in Community.operators.filter({ $0 != source }).prefix(4) {
                     try net.send(
-                        .staking(.delegate(validator: source, amount: .whole(2))), from: owner)
+                        .staking(.delegate(validator: source, amount: .whole(1_000))), from: owner)
                     try net.send(
                         .staking(.redelegate(from: .pool(source), to: target, amount: .all)),
                         from: owner)
@@ -150,7 +150,7 @@ import Testing
             [try net.ballot(on: net.propose([amendment]))], from: bob)
         let state = net.chain.state
         let power = Ledger.firstBallotPower(of: ballot, Rules(over: state), over: state)
-        #expect(power >= 800_000 * Community.token)
+        #expect((164_000...175_000).contains(power / Community.token))
     }
 
     @Test func `a ranking is capped like any ballot`() throws {

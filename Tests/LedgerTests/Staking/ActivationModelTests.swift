@@ -45,13 +45,13 @@ private final class ActivationModel {
     }
 
     private let net: Mainnet
-    private var values: [Position: Double] = [:]
-    private var counted: [Position: Double] = [:]
+    private var values: [Position: Int128] = [:]
+    private var counted: [Position: Int128] = [:]
     private(set) var merges = 0
     private(set) var slashedLots = 0
 
     init() throws {
-        net = try Mainnet(age: 0)
+        net = try Mainnet(age: 0) { try $0.parameters.set(.general(.exitPeriod), to: .integer(1)) }
         readValues()
         counted = values
     }
@@ -87,7 +87,7 @@ private final class ActivationModel {
         try endEpochIfDue()
         let (before, total) = (values, ledgerTotal)
         try append(action, by: account)
-        var left = 0.0
+        var left: Int128 = 0
         for (position, stake) in counted where position.account == account {
             counted[position] = values[position].map { min($0, stake) }
             left += stake - (counted[position] ?? 0)
@@ -140,12 +140,12 @@ private final class ActivationModel {
     }
 
     private func compare() throws {
-        // In base units: a ten-thousandth of a token.
-        let rounding = 100.0
+        // In base units: a thousandth of a token.
+        let rounding: Int128 = 1_000
         let state = net.state
         for position in values.keys {
             let found = CountedPosition(of: position.account, in: position.place, state)?.counted
-            try #require(abs(Double(found ?? .max) - counted[position, default: 0]) <= rounding)
+            try #require(abs(Int128(found ?? .max) - counted[position, default: 0]) <= rounding)
         }
         for validator in Community.operators {
             let sum = counted.filter { $0.key.place.validator == validator }.values.reduce(0, +)
@@ -153,10 +153,10 @@ private final class ActivationModel {
         }
     }
 
-    private var ledgerTotal: Double { Community.operators.map(ledgerCounted).reduce(0, +) }
+    private var ledgerTotal: Int128 { Community.operators.map(ledgerCounted).reduce(0, +) }
 
-    private func ledgerCounted(_ validator: Address) -> Double {
-        Double(CountedStake.counted(of: validator, in: net.state))
+    private func ledgerCounted(_ validator: Address) -> Int128 {
+        Int128(CountedStake.counted(of: validator, in: net.state))
     }
 
     private func holdings(of account: Address) -> [StakeHolding] {
@@ -170,7 +170,7 @@ private final class ActivationModel {
         for account in Community.accounts {
             for case .place(let place) in holdings(of: account) {
                 let value = Staking.value(of: account, in: .place(place), state)
-                if value > 0 { values[Position(account: account, place: place)] = Double(value) }
+                if value > 0 { values[Position(account: account, place: place)] = Int128(value) }
             }
         }
     }
