@@ -146,8 +146,9 @@ import Testing
         }
         try net.wait(days: 2)
         try #require(net.state.entries(in: .lots, limit: .max).count > 64)
-        let ballot = net.chain.transaction(
+        var ballot = net.chain.transaction(
             [try net.ballot(on: net.propose([amendment]))], from: bob)
+        ballot.gasLimit = 2_000_000
         let state = net.chain.state
         let power = Ledger.firstBallotPower(of: ballot, Rules(over: state), over: state)
         #expect((164_000...175_000).contains(power / Community.token))

@@ -98,8 +98,8 @@ final class ReactiveAdversary {
         return seen
     }
 
-    /// An account votes and keeps to a few other moves for a while (swarm testing). Drawn uniformly, moves
-    /// would undo each other long before an unbonding period ends.
+    /// An account votes and keeps to a few other moves for a while (swarm testing). Drawn
+    /// uniformly, moves would undo each other long before an unbonding period ends.
     private func habitualMove(of account: Address) -> Move {
         if habits[account] == nil || dice.oneIn(12) {
             habits[account] = [.vote] + Move.allCases.filter { _ in dice.oneIn(2) }

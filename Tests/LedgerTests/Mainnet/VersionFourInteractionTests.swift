@@ -124,8 +124,9 @@ import Testing
         let id = try net.submit(.of([[.payBob(1)], [.payBob(2)]]))
         try net.rank([1, 2, 3], on: id, by: [alice, validators[0]])
         try net.rank([2, 1, 3], on: id, by: [bob, validators[1]])
+        let before = power(of: alice, on: id, net)
         try slash(0, on: net)
-        #expect(power(of: alice, on: id, net) == 100)
+        #expect(power(of: alice, on: id, net) == before)
         try net.rank([1, 2, 3], on: id, by: [alice])
         let capped = power(of: alice, on: id, net)
         #expect((75...76).contains(capped))
@@ -159,7 +160,8 @@ import Testing
 
         #expect(power(of: bob, on: id, net) >= 100)
         try net.vote(.allYes, on: id, by: [bob])
-        #expect((40...45).contains(power(of: bob, on: id, net)))
+        let bonded = thousands(Staking.bonded(of: bob, in: net.state).value)
+        #expect(power(of: bob, on: id, net) == bonded && bonded < 50)
         #expect(try thousands(net.proposal(id).vote?.tally.yes ?? 0) == power(of: bob, on: id, net))
 
         let before = counted(of: alice, at: validators[3], net)

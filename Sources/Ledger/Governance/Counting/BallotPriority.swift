@@ -5,7 +5,7 @@ import StateTree
 // First ballots compete for reserved space by voting power, because a ballot that fails or expires
 // pays no fee (<doc:StateAndEncoding#Block-building>). This is policy, not consensus.
 extension Ledger {
-    /// Bounds the unpaid work on a representative. Pools come before lots, which are cheap to add.
+    /// Bounds the unpaid work on a representative, whose further lots and pools are ignored.
     private static let delegationSlotsMax = 64
 
     /// The voting power behind a transaction that a leader would try in the reserved block space,
