@@ -77,7 +77,8 @@ extension GenesisCommand {
             else {
                 return Console.note(
                     "note: \(path) is missing or incomplete. If you are the coordinator, confirm "
-                        + "with `althing genesis links` before launch that you have every link")
+                        + "before launch that you have every link, with "
+                        + "`althing genesis links --page URL`")
             }
             guard links.isOutdated(for: genesis) else { return }
             Console.note(

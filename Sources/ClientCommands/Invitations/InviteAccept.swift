@@ -112,7 +112,7 @@ extension InviteCommand {
         private static func wrongChainHint(for link: InvitationLink, _ chain: ChainInfo) -> String {
             let node = "pass --node \(link.page == "/" ? "URL" : printable(link.page))"
             guard link.funder == chain.text(ModuleID.treasury.address) else { return node }
-            return node + ", or ask the sender to update the link with `althing genesis links`"
+            return node + ", or ask the sender for a link with the final genesis hash"
         }
 
         /// Keeps a poll's deposit, 100 comments and the fees for several hundred votes liquid. Only
