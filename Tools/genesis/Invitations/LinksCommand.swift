@@ -41,7 +41,7 @@ extension GenesisCommand {
             guard !genesis.invitations.isEmpty else {
                 throw CommandError(
                     "genesis.no_invitations", "\(options.genesis) has no invitations",
-                    hint: "`althing genesis add-accounts` invites the rows without an address",
+                    hint: "`genesis add-accounts` invites the rows without an address",
                     exit: .notFound)
             }
             let file = try GenesisLinks(
