@@ -110,9 +110,19 @@ enum Received {
         }
         var found: [ReceivedTrace] = []
         let range = StateKeyRange.receivedTraces(of: representative, group)
-        var lower = range.lower
-        for _ in 0..<slotsMax {
-            guard let entry = state.firstEntry(from: lower, to: range.upper) else { break }
+        let firstPool = StateKey.representation(
+            .receivedTrace(
+                representative, group, slot: UInt16(ReceivedSlots.countOfEach), Height(.max))
+        ).bytes
+        // Pools come first: anyone can add dust lots, which must not use up `slotsMax`.
+        var spans = [(lower: firstPool, upper: range.upper), (lower: range.lower, upper: firstPool)]
+        var left = slotsMax
+        while left > 0, let span = spans.first {
+            guard let entry = state.firstEntry(from: span.lower, to: span.upper) else {
+                spans.removeFirst()
+                continue
+            }
+            left -= 1
             let slot = RepresentationKey.slot(entry.key)
             func past(_ height: Height) -> StateKey {
                 .representation(.receivedTrace(representative, group, slot: slot, height))
@@ -128,7 +138,7 @@ enum Received {
                 // What a slot had once is looked at as well.
                 try count(2)
             }
-            lower = past(.genesis).bytes + [0]
+            spans[0].lower = past(.genesis).bytes + [0]
         }
         return found
     }
