@@ -22,6 +22,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     case account(AccountAction)
     indirect case proposeWithDocuments(ProposalDraft, [Document])
     indirect case community(CommunityAction)
+    indirect case committee(CommitteeAction)
     /// What only a proposal decides: it has a place on the wire, so that a refusal can name it.
     case misplaced(Decision)
 
@@ -30,15 +31,19 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
     static let communityTag: UInt32 = 15
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
+        try self.init(from: &reader, mayOpenMotion: true)
+    }
+
+    init(from reader: inout ByteReader, mayOpenMotion: Bool) throws(DecodeError) {
         let tag = try reader.readULEB128()
         self =
             Decision.tags.contains(tag)
             ? .misplaced(try Decision(tag: tag, from: &reader))
-            : try Action(tag: tag, from: &reader)
+            : try Action(tag: tag, from: &reader, mayOpenMotion: mayOpenMotion)
     }
 
     /// One of an account, behind its tag.
-    init(tag: UInt32, from reader: inout ByteReader) throws(DecodeError) {
+    init(tag: UInt32, from reader: inout ByteReader, mayOpenMotion: Bool) throws(DecodeError) {
         switch tag {
         case 0:
             self = .transfer(
@@ -59,6 +64,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case Action.proposeWithDocumentsTag:
             self = .proposeWithDocuments(try reader.read(), try .read(from: &reader))
         case Action.communityTag: self = .community(try reader.read())
+        case 16: self = .committee(try CommitteeAction(from: &reader, mayOpenMotion: mayOpenMotion))
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -83,6 +89,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
             writer.write(Tag(Action.proposeWithDocumentsTag), draft)
             writer.writeList(documents)
         case .community(let action): writer.write(Tag(Action.communityTag), action)
+        case .committee(let action): writer.write(Tag(16), action)
         case .misplaced(let decision): writer.write(decision)
         }
     }
@@ -114,6 +121,7 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         case .account(let action): action.name
         case .proposeWithDocuments: "proposeWithDocuments"
         case .community(let action): action.name
+        case .committee(let action): action.name
         case .misplaced(let decision): decision.name
         }
     }
@@ -125,7 +133,9 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
             .claimStream, .representation, .executeProposal, .signPetition:
             .one
         case .contract, .token, .account: .two
-        case .community: .three
+        case .community: (proposalDraft?.decisions ?? []).map(\.revision).reduce(.three, max)
+        case .committee(.open(let content, _)): content.actions.map(\.revision).reduce(.four, max)
+        case .committee: .four
         case .submitProposal(let draft): draft.decisions.map(\.revision).max() ?? .one
         case .proposeWithDocuments(let draft, _):
             draft.decisions.map(\.revision).reduce(.two, max)

@@ -25,6 +25,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
     case pauseContract(Address, duration: UInt64)
     case resumeContract(Address)
     case community(CommunityDecision)
+    case committee(CommitteeDecision)
     /// What only an account asks for: it has a place on the wire, so that a refusal can name it.
     case misplaced(Action)
 
@@ -45,7 +46,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         self =
             Decision.tags.contains(tag)
             ? try Decision(tag: tag, from: &reader)
-            : .misplaced(try Action(tag: tag, from: &reader))
+            : .misplaced(try Action(tag: tag, from: &reader, mayOpenMotion: false))
     }
 
     /// One of a proposal, behind its tag.
@@ -67,6 +68,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case 46: self = try reader.read(Self.pauseContract)
         case 47: self = .resumeContract(try reader.read())
         case 48: self = .community(try reader.read())
+        case 49: self = .committee(try reader.read())
         default: throw .unknownTag(type: "Action", tag: UInt64(tag))
         }
     }
@@ -89,6 +91,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .pauseContract(let contract, let duration): writer.write(Tag(46), contract, duration)
         case .resumeContract(let contract): writer.write(Tag(47), contract)
         case .community(let decision): writer.write(Tag(48), decision)
+        case .committee(let decision): writer.write(Tag(49), decision)
         case .misplaced(let action): writer.write(action)
         }
     }
@@ -112,6 +115,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .pauseContract: "pauseContract"
         case .resumeContract: "resumeContract"
         case .community(let decision): decision.name
+        case .committee(let decision): decision.name
         case .misplaced(let action): action.name
         }
     }
@@ -127,6 +131,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .resume(let module): module.revision
         case .contract, .pauseContract, .resumeContract: .two
         case .community: .three
+        case .committee: .four
         case .misplaced(let action): action.revision
         }
     }

@@ -11,6 +11,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
     case token(TokenEvent)
     case account(AccountEvent)
     indirect case community(CommunityEvent)
+    indirect case committee(CommitteeEvent)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -25,6 +26,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case 49: self = .token(try reader.read())
         case 50: self = .account(try reader.read())
         case 51: self = .community(try reader.read())
+        case 52: self = .committee(try reader.read())
         case let tag:
             throw .unknownTag(type: "Event", tag: UInt64(tag))
         }
@@ -42,6 +44,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .token(let event): writer.write(Tag(49), event)
         case .account(let event): writer.write(Tag(50), event)
         case .community(let event): writer.write(Tag(51), event)
+        case .committee(let event): writer.write(Tag(52), event)
         }
     }
 
@@ -56,6 +59,7 @@ public enum Event: CanonicalCodable, Hashable, Sendable {
         case .token(let event): event.accounts
         case .account(let event): event.accounts
         case .community(let event): event.accounts
+        case .committee(let event): event.accounts
         }
     }
 }

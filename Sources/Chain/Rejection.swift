@@ -57,6 +57,7 @@ public indirect enum Rejection: Error, Hashable, Sendable {
     case asset(AssetRejection)
     case upgrade(UpgradeRejection)
     case community(CommunityRejection)
+    case committee(CommitteeRejection)
 
     // Contracts, and the tokens of users.
     case contract(ContractRejection)
@@ -148,6 +149,7 @@ extension Rejection {
         case .asset(let rejection): rejection.reason
         case .upgrade(let rejection): rejection.reason
         case .community(let rejection): rejection.reason
+        case .committee(let rejection): rejection.reason
         case .contract(let rejection): rejection.reason
         }
     }
@@ -174,6 +176,7 @@ extension Rejection {
         case .stream(let reason): reason.mayBeCuredByWaiting
         case .asset(let reason): reason.mayBeCuredByWaiting
         case .community(let reason): reason.mayBeCuredByWaiting
+        case .committee(let reason): reason.mayBeCuredByWaiting
         case .upgrade(let reason): reason.mayBeCuredByWaiting
         }
     }

@@ -113,6 +113,7 @@ public enum StateKey: Hashable, Sendable {
     case assets(AssetKey)
     case upgrades(UpgradeKey)
     case community(CommunityKey)
+    case committees(CommitteeKey)
 
     case contracts(ContractKey)
 
@@ -127,7 +128,8 @@ public enum StateKey: Hashable, Sendable {
             .staking
         case .lastProposal, .proposal, .proposalContent, .deposit, .ballot, .closing, .expiry,
             .execution, .waiting, .openCount, .proposalOfStatus, .depositsTotal, .proposals,
-            .representation, .pauses, .treasury, .streams, .assets, .upgrades, .community:
+            .representation, .pauses, .treasury, .streams, .assets, .upgrades, .community,
+            .committees:
             .governance
         case .contracts: .contracts
         }
@@ -169,6 +171,7 @@ public enum StateKey: Hashable, Sendable {
         case .assets(let key): key.write(into: &writer)
         case .upgrades(let key): key.write(into: &writer)
         case .community(let key): key.write(into: &writer)
+        case .committees(let key): key.write(into: &writer)
         case .contracts(let key): key.write(into: &writer)
         case .lastProposal: writer.kind(0)
         case .proposal(let id): writer.kind(1, id)
@@ -245,6 +248,10 @@ public struct StateKeyRange: Hashable, Sendable {
 
     public static func balances(of account: Address) -> StateKeyRange {
         StateKeyRange(.bank, kind: 0, account)
+    }
+
+    public static func recordDeposits(of account: Address) -> StateKeyRange {
+        StateKeyRange(.bank, kind: 4, account)
     }
 
     public static let allContents = StateKeyRange(.governance, kind: 2)

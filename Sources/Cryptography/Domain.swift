@@ -75,6 +75,12 @@ public enum Domain: String, CaseIterable, Sendable {
     case commentText = "alt.text.v1"
     case proposalRevision = "alt.revision.v1"
 
+    // Committees.
+    case committee = "alt.committee.v1"
+    case motion = "alt.motion.v1"
+    case motionPayments = "alt.payments.v1"
+    case candidates = "alt.nominees.v1"
+
     // A block hashes under these many thousands of times.
     private static let ofStateKeys = stateKey.computedWords
     private static let ofStateValues = stateValue.computedWords

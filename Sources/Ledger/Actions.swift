@@ -44,6 +44,7 @@ enum Actions {
         case .account(let action):
             try Custodies.perform(action, context, in: &state)
         case .community(let action): try perform(action, context, in: &state)
+        case .committee(let action): try Committees.perform(action, context, in: &state)
         case .misplaced(let decision): throw .notAnAccountAction(decision.name)
         }
     }

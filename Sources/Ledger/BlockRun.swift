@@ -13,6 +13,11 @@ struct ActionContext {
     var isGuarded = false
     /// The invitation whose key has signed the transaction.
     var invitation: InvitationID?
+    /// The member who executes the motion that this action belongs to.
+    var executor: Address?
+
+    /// Who pays balance deposits. A committee that manages a budget may have no tokens of its own.
+    var depositor: Address { executor ?? sender }
 }
 
 /// Where an action stands among all of its sender's. The address of what it creates follows from

@@ -19,6 +19,7 @@ enum BlockSteps {
         Debate.endDiscussions(at: context, rules: rules, in: &state)
         ManagedStreams.expire(at: context, in: &state)
         Invitations.expire(at: context, in: &state)
+        if rules.revision.hasCommittees { Motions.expire(at: context, in: &state) }
     }
 
     static func end(

@@ -27,6 +27,10 @@ public enum GasSchedule {
     static let furtherAction: UInt64 = 8_000
     /// For updating the sum that is delegated to a representative: up to three uncached records.
     static let delegatedSum: UInt64 = 15_000
+    /// For adding or removing the index entry of a committee's member.
+    static let membership: UInt64 = 15_000
+    /// For reading the rights of a member who has voted on a motion.
+    static let motionVote: UInt64 = 5_000
 
     /// For each record of the past that a vote, a petition or a claim reads: a search. In RocksDB
     /// it takes 2.0 µs where its block is hot, and 4.8 µs where it is only cached (measured, a
@@ -84,6 +88,7 @@ public enum GasSchedule {
         case .account(.setAuthority), .account(.recover), .account(.create): 40_000
         case .account(.stop), .account(.grant), .account(.revoke): 5_000
         case .community(let action): cost(of: action)
+        case .committee(let action): cost(of: action)
         case .misplaced(let decision): decision.rules.gas
         }
     }
@@ -98,6 +103,20 @@ public enum GasSchedule {
         case .castRanking: 30_000
         case .propose(let submission, _), .revise(_, let submission):
             cost(of: .submitProposal(submission.draft)) + 25_000 * UInt64(submission.options.count)
+        }
+    }
+
+    /// From `benchmark --only committees`. Opening a motion also pays for its expiry, and executing
+    /// one pays for each of its actions as it runs.
+    private static func cost(of action: CommitteeAction) -> UInt64 {
+        switch action {
+        case .create(_, let roster), .setMembers(let roster):
+            40_000 + search * UInt64(roster.members.count)
+        case .dissolve: 200_000
+        case .open(let content, _): 120_000 + 2_000 * UInt64(content.actions.count)
+        case .approve: 30_000
+        case .resign, .reject, .execute, .withdraw: 60_000
+        case .stand, .withdrawCandidacy, .castAllocation: 40_000
         }
     }
 

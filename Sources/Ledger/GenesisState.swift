@@ -71,6 +71,7 @@ private enum GenesisState {
         try writeStake(genesis, into: &state)
         try Vesting.writeGenesis(genesis, into: &state)
         try Invitations.writeGenesis(genesis, into: &state)
+        try Appointments.writeGenesis(genesis, into: &state)
         if !genesis.community.isEmpty {
             Profiles.store(genesis.community, of: ModuleAccounts.treasury, in: &state)
         }

@@ -87,7 +87,7 @@ public enum Invariants {
         }
         let storage = StorageDeposits.recount(in: state)
         violations += storage.miscounted.map { .usage($0) }
-        var owed = storage.held
+        var owed = storage.held + CommitteeDeposits.recount(in: state)
         for range in [StateKeyRange.balanceDeposits, .recordDeposits] {
             state.forEach(in: range) { _, value in
                 owed += UInt128(State.decode(value, as: Amount.self).value)

@@ -13,6 +13,8 @@ extension Ledger {
         case .castBallot(let cast): prefetchBallot(of: sender, on: cast.proposal, in: state)
         case .community(.castRanking(let cast)):
             prefetchBallot(of: sender, on: cast.proposal, in: state)
+        case .committee(.castAllocation(let cast)):
+            prefetchBallot(of: sender, on: cast.proposal, in: state)
         default: break
         }
     }

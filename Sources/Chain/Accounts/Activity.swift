@@ -30,7 +30,7 @@ extension Event {
         case .staking: .stake
         case .governance(.stream), .governance(.asset): .transfers
         case .governance, .community(.profileChanged), .community(.commented), .community(.revised),
-            .community(.optionWon):
+            .community(.optionWon), .committee:
             .votes
         case .community: .transfers
         }
@@ -47,7 +47,8 @@ extension Action {
         case .staking(.claim): .rewards
         case .staking: .stake
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .representation, .executeProposal, .signPetition, .proposeWithDocuments, .misplaced:
+            .representation, .executeProposal, .signPetition, .proposeWithDocuments, .committee,
+            .misplaced:
             .votes
         }
     }

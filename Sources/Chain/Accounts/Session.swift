@@ -143,12 +143,15 @@ extension Action {
     /// among it: contracts hold tokens of the account, and pay them to whom the caller names.
     public var permission: Session.Permission? {
         switch self {
-        case .castBallot, .signPetition, .community(.castRanking), .community(.comment): .vote
+        case .castBallot, .signPetition, .community(.castRanking), .community(.comment),
+            .committee(.castAllocation):
+            .vote
         case .claimStream, .claimDeposit, .staking(.claim), .staking(.claimReturn): .claim
         case .transfer: .pay
         case .staking(.delegate): .stake
         case .staking, .submitProposal, .proposeWithDocuments, .addDeposit, .cancelProposal,
-            .representation, .executeProposal, .contract, .token, .account, .community, .misplaced:
+            .representation, .executeProposal, .contract, .token, .account, .community, .committee,
+            .misplaced:
             nil
         }
     }

@@ -137,6 +137,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     public var community = PublicProfile()
     /// Numbered from 1 in this order.
     public var invitations: [GenesisInvitation] = []
+    /// Elected committees, whose terms count from the genesis time.
+    public var committees: [Appointment] = []
     /// Nil for a chain that begins with nothing but this file.
     public var continuation: Continuation?
 
@@ -187,7 +189,13 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         community = try reader.read()
         if reader.remaining > 0 {
             invitations = try reader.readList(limit: Genesis.accountsMax, minimumElementSize: 48)
-            guard !invitations.isEmpty else { throw .invalidValue(type: "Genesis.invitations") }
+            guard !invitations.isEmpty || reader.remaining > 0 else {
+                throw .invalidValue(type: "Genesis.invitations")
+            }
+        }
+        if reader.remaining > 0 {
+            committees = try reader.readList(limit: Genesis.committeesMax, minimumElementSize: 11)
+            guard !committees.isEmpty else { throw .invalidValue(type: "Genesis.committees") }
         }
         guard hasCommunitySection else { throw .invalidValue(type: "Genesis.community") }
     }
@@ -207,7 +215,8 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         if hasCommunitySection {
             writer.writeList(vesting)
             writer.write(community)
-            if !invitations.isEmpty { writer.writeList(invitations) }
+            if !invitations.isEmpty || !committees.isEmpty { writer.writeList(invitations) }
+            if !committees.isEmpty { writer.writeList(committees) }
         }
         continuation?.encode(into: &writer)
     }
@@ -286,6 +295,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         result.authorities.sort { $0.address < $1.address }
         result.vesting.sort { $0.encoded().lexicographicallyPrecedes($1.encoded()) }
         result.invitations.sort { $0.key < $1.key }
+        result.committees.sort { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
         result.validators.sort { $0.operatorAddress < $1.operatorAddress }
         result.delegations.sort {
             $0.delegator != $1.delegator

@@ -20,6 +20,7 @@ extension Genesis {
             problems.add("parameters.\(id.name)", "needs version \(id.revision.name)")
         }
         problems += communityProblems()
+        problems += committeeProblems()
         if let continuation { return problems + self.problems(of: continuation) }
         for problem in parameters.validate(supply: supply, revision, decimals: nativeAsset.decimals)
         {

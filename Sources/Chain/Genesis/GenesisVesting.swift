@@ -27,7 +27,9 @@ public struct GenesisVesting: CanonicalCodable, Hashable, Sendable {
 }
 
 extension Genesis {
-    var hasCommunitySection: Bool { !vesting.isEmpty || !community.isEmpty || !invitations.isEmpty }
+    var hasCommunitySection: Bool {
+        !vesting.isEmpty || !community.isEmpty || !invitations.isEmpty || !committees.isEmpty
+    }
 
     /// Each account's self-bond and delegations together.
     public var stakeByAccount: [Address: Amount] {
@@ -39,7 +41,7 @@ extension Genesis {
 
     func communityProblems() -> [GenesisProblem] {
         guard hasCommunitySection else { return [] }
-        // With invitations alone, only the check for reserved accounts applies.
+        // With invitations or committees alone, only the check for reserved accounts applies.
         guard !vesting.isEmpty || !community.isEmpty else { return vestingProblems() }
         var problems: [GenesisProblem] = []
         let path = vesting.isEmpty ? "community" : "vesting"
@@ -52,6 +54,13 @@ extension Genesis {
         return problems + vestingProblems()
     }
 
+    var reservedAccounts: Set<Address> {
+        let modules = (0...InvitationID.moduleID).map { Address(module: $0) }
+        let streams = vesting.indices.map { StreamID(UInt64($0 + 1)).account }
+        return Set(
+            modules + streams + invitations.indices.map { InvitationID(UInt64($0 + 1)).account })
+    }
+
     public func vestingProblems() -> [GenesisProblem] {
         guard vesting.count <= GenesisVesting.countMax else {
             return [GenesisProblem("vesting", "has more than \(GenesisVesting.countMax) streams")]
@@ -59,11 +68,7 @@ extension Genesis {
         var problems: [GenesisProblem] = []
         let stake = stakeByAccount
         var advanced: Set<Address> = []
-        let invitationAccounts = invitations.indices.map { InvitationID(UInt64($0 + 1)).account }
-        let reserved = Set(
-            (0...InvitationID.moduleID).map { Address(module: $0) }
-                + vesting.indices.map { StreamID(UInt64($0 + 1)).account }
-                + invitationAccounts)
+        let reserved = reservedAccounts
         for (index, account) in accounts.enumerated() where reserved.contains(account.address) {
             problems.add("accounts[\(index)].address", "is a reserved module account")
         }

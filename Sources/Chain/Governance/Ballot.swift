@@ -45,6 +45,8 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
     public let reason: String
     /// If present, the ranking is counted, and `weights` and `amounts` only summarize it.
     public var ranking: Ranking?
+    /// How a Yes ballot in an election divides its power. It is encoded after an empty ranking.
+    public var allocation: Allocation?
 
     public init(
         weights: BallotWeights, own: UInt64, received: UInt64 = 0, amounts: BallotAmounts,
@@ -62,12 +64,16 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
         (weights, own, received, amounts, height) = try reader.read()
         reason = try reader.readString(limit: BallotCast.reasonBytesMax)
         if reader.remaining > 0 { ranking = try Ranking(from: &reader) }
+        if ranking?.ranks == [], reader.remaining > 0 {
+            (ranking, allocation) = (nil, try Allocation(from: &reader))
+        }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(weights, own, received, amounts, height)
         writer.writeString(reason)
         if let ranking { writer.write(ranking) }
+        if let allocation { writer.write(Ranking([]), allocation) }
     }
 
     /// The power that the ballot carries.

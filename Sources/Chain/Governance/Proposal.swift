@@ -188,6 +188,7 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     /// In a ranked vote, `tally` and `spendTrack` are those of the leading option or, while no
     /// option qualifies, of the option with the most support.
     public var ranked: RankedTally?
+    public var election: ElectionTally?
 
     public init(
         openedHeight: Height, openedAt: Timestamp, snapshot: Height, totalPower: UInt64,
@@ -211,19 +212,23 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (openedHeight, openedAt, snapshot, totalPower, row, spendTrack) = try reader.read()
         let flags = try reader.readUInt8()
-        guard flags < 32 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
+        guard flags < 48 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
         (endsEarly, allowsSecondCall) = (flags & 1 != 0, flags & 2 != 0)
         (isSecondCall, isEmergency) = (flags & 4 != 0, flags & 8 != 0)
         (end, hardEnd, tally, ballots, isPassing) = try reader.read()
         if flags & 16 != 0 { ranked = try RankedTally(from: &reader) }
+        if flags & 32 != 0 { election = try ElectionTally(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(openedHeight, openedAt, snapshot, totalPower, row, spendTrack)
-        let flags = [ranked != nil, isEmergency, isSecondCall, allowsSecondCall, endsEarly]
-            .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
+        let flags = [
+            election != nil, ranked != nil, isEmergency, isSecondCall, allowsSecondCall, endsEarly,
+        ]
+        .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
         writer.write(flags, end, hardEnd, tally, ballots, isPassing)
         if let ranked { writer.write(ranked) }
+        if let election { writer.write(election) }
     }
 
     /// The end before any extension: until then the proposer may cancel.
@@ -335,6 +340,8 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
     public var revisions = HashChain.empty
     /// The index of the option that won when a ranked vote last closed.
     public var winner: UInt8?
+    /// Whether it may have a `CandidateList`. A receipt keeps this too; false is not encoded.
+    public var isElection = false
 
     public init(
         id: ProposalID, proposer: Address, contentHash: Digest, group: TopicGroup, track: Track,
@@ -365,6 +372,10 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
         steps = try reader.readList(limit: Proposal.stepsMax, minimumElementSize: 18)
         guard reader.remaining > 0 else { return }
         (comments, revisions, winner) = try reader.read()
+        if reader.remaining > 0 {
+            isElection = try reader.readBool()
+            guard isElection else { throw .invalidValue(type: "Proposal.isElection") }
+        }
         guard hasOptionalFields else { throw .invalidValue(type: "Proposal") }
     }
 
@@ -373,10 +384,11 @@ public struct Proposal: CanonicalCodable, Hashable, Sendable {
         writer.write(phase, vote, outcome, petitions == PetitionTally() ? nil : petitions, failure)
         writer.writeList(steps)
         if hasOptionalFields { writer.write(comments, revisions, winner) }
+        if isElection { writer.write(true) }
     }
 
     private var hasOptionalFields: Bool {
-        comments != .empty || revisions != .empty || winner != nil
+        comments != .empty || revisions != .empty || winner != nil || isElection
     }
 
     public var status: ProposalStatus { phase.status }

@@ -153,6 +153,7 @@ extension Action {
         case .community(let action): action.pausableModule
         case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
             .executeProposal, .signPetition, .representation, .account, .proposeWithDocuments,
+            .committee,
             .misplaced:
             nil
         }

@@ -20,4 +20,8 @@ public enum StreamKey: Hashable, Sendable {
 
 extension StateKeyRange {
     public static let streams = StateKeyRange(.governance, kind: 65)
+
+    public static func streams(of account: Address) -> StateKeyRange {
+        StateKeyRange(.governance, kind: 66, account)
+    }
 }

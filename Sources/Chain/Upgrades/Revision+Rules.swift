@@ -110,4 +110,7 @@ extension Revision {
 
     /// The contract clock stops for a pause of the module, but not of a single contract.
     public var isolatesContractPauses: Bool { self >= .four }
+
+    /// Committees, motions and elections exist.
+    public var hasCommittees: Bool { self >= .four }
 }

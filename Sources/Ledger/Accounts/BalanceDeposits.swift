@@ -28,6 +28,7 @@ enum BalanceDeposits {
         of recipient: Address, _ asset: AssetID, with amount: Amount, _ context: ActionContext,
         in state: inout State
     ) throws(Rejection) {
+        try Committees.checkNotDissolved(recipient, in: state)
         let least = least(context.rules)
         guard least > .zero else { return }
         if asset == .native {
@@ -35,7 +36,8 @@ enum BalanceDeposits {
                 throw .balanceTooSmall(account: recipient, found: amount, minimum: least)
             }
         } else {
-            try move(least, from: context.sender, to: account, context.rules.revision, in: &state)
+            try move(
+                least, from: context.depositor, to: account, context.rules.revision, in: &state)
             state.write(.balanceDeposit(recipient, asset), least)
         }
     }

@@ -196,7 +196,7 @@ enum Custodies {
         return point.isPoint
     }
 
-    private static func canSign(_ account: Address, in state: State) -> Bool {
+    static func canSign(_ account: Address, in state: State) -> Bool {
         if case .module = state.read(.account(account), as: Account.self)?.authority {
             return false
         }

@@ -36,7 +36,7 @@ enum Transfers {
         // A stream pays out its own asset alone.
         if isNew,
             case .module(let module) = state.read(.account(recipient), as: Account.self)?.authority,
-            module != ContractRecord.moduleID
+            module != ContractRecord.moduleID, module != Committee.moduleID
         {
             throw .recipientIsModule(recipient)
         }

@@ -25,6 +25,10 @@ enum Debate {
     ) throws(Rejection) {
         let old = try Governance.proposal(id, in: state)
         guard old.proposer == context.sender else { throw .governance(.notProposer(id)) }
+        // Candidates have committed deposits to the election as it was proposed.
+        guard !old.isElection, submission.draft.decisions.election == nil else {
+            throw .committee(.electionNotRevisable(id))
+        }
         guard case .draft(let deadline, _) = old.phase, context.block.now < deadline else {
             throw .community(.notRevisable(id))
         }
@@ -67,6 +71,13 @@ enum Debate {
             in: state)
         for id in due {
             Governance.step(id, at: block, in: &state) { proposal, state throws(Rejection) in
+                guard !Elections.lacksCandidates(proposal, in: state) else {
+                    // As for a withdrawn draft, which would otherwise have a free alternative.
+                    try Governance.forfeitFifth(&proposal, in: &state)
+                    proposal.deposit.refund = .fourFifths
+                    return Governance.move(
+                        &proposal, to: .ended(.expired), .tooFewCandidates, at: block, in: &state)
+                }
                 let until = block.now.advanced(by: rules.parameters.depositPeriod)
                 Governance.move(&proposal, to: .collecting(until: until), at: block, in: &state)
                 Governance.lineUpIfMet(&proposal, at: block)

@@ -16,6 +16,7 @@ enum Tokens {
     ) throws(Rejection) {
         var deposits = StorageDeposits(context.rules.parameters)
         let sender = context.sender
+        var payer = sender
         switch action {
         case .create(let name, let asset, let minter, let supply):
             guard supply > .zero || minter != nil else { throw .asset(.assetEmpty) }
@@ -26,15 +27,17 @@ enum Tokens {
             }
             if minter != sender { try setMinter(minter, of: id, by: sender, &deposits, in: &state) }
         case .mint(let id, let amount, let recipient):
+            try Committees.checkNotDissolved(recipient, in: state)
             let new = AssetBalance(asset: id, amount: amount)
             try mint(new, to: recipient, by: sender, &deposits, in: &state)
+            payer = context.depositor
         case .burn(let id, let amount):
             try burn(AssetBalance(asset: id, amount: amount), by: sender, &deposits, in: &state)
         case .setMinter(let id, let minter):
             try setMinter(minter, of: id, by: sender, &deposits, in: &state)
         }
         // No stranger's code runs, so the parameters alone say what the sender deposits.
-        try deposits.settle(with: sender, limit: Amount(.max), in: &state)
+        try deposits.settle(with: payer, limit: Amount(.max), in: &state)
     }
 
     /// The creator is the first minter.

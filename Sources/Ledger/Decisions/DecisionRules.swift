@@ -109,6 +109,7 @@ extension Decision {
             ContractPause(contract: contract, duration: duration)
         case .resumeContract(let contract): ContractResumption(contract: contract)
         case .community(let decision): decision.rules
+        case .committee(let decision): decision
         case .misplaced(let action): MisplacedAction(name: action.name)
         }
     }

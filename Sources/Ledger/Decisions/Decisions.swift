@@ -105,6 +105,9 @@ enum Decisions {
             context.gasLeft = limit - min(gas, limit)
             do {
                 try decision.rules.perform(context, in: &state)
+                if block.revision.hasCommittees {
+                    try CommitteeRoles.record(decision, context, in: &state)
+                }
             } catch {
                 // A contract may have run long before it failed, and nodes charge clients by it.
                 if block.revision >= .two { gas += state.spentGas - spent }

@@ -56,7 +56,9 @@ public enum Streams {
         guard !ModuleAccounts.holds(recipient, in: state) else {
             throw .treasury(.paymentToModule(recipient))
         }
-        if case .module = state.read(.account(recipient), as: Account.self)?.authority {
+        if case .module = state.read(.account(recipient), as: Account.self)?.authority,
+            !Committees.exists(recipient, in: state)
+        {
             throw .treasury(.paymentToModule(recipient))
         }
     }

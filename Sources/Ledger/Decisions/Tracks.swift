@@ -26,12 +26,14 @@ enum Tracks {
     static func classify(
         _ decisions: [Decision], parameters: Parameters, in state: State
     ) throws(Rejection) -> ProposalClass {
-        try classify(decisions, parameters: parameters) { Treasury.balance(of: $0, in: state) }
+        try classify(decisions, options: [], parameters: parameters, in: state)
     }
 
+    /// - Parameter roles: the tracks of an elected committee.
     /// - Parameter balance: what the treasury has of an asset.
-    static func classify(
-        _ decisions: [Decision], parameters: Parameters, treasury balance: (AssetID) -> Amount
+    private static func classify(
+        _ decisions: [Decision], parameters: Parameters, roles: (Address) -> [Track],
+        treasury balance: (AssetID) -> Amount
     ) throws(Rejection) -> ProposalClass {
         var group: TopicGroup?
         var needs: [(track: Track, isAtOnce: Bool)] = []
@@ -45,6 +47,9 @@ enum Tracks {
             guard group == nil || group == need.group else { throw .governance(.mixedTopics) }
             group = need.group
             if let track = need.track { needs.append((track, need.isAtOnce)) }
+        }
+        for case .committee(let decision) in decisions {
+            needs += roles(decision.committee).map { ($0, false) }
         }
         // With fewer seats, less stake is enough to halt or control the chain.
         for case .setParameter(let change) in decisions
@@ -70,23 +75,31 @@ enum Tracks {
     static func classify(
         _ content: ProposalContent, parameters: Parameters, in state: State
     ) throws(Rejection) -> ProposalClass {
-        try classify(content.decisions, options: content.options, parameters: parameters) {
-            Treasury.balance(of: $0, in: state)
-        }
+        try classify(content.decisions, options: content.options, parameters: parameters, in: state)
+    }
+
+    static func classify(
+        _ decisions: [Decision], options: [ProposalOption], parameters: Parameters, in state: State
+    ) throws(Rejection) -> ProposalClass {
+        try classify(
+            decisions, options: options, parameters: parameters,
+            roles: { Committees.find($0, in: state)?.tracks ?? [] },
+            treasury: { Treasury.balance(of: $0, in: state) })
     }
 
     /// Options are classified separately, so that alternative spends do not add up. The strictest
     /// value of every column then applies to all of them.
     static func classify(
         _ decisions: [Decision], options: [ProposalOption], parameters: Parameters,
-        treasury balance: (AssetID) -> Amount
+        roles: (Address) -> [Track], treasury balance: (AssetID) -> Amount
     ) throws(Rejection) -> ProposalClass {
         guard !options.isEmpty else {
-            return try classify(decisions, parameters: parameters, treasury: balance)
+            return try classify(decisions, parameters: parameters, roles: roles, treasury: balance)
         }
-        let group = try classify(decisions, parameters: parameters, treasury: balance).group
+        let group = try classify(decisions, parameters: parameters, roles: roles, treasury: balance)
+            .group
         let kinds = try options.split(decisions).map { own throws(Rejection) in
-            try classify(own, parameters: parameters, treasury: balance)
+            try classify(own, parameters: parameters, roles: roles, treasury: balance)
         }
         let row = kinds.reduce(kinds[0].row) { $0.strictest($1.row) }
         return ProposalClass(
@@ -137,7 +150,7 @@ enum Tracks {
 
     /// The row of spends: the largest ratio, over the assets, of what is spent to what the treasury
     /// has. Sixteen small spends are one large one.
-    private static func spendTrack(
+    static func spendTrack(
         of payments: [TreasuryPayment], treasury balance: (AssetID) -> Amount
     ) -> Track? {
         guard !payments.isEmpty else { return nil }

@@ -65,6 +65,9 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
             content.hash(with: documents) == receipt.contentHash,
             vote.ballots > 0 || vote.tally == .zero, vote.isPassing || receipt.status != .executed,
             vote.ranked?.optionCount ?? 0 == content.options.count,
+            vote.election?.seats == content.decisions.election?.seats,
+            vote.election?.threshold == content.decisions.election?.threshold,
+            vote.election.map({ $0.total == vote.tally.yes }) ?? true,
             vote.ranked?.leader.map({ $0 < content.options.count }) ?? true
         else { return false }
         var shrunk = proposal
@@ -77,10 +80,16 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
     /// The full view of a receipt; nil unless this record matches it.
     public func restoring(_ receipt: ProposalView) -> ProposalView? {
         guard matches(receipt.proposal), let vote = proposal.vote else { return nil }
+        let candidates = receipt.candidates?.candidates ?? []
+        let seated = proposal.status == .executed ? vote.winners : []
+        guard vote.election?.votes.count ?? 0 == candidates.count,
+            seated == candidates.indices.filter({ candidates[$0].wasSeated })
+        else { return nil }
         var proposal = proposal
         proposal.deposit = receipt.proposal.deposit
         return ProposalView(
             proposal: proposal, content: content, ownDeposit: receipt.ownDeposit, row: vote.row,
-            dryRun: dryRun, documents: documents, optionDryRuns: optionDryRuns, archive: status)
+            dryRun: dryRun, documents: documents, optionDryRuns: optionDryRuns, archive: status,
+            candidates: receipt.candidates)
     }
 }

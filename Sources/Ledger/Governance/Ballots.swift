@@ -13,7 +13,8 @@ extension Governance {
     /// - Complexity: O(places of the account and places that it is lent from), both bounded; the
     ///   number of ballots and of who named the account does not matter.
     static func cast(
-        _ cast: BallotCast, ranking: Ranking? = nil, _ context: ActionContext, in state: inout State
+        _ cast: BallotCast, ranking: Ranking? = nil, allocation: Allocation? = nil,
+        _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(cast.proposal, in: state)
         guard old.phase == .voting, var vote = old.vote, context.block.now < vote.end else {
@@ -21,6 +22,11 @@ extension Governance {
         }
         try check(cast, against: old)
         try check(ranking, cast.weights, fit: old)
+        if old.isElection, allocation == nil,
+            max(cast.weights.no, cast.weights.abstain, cast.weights.veto) < 10_000
+        {
+            throw .committee(.allocationRequired(old.id))
+        }
 
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
@@ -44,14 +50,15 @@ extension Governance {
         var ballot = Ballot(
             weights: cast.weights, own: own, received: received, amounts: amounts,
             height: context.block.height, reason: cast.reason)
-        ballot.ranking = ranking
+        (ballot.ranking, ballot.allocation) = (ranking, allocation)
         vote.add(ballot)
         state.write(key, ballot)
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
 
         vote.updateLeader()
         let isPassing = vote.meetsThresholds
-        let hasNewLeader = vote.ranked?.leader != old.vote?.ranked?.leader
+        let hasNewLeader =
+            vote.ranked?.leader != old.vote?.ranked?.leader || vote.winners != old.vote?.winners
         let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
         if isPassing != vote.isPassing || hasNewLeader || losesSecondCall && !isPassing {
             vote.isPassing = isPassing
@@ -121,15 +128,18 @@ extension Governance {
 
 extension ProposalVote {
     var meetsThresholds: Bool {
-        Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
+        (Tally.isPassing(tally, total: totalPower, row: row) || passesReduced)
+            && election?.hasMandate(of: totalPower, minYes: row.minYes) ?? true
     }
 
     mutating func add(_ ballot: Ballot) {
+        if let allocation = ballot.allocation { election?.add(ballot.power, by: allocation) }
         guard let ranking = ballot.ranking else { return tally.add(ballot.amounts) }
         ranked?.matrix.add(ballot.power, along: ranking)
     }
 
     mutating func subtract(_ ballot: Ballot) {
+        if let allocation = ballot.allocation { election?.subtract(ballot.power, by: allocation) }
         guard let ranking = ballot.ranking else { return tally.subtract(ballot.amounts) }
         ranked?.matrix.subtract(ballot.power, along: ranking)
     }

@@ -82,20 +82,20 @@ extension Governance {
         state.emit(.governance(.deposited(proposal.id, account: account, amount: amount)))
     }
 
-    /// Pays a depositor back what the proposal's end leaves of the deposit.
+    /// Pays a depositor or candidate back what the proposal's end leaves of the deposit.
     static func claim(
         _ id: ProposalID, _ context: ActionContext, in state: inout State
     ) throws(Rejection) {
         let old = try proposal(id, in: state)
+        let wasCandidate = Nominations.claim(by: context.sender, in: old, &state)
         let key = StateKey.deposit(id, context.sender)
-        guard let part = state.read(key, as: Amount.self) else {
-            throw .governance(.nothingToClaim(id))
-        }
         let payment: Amount
-        switch old.deposit.refund {
-        case .held, .none: throw .governance(.nothingToClaim(id))
-        case .all: payment = part
-        case .fourFifths: payment = Amount(part.value - part.value.dividedUp(by: 5))
+        switch (old.deposit.refund, state.read(key, as: Amount.self)) {
+        case (.held, _), (.none, _), (_, nil):
+            if wasCandidate { return }
+            throw .governance(.nothingToClaim(id))
+        case (.all, let part?): payment = part
+        case (.fourFifths, let part?): payment = Amount(part.value - part.value.dividedUp(by: 5))
         }
         var proposal = old
         proposal.deposit.depositors -= 1

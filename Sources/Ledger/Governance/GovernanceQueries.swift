@@ -23,6 +23,8 @@ public struct ProposalView: Hashable, Sendable {
     public var slates: [SlateView] = []
     /// Nil unless the state has only a receipt, whether or not the view was restored from it.
     public var archive: ArchiveStatus?
+    /// Nil unless the proposal is an election. A receipt keeps the list.
+    public var candidates: CandidateList?
 
     /// A yes/no proposal has only option 0.
     public func dryRun(of option: Int) -> DryRun? {
@@ -76,7 +78,7 @@ public enum GovernanceQueries {
     public static func classify(
         _ decisions: [Decision], parameters: Parameters, treasury balance: (AssetID) -> Amount
     ) throws(Rejection) -> ProposalClass {
-        try Tracks.classify(decisions, parameters: parameters, treasury: balance)
+        try classify(decisions, options: [], parameters: parameters, treasury: balance)
     }
 
     /// The same for a proposal that may have options.
@@ -84,7 +86,20 @@ public enum GovernanceQueries {
         _ decisions: [Decision], options: [ProposalOption], parameters: Parameters,
         treasury balance: (AssetID) -> Amount
     ) throws(Rejection) -> ProposalClass {
-        try Tracks.classify(decisions, options: options, parameters: parameters, treasury: balance)
+        try classify(
+            decisions, options: options, parameters: parameters, roles: { _ in [] },
+            treasury: balance)
+    }
+
+    /// The same for a proposal that may seat a committee.
+    ///
+    /// - Parameter roles: the `tracks` of an elected committee; empty if it does not exist.
+    public static func classify(
+        _ decisions: [Decision], options: [ProposalOption], parameters: Parameters,
+        roles: (Address) -> [Track], treasury balance: (AssetID) -> Amount
+    ) throws(Rejection) -> ProposalClass {
+        try Tracks.classify(
+            decisions, options: options, parameters: parameters, roles: roles, treasury: balance)
     }
 
     /// The last id that was given; 0 before the first.
@@ -166,6 +181,7 @@ public enum GovernanceQueries {
             view.optionDryRuns = DryRuns.keys(of: content).compactMap { state.read($0) }
             view.slates = Slates.views(of: content, in: state)
         }
+        if proposal.isElection { view.candidates = Nominations.list(of: id, in: state) }
         return view
     }
 

@@ -59,7 +59,8 @@ extension Governance {
             // Waiting out the discussion must not make a draft's archived revisions free.
             if old.revisions != .empty { try forfeitOwnFifth(&proposal, in: &state) }
         case .voting:
-            guard let vote = old.vote, context.block.now < vote.firstEnd else {
+            // An election's proposer must not be able to veto its winners.
+            guard let vote = old.vote, context.block.now < vote.firstEnd, !old.isElection else {
                 throw .governance(.tooLateToCancel(id, old.status))
             }
             try forfeitOwn(&proposal, in: &state)
@@ -113,6 +114,7 @@ extension Governance {
             proposal.vote?.ranked = RankedTally(
                 spendTracks: Tracks.spendTracks(of: content, in: state))
         }
+        proposal.vote?.election = Elections.emptyTally(for: content, in: state)
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
         let notice = waitNotice(for: proposal.id, kind, at: block, in: state)
@@ -153,9 +155,11 @@ extension Governance {
         let isVetoed = Tally.isVetoed(vote.tally)
         try settleDeposits(of: &proposal, by: vote, block.revision, in: &state)
         let outcome = hasQuorum && isVetoed ? ProposalStatus.vetoed : .rejected
-        move(
-            &proposal, to: .ended(outcome), hasQuorum ? nil : .quorumMissed,
-            at: block, in: &state)
+        var reason: Reason? = hasQuorum ? nil : .quorumMissed
+        if proposal.isElection, Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
+            reason = .noMandate
+        }
+        move(&proposal, to: .ended(outcome), reason, at: block, in: &state)
     }
 
     /// All ballots stay, so the vote is passing from here on unless new ones change that.

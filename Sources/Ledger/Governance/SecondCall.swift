@@ -28,6 +28,7 @@ enum SecondCall {
         case .upgrade: true
         case .setParameter, .createAsset, .mint, .returnStake, .pause, .resume, .cancelQueued,
             .cancelUpgrade, .contract, .pauseContract, .resumeContract, .community(.describe),
+            .committee,
             .misplaced:
             false
         }
@@ -67,7 +68,8 @@ extension SecondCall {
         case .setParameter(let change):
             change.integer(of: .minSelfBond) ?? 0 > parameters.minSelfBond.value
         case .spend, .stream, .recallStream, .createAsset, .mint, .pause, .resume, .cancelQueued,
-            .upgrade, .cancelUpgrade, .pauseContract, .resumeContract, .community, .misplaced:
+            .upgrade, .cancelUpgrade, .pauseContract, .resumeContract, .community, .committee,
+            .misplaced:
             false
         }
     }

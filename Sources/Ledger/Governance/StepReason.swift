@@ -9,6 +9,8 @@ extension Reason {
     static let byProposer = Reason("gov.by_proposer")
     static let secondCall = Reason("gov.second_call")
     static let byPetition = Reason("gov.by_petition")
+    static let tooFewCandidates = Reason("election.too_few_candidates")
+    static let noMandate = Reason("election.no_mandate")
 
     static func outflowWait(until end: Timestamp) -> Reason {
         Reason("gov.outflow_wait", ["until": .deadline(end)])

@@ -24,9 +24,9 @@ struct CheckedSubmission {
             submission.documents.isEmpty
             ? nil : try Documents.priced(submission.documents, parameters, in: state)
         try Self.checkForm(of: submission, isDraft: isDraft)
-        kind = try Tracks.classify(draft.decisions, options: options, parameters: parameters) {
-            Treasury.balance(of: $0, in: state)
-        }.adding(deposit: documents?.deposit ?? .zero)
+        kind = try Tracks.classify(
+            draft.decisions, options: options, parameters: parameters, in: state
+        ).adding(deposit: documents?.deposit ?? .zero)
         var decisions: [Decision] = []
         for own in options.split(draft.decisions) {
             decisions += try Decisions.prepared(own, draft.conditions, at: context.block, in: state)
@@ -104,6 +104,11 @@ extension Governance {
     ) throws(Rejection) {
         let id = (state.read(.lastProposal) ?? ProposalID(0)).advanced(by: 1)
         let (isDraft, block) = (discussion > 0, context.block)
+        let isElection = submission.draft.decisions.election != nil
+        if isElection {
+            try Elections.checkForm(
+                of: submission, nominationPeriod: discussion, context.rules.parameters)
+        }
         let phase =
             isDraft
             ? try Debate.draftPhase(lasting: discussion, context)
@@ -116,6 +121,7 @@ extension Governance {
             deposit: ProposalDeposit(
                 required: checked.kind.requiredDeposit, sum: .zero, escrowed: .zero, depositors: 0),
             phase: phase)
+        proposal.isElection = isElection
         state.write(.lastProposal, id)
         state.emit(.governance(.submitted(id, proposer: context.sender)))
         checked.store(in: &state)

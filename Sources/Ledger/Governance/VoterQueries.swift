@@ -9,6 +9,8 @@ public struct VotedProposalView: Hashable, Sendable {
     public let status: ProposalStatus
     public let ballot: BallotView
     public let options: [ProposalOption]
+    /// Nil unless the proposal is an election.
+    public var candidates: CandidateList?
 }
 
 extension GovernanceQueries {
@@ -41,7 +43,8 @@ extension GovernanceQueries {
                 VotedProposalView(
                     proposal: id, title: content?.title ?? "", status: proposal.status,
                     ballot: BallotView(voter: voter, ballot: ballot),
-                    options: content?.options ?? []))
+                    options: content?.options ?? [],
+                    candidates: proposal.isElection ? Nominations.list(of: id, in: state) : nil))
         }
         return (found, id > ProposalID(1) ? id : nil)
     }

@@ -5,7 +5,7 @@ import StateTree
 // First ballots compete for reserved space by voting power, because a ballot that fails or expires
 // pays no fee (<doc:StateAndEncoding#Block-building>). This is policy, not consensus.
 extension Ledger {
-    /// Bounds the unpaid work on a representative, whose further lots and pools are ignored.
+    /// Bounds the unpaid work on a representative, whose further pools and lots are ignored.
     private static let delegationSlotsMax = 64
 
     /// The voting power behind a transaction that a leader would try in the reserved block space,
@@ -36,6 +36,7 @@ extension Action {
         var proposal: ProposalID?
         if case .castBallot(let ballot) = self { proposal = ballot.proposal }
         if case .community(.castRanking(let ballot)) = self { proposal = ballot.proposal }
+        if case .committee(.castAllocation(let ballot)) = self { proposal = ballot.proposal }
         guard let proposal, state.contains(.proposalOfStatus(.voting, proposal)),
             state.contains(.staking(.account(sender))), !state.contains(.ballot(proposal, sender))
         else { return nil }

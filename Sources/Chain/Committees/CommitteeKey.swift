@@ -1,0 +1,51 @@
+import Cryptography
+
+/// The state schema of committees, motions and elections; see `StateKey`.
+public indirect enum CommitteeKey: Hashable, Sendable {
+    /// `Committee`.
+    case committee(Address)
+    /// `Address`: an elected committee.
+    case elected(Address)
+    /// `Address`: a committee, by member. Active memberships have their own range, which other
+    /// accounts cannot fill.
+    case membership(Committee.Member, committee: Address)
+    /// `MotionID`: the last one assigned.
+    case lastMotion
+    /// `Motion`.
+    case motion(MotionID)
+    /// `MotionContent`, until the motion ends.
+    case motionContent(MotionID)
+    /// `MotionID`.
+    case motionExpiry(Timestamp, MotionID)
+    /// `CandidateList`; absent without candidates.
+    case candidates(ProposalID)
+
+    func write(into writer: inout StateKeyWriter) {
+        switch self {
+        case .committee(let address): writer.kind(128, address)
+        case .elected(let address): writer.kind(129, address)
+        case .membership(let member, let committee):
+            writer.kind(130, member.account, UInt8(member.isActive ? 1 : 0), committee)
+        case .lastMotion: writer.kind(131)
+        case .motion(let id): writer.kind(132, id)
+        case .motionContent(let id): writer.kind(133, id)
+        case .motionExpiry(let time, let id): writer.kind(134, time, id)
+        case .candidates(let id): writer.kind(135, id)
+        }
+    }
+}
+
+extension StateKeyRange {
+    public static let committees = StateKeyRange(.governance, kind: 128)
+    public static let electedCommittees = StateKeyRange(.governance, kind: 129)
+    public static let motions = StateKeyRange(.governance, kind: 132)
+    public static let candidateLists = StateKeyRange(.governance, kind: 135)
+
+    public static func memberships(of member: Committee.Member) -> StateKeyRange {
+        StateKeyRange(.governance, kind: 130, member.account, UInt8(member.isActive ? 1 : 0))
+    }
+
+    public static func expiredMotions(at now: Timestamp) -> StateKeyRange {
+        StateKeyRange(.governance, kind: 134).before(now.advanced(by: 1))
+    }
+}

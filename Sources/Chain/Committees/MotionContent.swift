@@ -1,0 +1,100 @@
+import Codec
+import Cryptography
+
+/// What members review, approve by its hash, and execute.
+public struct MotionContent: CanonicalCodable, Hashable, Sendable {
+    /// Clients use the title as the memo of the transaction that executes the motion.
+    public static let titleBytesMax = Limits.memoBytesMax
+
+    public let committee: Address
+    public let title: String
+    public let actions: [Action]
+
+    public init(committee: Address, title: String, actions: [Action]) {
+        (self.committee, self.title, self.actions) = (committee, title, actions)
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        committee = try reader.read()
+        title = try reader.readString(limit: Self.titleBytesMax)
+        var actions: [Action] = []
+        for _ in 0..<(try reader.readLength(limit: Limits.transactionActionsMax)) {
+            actions.append(try Action(from: &reader, mayOpenMotion: false))
+        }
+        self.actions = actions
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(committee)
+        writer.writeString(title)
+        writer.writeList(actions)
+    }
+
+    public var hash: Digest { Digest(.motion, encoding: self) }
+
+    /// Transfers, payments from streams and mints, in the order of the actions.
+    public var payments: [TreasuryPayment] {
+        actions.compactMap { action in
+            if case .transfer(let to, let asset, let amount) = action {
+                TreasuryPayment(recipient: to, asset: asset, amount: amount)
+            } else if case .community(.payFromStream(_, let to, let funds, _)) = action {
+                TreasuryPayment(recipient: to, asset: funds.asset, amount: funds.amount)
+            } else if case .token(.mint(let asset, let amount, let to)) = action {
+                TreasuryPayment(recipient: to, asset: asset, amount: amount)
+            } else {
+                nil
+            }
+        }
+    }
+
+    /// Equal for motions that make the same payments in any order; nil without payments.
+    public var paymentsHash: Digest? {
+        let sorted = payments.map { $0.encoded() }.sorted { $0.lexicographicallyPrecedes($1) }
+        return sorted.isEmpty ? nil : Digest(.motionPayments, sorted.flatMap(\.self))
+    }
+
+    /// The checks that need no state.
+    public func check() throws(Rejection) {
+        guard isPlainText(title, bytesMax: Self.titleBytesMax) else { throw .committee(.title) }
+        guard !actions.isEmpty else { throw .noActions }
+        guard actions.count <= Limits.transactionActionsMax else {
+            throw .tooManyActions(
+                count: UInt64(actions.count), limit: UInt64(Limits.transactionActionsMax))
+        }
+        for action in actions where !action.isAllowedInMotion {
+            throw .committee(.actionNotAllowed(action.name))
+        }
+        guard !actions.dropLast().contains(.committee(.dissolve)) else {
+            throw .committee(.dissolutionNotLast)
+        }
+    }
+}
+
+extension Action {
+    /// Every case is listed, so that a new action needs a decision. Retrying a proposal is excluded
+    /// because it could replace the members in the middle of their motion.
+    public var isAllowedInMotion: Bool {
+        switch self {
+        case .transfer, .claimStream, .submitProposal, .proposeWithDocuments, .addDeposit,
+            .castBallot, .cancelProposal, .claimDeposit, .representation, .signPetition,
+            .staking(.delegate), .staking(.undelegate), .staking(.cancel), .staking(.redelegate),
+            .staking(.setMode), .staking(.claim), .staking(.claimReturn),
+            .contract(.store), .contract(.create), .contract(.call), .contract(.migrate),
+            .contract(.setKeeper),
+            .token(.create), .token(.mint), .token(.burn), .token(.setMinter),
+            .community(.payFromStream), .community(.closeStream), .community(.delegateFromStream),
+            .community(.createInvitation), .community(.cancelInvitation), .community(.setProfile),
+            .community(.propose), .community(.revise), .community(.comment),
+            .community(.castRanking),
+            .committee(.setMembers), .committee(.dissolve), .committee(.castAllocation):
+            true
+        case .account, .executeProposal, .misplaced, .community(.acceptInvitation),
+            .staking(.createValidator), .staking(.editValidator), .staking(.unjail),
+            .staking(.leave), .staking(.rotateKey),
+            .committee(.create), .committee(.resign), .committee(.open), .committee(.approve),
+            .committee(.reject), .committee(.execute), .committee(.withdraw), .committee(.stand),
+            .committee(.withdrawCandidacy):
+            false
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import Chain
+import Cryptography
+
+/// Seats elected committees (<doc:Committees#Elected-committees>).
+enum Appointments {
+    static func seat(_ appointment: Appointment, at now: Timestamp, in state: inout State) {
+        let address = appointment.committee
+        var committee =
+            Committees.find(address, in: state)
+            ?? Committee(name: appointment.name, control: .elected(tracks: []))
+        committee.termEnd = appointment.term == 0 ? nil : now.advanced(by: appointment.term)
+        state.write(.committees(.elected(address)), address)
+        Committees.seat(appointment.roster, in: committee, at: address, &state)
+    }
+
+    /// Call this after all balances, stake and streams are written.
+    static func writeGenesis(_ genesis: Genesis, into state: inout State) throws(Rejection) {
+        for appointment in genesis.committees {
+            let address = appointment.committee
+            seat(appointment, at: genesis.time, in: &state)
+            let held = state.balance(of: address).advanced(
+                by: Staking.bonded(of: address, in: state).value)
+            try CommitteeRoles.add([], to: address, holding: held, in: &state)
+        }
+    }
+}
+
+extension CommitteeDecision: DecisionRules {
+    /// `Tracks` adds the tracks of the committee's roles.
+    func need() -> DecisionNeed { DecisionNeed(group: .people, track: .people) }
+
+    var gas: UInt64 { 100_000 }
+
+    func check(_ context: DecisionContext, in state: State) throws(Rejection) {
+        switch self {
+        case .appoint(let appointment):
+            try check(name: appointment.name, term: appointment.term)
+            try Committees.check(appointment.roster, for: committee, in: state)
+        case .elect(let plan):
+            try check(name: plan.name, term: plan.term)
+            guard plan.hasValidSeats else { throw .committee(.seats) }
+        }
+        for case .committee(let other) in context.earlier where other.committee == committee {
+            throw .committee(.seatedTwice(committee))
+        }
+        if let reason = falseGuard(context, in: state) { throw reason }
+    }
+
+    private func check(name: String, term: UInt64) throws(Rejection) {
+        guard Committee.isValid(name: name) else { throw .committee(.name) }
+        guard term <= Committee.termMax else { throw .committee(.term) }
+    }
+
+    /// The vote must be as strict as one that opened now.
+    func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
+        guard let tracks = Committees.find(committee, in: state)?.tracks else {
+            // No record has the tracks of streams that were granted to the bare address.
+            let isFunded = state.firstEntry(in: .streams(of: committee)) != nil
+            return isFunded ? .committee(.fundedBeforeCreation(committee)) : nil
+        }
+        guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
+        else { return nil }
+        var needed = (tracks + [.people]).reduce(voted) { $0.strictest(context.parameters.row($1)) }
+        // These two only decide when a vote opens.
+        (needed.deposit, needed.places) = (voted.deposit, voted.places)
+        return needed == voted ? nil : .committee(.rulesTightened(committee))
+    }
+
+    func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
+        switch self {
+        case .appoint(let appointment):
+            try Committees.check(appointment.roster, for: committee, in: state)
+            Appointments.seat(appointment, at: context.block.now, in: &state)
+        case .elect(let plan): Elections.seatWinners(of: plan, context, in: &state)
+        }
+    }
+}

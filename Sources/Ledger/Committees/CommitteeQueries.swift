@@ -1,0 +1,79 @@
+import Chain
+import Cryptography
+import StateTree
+
+public struct CommitteeView: Hashable, Sendable {
+    public let address: Address
+    public let committee: Committee
+}
+
+public struct MotionView: Hashable, Sendable {
+    /// While it is open, without the votes that a change of a member's rights has voided.
+    public let motion: Motion
+    /// Nil after a dissolution.
+    public let committee: Committee?
+    public let status: MotionStatus
+}
+
+/// Queries of committees and motions. All but the lists read single keys, and so can be proven.
+public enum CommitteeQueries {
+    /// Committees in one list.
+    public static let limitMax = 100
+
+    public enum Filter: Hashable, Sendable {
+        case all, elected
+        case member(Committee.Member)
+    }
+
+    public static func committee(_ address: Address, over reader: some StateReader)
+        -> CommitteeView?
+    {
+        Committees.find(address, in: State(over: reader)).map {
+            CommitteeView(address: address, committee: $0)
+        }
+    }
+
+    /// Ordered by address.
+    public static func committees(
+        _ filter: Filter, after: Address? = nil, limit: Int, over reader: some StateReader
+    ) -> [CommitteeView] {
+        let range: StateKeyRange =
+            switch filter {
+            case .all: .committees
+            case .elected: .electedCommittees
+            case .member(let member): .memberships(of: member)
+            }
+        let lower = range.lower + (after.map { $0.bytes + [0] } ?? [])
+        return reader.entries(from: lower, to: range.upper, limit: min(max(limit, 0), limitMax))
+            .compactMap { committee(Address(Array($0.key.suffix(32))), over: reader) }
+    }
+
+    /// Nil for a motion that never existed or has left its committee's history.
+    ///
+    /// - Parameter now: in chain time.
+    public static func motion(_ id: MotionID, at now: Timestamp, over reader: some StateReader)
+        -> MotionView?
+    {
+        let state = State(over: reader)
+        guard var motion = try? Motions.record(id, in: state) else { return nil }
+        let committee = Committees.find(motion.committee, in: state)
+        let status = motion.status(in: committee, at: now)
+        if status == .open { motion.votes = Motions.validVotes(on: motion, in: state) }
+        return MotionView(motion: motion, committee: committee, status: status)
+    }
+
+    /// Up to 64 KiB; nil once the motion has an `end`.
+    public static func content(of id: MotionID, over reader: some StateReader) -> MotionContent? {
+        State(over: reader).read(.committees(.motionContent(id)))
+    }
+
+    /// 0 before the first motion.
+    public static func lastMotion(over reader: some StateReader) -> MotionID {
+        Motions.nextID(in: State(over: reader)).lowered(by: 1)
+    }
+
+    public static func candidates(of id: ProposalID, over reader: some StateReader) -> CandidateList
+    {
+        Nominations.list(of: id, in: State(over: reader))
+    }
+}

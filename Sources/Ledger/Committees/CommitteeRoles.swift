@@ -1,0 +1,75 @@
+import Chain
+import Cryptography
+
+/// Records the tracks on which an elected committee received funds or roles, so that replacing its
+/// members is no cheaper than obtaining those (<doc:Committees#Membership-votes>).
+///
+/// Only proposals add tracks. If balances counted, members could entrench themselves with a loan.
+enum CommitteeRoles {
+    /// A committee with more open streams takes the strictest track.
+    static let streamsMax = 256
+
+    /// Call this after a decision has been performed.
+    static func record(_ decision: Decision, _ context: DecisionContext, in state: inout State)
+        throws(Rejection)
+    {
+        for address in Set(beneficiaries(of: decision)).sorted() {
+            try state.work(GasSchedule.search)
+            try Committees.checkNotDissolved(address, in: state)
+            guard Committees.exists(address, in: state) else { continue }
+            let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
+            let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
+            try add(tracks, to: address, in: &state)
+        }
+    }
+
+    /// Also adds the track of the committee's open streams, taken as one spend.
+    ///
+    /// - Parameter holding: native tokens that count towards that spend.
+    static func add(
+        _ tracks: [Track], to address: Address, holding: Amount = .zero, in state: inout State
+    ) throws(Rejection) {
+        guard var committee = Committees.find(address, in: state), committee.isElected else {
+            return
+        }
+        let combined = try combinedTrack(of: address, holding: holding, in: &state)
+        let all = committee.tracks + tracks
+        committee.control = .elected(
+            tracks: Track.allCases.filter { all.contains($0) || $0 == combined })
+        Committees.store(committee, at: address, in: &state)
+    }
+
+    private static func combinedTrack(of address: Address, holding: Amount, in state: inout State)
+        throws(Rejection) -> Track?
+    {
+        let ids: [StreamID] = state.values(in: .streams(of: address), limit: streamsMax + 1)
+        try state.work(2 * GasSchedule.search * UInt64(ids.count))
+        guard ids.count <= streamsMax else { return .constitution }
+        var funds = [TreasuryPayment(recipient: address, asset: .native, amount: holding)]
+        for id in ids {
+            let stream = try Streams.record(id, in: state)
+            let unpaid = stream.total.lowered(by: stream.claimed.value)
+            funds.append(
+                TreasuryPayment(recipient: address, asset: stream.plan.asset, amount: unpaid))
+        }
+        // A spend is compared with the treasury's balance before it.
+        return Tracks.spendTrack(of: funds.filter { $0.amount > .zero }) { asset in
+            funds.filter { $0.asset == asset }
+                .reduce(Treasury.balance(of: asset, in: state)) { $0.advanced(by: $1.amount.value) }
+        }
+    }
+
+    private static func beneficiaries(of decision: Decision) -> [Address] {
+        let paid = Tracks.payments(of: [decision]).map(\.recipient)
+        switch decision {
+        case .community(.grant(_, let account, _, _)), .contract(.create(_, let account?, _)),
+            .contract(.setKeeper(_, let account?)):
+            return paid + [account]
+        case .createAsset(let creation): return creation.allotments.map(\.recipient)
+        case .setParameter, .spend, .stream, .recallStream, .mint, .returnStake, .pause, .resume,
+            .cancelQueued, .upgrade, .cancelUpgrade, .contract, .pauseContract, .resumeContract,
+            .community, .committee, .misplaced:
+            return paid
+        }
+    }
+}

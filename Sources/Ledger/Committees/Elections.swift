@@ -1,0 +1,96 @@
+import Chain
+import Cryptography
+
+/// What an election adds to the lifecycle of a yes/no proposal (<doc:Committees#Elections>).
+enum Elections {
+    static func checkForm(
+        of submission: ProposalSubmission, nominationPeriod: UInt64, _ parameters: Parameters
+    ) throws(Rejection) {
+        guard submission.draft.decisions.count == 1, submission.options.isEmpty else {
+            throw .committee(.electionNotAlone)
+        }
+        let shortest = parameters.rulesKind == .development ? Milliseconds.second : Milliseconds.day
+        guard (shortest...Debate.discussionMax).contains(nominationPeriod) else {
+            throw .committee(.nominationPeriod)
+        }
+    }
+
+    /// Nil for any other proposal.
+    static func emptyTally(for content: ProposalContent, in state: State) -> ElectionTally? {
+        guard let plan = content.decisions.election else { return nil }
+        let votes = Nominations.list(of: content.id, in: state).candidates.map { _ in UInt64(0) }
+        return ElectionTally(seats: plan.seats, threshold: plan.threshold, votes: votes)
+    }
+
+    /// Whether this is an election that could not seat anyone.
+    static func lacksCandidates(_ proposal: Proposal, in state: State) -> Bool {
+        guard proposal.isElection,
+            let tally = emptyTally(for: Governance.content(of: proposal.id, in: state), in: state)
+        else { return false }
+        return tally.votes.count < tally.threshold
+    }
+
+    static func cast(_ cast: AllocationCast, _ context: ActionContext, in state: inout State)
+        throws(Rejection)
+    {
+        let proposal = try Governance.proposal(cast.proposal, in: state)
+        guard proposal.isElection else { throw .committee(.notElection(proposal.id)) }
+        guard let tally = proposal.vote?.election else {
+            throw .governance(.notVoting(proposal.id, proposal.status))
+        }
+        let list = Nominations.list(of: proposal.id, in: state)
+        guard cast.candidatesHash == list.hash else {
+            throw .committee(.candidatesDiffer(proposal.id))
+        }
+        let allocation = Allocation(
+            try cast.shares.map { share throws(Rejection) in
+                guard let index = list.index(of: share.candidate) else {
+                    throw .committee(.notCandidate(share.candidate))
+                }
+                return VoteShare(UInt8(index), weight: share.weight)
+            })
+        guard allocation.fits(tally) else {
+            throw .committee(.allocation(seats: UInt64(tally.seats)))
+        }
+        let yes = BallotCast(
+            proposal: proposal.id, contentHash: cast.contentHash,
+            weights: BallotWeights(yes: 10_000), reason: cast.reason)
+        try Governance.cast(yes, allocation: allocation, context, in: &state)
+    }
+
+    /// Does nothing in a dry run before the vote has passed.
+    static func seatWinners(
+        of plan: ElectionPlan, _ context: DecisionContext, in state: inout State
+    ) {
+        guard let proposal: Proposal = state.read(.proposal(context.proposal)),
+            proposal.status == .queued, let tally = proposal.vote?.election
+        else { return }
+        var list = Nominations.list(of: proposal.id, in: state)
+        let (winners, minimum) = (tally.leaders, tally.minimumVotes)
+        guard list.candidates.count == tally.votes.count, winners.count >= plan.threshold else {
+            return state.violate("election \(proposal.id) passed with enough of its candidates")
+        }
+        var forfeited = Amount.zero
+        for (index, candidate) in list.candidates.enumerated() {
+            let loss = tally.votes[index] < minimum ? candidate.deposit.value / 5 : 0
+            forfeited = forfeited.advanced(by: loss)
+            list.candidates[index].deposit = candidate.deposit.lowered(by: loss)
+            list.candidates[index].wasSeated = winners.contains(index)
+        }
+        Nominations.store(list, of: proposal.id, in: &state)
+        CommitteeDeposits.release(
+            forfeited, to: ModuleAccounts.treasury, for: proposal.id, in: &state)
+        let roster = Roster(winners.map { list.candidates[$0].account }, threshold: plan.threshold)
+        Appointments.seat(
+            Appointment(name: plan.name, roster: roster, term: plan.term), at: context.block.now,
+            in: &state)
+    }
+}
+
+extension ProposalVote {
+    /// The indexes of the candidates who would be seated if the vote ended now, ascending.
+    public var winners: [Int] {
+        guard let election, meetsThresholds else { return [] }
+        return election.leaders.sorted()
+    }
+}
