@@ -3,9 +3,6 @@ import Chain
 /// A new chain's first two warm-up periods, in which members join and stake before any vote can
 /// bind them (<doc:Governance#Opening-delays>).
 enum OpeningDelay {
-    /// Accepting an invitation needs `transfers`, and staking vesting tokens needs `streams`.
-    private static let modulesNeededToJoin: [PausableModule] = [.transfers, .staking, .streams]
-
     static func isInForce(at now: Timestamp, warmUp: UInt64, in state: State) -> Bool {
         warmUp > 0 && now < end(warmUp: warmUp, in: state) ?? Timestamp(.max)
     }
@@ -30,7 +27,7 @@ enum OpeningDelay {
             isInForce(at: block.now, warmUp: Decisions.parameters(in: state).warmUp, in: state)
         else { return }
         func remaining(_ pauses: PauseTable) -> UInt64 {
-            let end = modulesNeededToJoin.compactMap { pauses[$0]?.until }.max()
+            let end = pauses.entries.filter(\.module.isNeededToJoin).map(\.until).max()
             return end?.lowered(by: block.now.value).value ?? 0
         }
         let before = pausedTime(in: state)
@@ -38,6 +35,11 @@ enum OpeningDelay {
         guard after != before else { return }
         state.write(.proposals(.openingDelayExtension), after, removingIf: after == 0)
     }
+}
+
+extension PausableModule {
+    /// Accepting an invitation needs `transfers`, and staking vesting tokens needs `streams`.
+    public var isNeededToJoin: Bool { self == .transfers || self == .staking || self == .streams }
 }
 
 extension Track {
