@@ -58,6 +58,7 @@ export const upgradePlan = { name: text, version: bytes, firstEpoch: u64, lastEp
 
 export const publicProfile = { name: text, statement: text, link: text };
 export const milestones = list(struct({ label: text, ...sum, after: u64 }));
+export const roster = { members: list(address), threshold: u8 };
 
 const decision = oneOf({
   setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
@@ -82,6 +83,8 @@ const decision = oneOf({
   grant: [[48, 1], { recipient: address, reviewer: address, milestones, expires: u64 }],
   vesting: [[48, 2], { recipient: address, amount: u64, cliff: u64, over: u64 }],
   describe: [[48, 3], publicProfile],
+  appointCommittee: [[49, 0], { name: text, ...roster, term: u64 }],
+  electCommittee: [[49, 1], { name: text, seats: u8, threshold: u8, term: u64 }],
 });
 
 export const content =

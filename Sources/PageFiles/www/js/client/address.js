@@ -1,6 +1,6 @@
 // Addresses as people write them: Bech32m (BIP-350) over 32 bytes, behind the chain's prefix.
 
-import { digest, integer } from './bytes.js';
+import { digest, integer, utf8 } from './bytes.js';
 
 const letters = 'qpzry9x8gf2tvdw0s3jn54khce6mua7l';
 const generator = [0x3b6a57b2, 0x26508e6d, 0x1ea119fa, 0x3d4233dd, 0x2a1462b3];
@@ -50,3 +50,10 @@ export const addressOfKey = (publicKey) => digest('alt.address.v1', publicKey);
  */
 export const numberedAccount = (module, id) =>
   digest('alt.module.v1', integer(module, 2), integer(id, 8));
+
+/**
+ * The address of the elected committee with this name, whether or not it exists.
+ * @type {(name: string, prefix: string) => Promise<string>}
+ */
+export const electedAddress = async (name, prefix) =>
+  addressText(await digest('alt.committee.v1', utf8(name)), prefix);

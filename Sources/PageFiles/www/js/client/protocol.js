@@ -24,6 +24,12 @@ export function protocolVersion(chain) {
 export const hasCommunity = (chain) => protocolVersion(chain) >= 3;
 
 /**
+ * Whether committees, motions and elections exist.
+ * @param {Chain} chain
+ */
+export const hasCommittees = (chain) => protocolVersion(chain) >= 4;
+
+/**
  * Whether a transaction must carry the rights version that its signers reviewed. Stopping a change
  * and revoking a key never do, so that a thief cannot invalidate them.
  * @param {Chain} chain

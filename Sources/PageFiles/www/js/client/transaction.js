@@ -27,7 +27,7 @@ const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.
 /** What a session key must be allowed for each action. */
 const needs = { castBallot: 'vote', signPetition: 'vote', claimStream: 'claim',
   claimDeposit: 'claim', claimStake: 'claim', transfer: 'pay', delegate: 'stake',
-  castRanking: 'vote', comment: 'vote' };
+  castRanking: 'vote', castAllocation: 'vote', comment: 'vote' };
 
 export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
 export const messageOf = (transaction) =>

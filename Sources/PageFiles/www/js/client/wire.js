@@ -1,7 +1,7 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
-import { content, contracts, documents, keeper, optionList, publicProfile, sum, topicNames }
-  from './actions.js';
+import { content, contracts, documents, keeper, optionList, publicProfile, roster, sum,
+  topicNames } from './actions.js';
 import { address, blob, both, bytes, choice, fixed, flagged, joined, list, oneOf, optional, struct,
   text, u16, u32, u64, u8 } from './codec.js';
 
@@ -35,8 +35,10 @@ const proven = { consensusKey: bytes, proof: fixed(64) };
 const profile =
   struct({ networkKey: bytes, endpoint: text, moniker: text, website: text, contact: text });
 const submission = { ...content, deposit: u64, documents, options: optionList };
+const motion = { motion: u64, contentHash: bytes };
 
-export const actions = list(oneOf({
+/** Every action but `openMotion`, so that motions cannot nest. */
+const forms = {
   transfer: [[0], { to: address, ...sum }],
   submitProposal: [[1], { ...content, deposit: u64 }],
   addDeposit: [[2], { proposal: u64, amount: u64 }],
@@ -92,7 +94,28 @@ export const actions = list(oneOf({
   reviseProposal: [[15, 8], { proposal: u64, ...submission }],
   comment: [[15, 9], { proposal: u64, contentHash: bytes, replyTo: optional(u64), text }],
   castRanking: [[15, 10], { proposal: u64, contentHash: bytes, ranks: list(u8), reason: text }],
-}));
+
+  createCommittee: [[16, 0], { name: text, ...roster }],
+  setMembers: [[16, 1], roster],
+  dissolveCommittee: [[16, 2], {}],
+  resign: [[16, 3], { committee: address }],
+  approveMotion: [[16, 5], motion],
+  rejectMotion: [[16, 6], motion],
+  executeMotion: [[16, 7], motion],
+  withdrawMotion: [[16, 8], { motion: u64 }],
+  stand: [[16, 9], { proposal: u64, deposit: u64 }],
+  withdrawCandidacy: [[16, 10], { proposal: u64 }],
+  castAllocation: [[16, 11], {
+    proposal: u64, contentHash: bytes, candidatesHash: bytes,
+    shares: list(struct({ candidate: address, weight: u16 })), reason: text,
+  }],
+};
+
+const motionFields = { committee: address, title: text, actions: list(oneOf(forms)) };
+export const motionContent = struct(motionFields);
+
+export const actions =
+  list(oneOf({ ...forms, openMotion: [[16, 4], { ...motionFields, expires: u64 }] }));
 
 export const transaction = joined(
   struct({ chainID: text, sender: address, sequence: u64, lane: u16, validUntil: u64, maxFee: u64,

@@ -56,7 +56,7 @@ function read(reader) {
   const delegations = reader.list(() => [reader.raw(32), toHex(reader.raw(32)), reader.u64()]);
   // Version 1 has no name.
   if (reader.rest) reader.text();
-  // Authorities, vesting streams and the community profile may follow; the state proves them.
+  // Optional sections, such as authorities and committees, may follow; the state proves them.
   if (accounts.length) reader.raw(reader.rest);
   return { chainID, time, parameters, accounts, entries, delegations };
 }

@@ -1,6 +1,6 @@
 // Decodes the state record of a proposal.
 
-import { bytes, choice, optional, struct, u16, u32, u64, u8 } from '../codec.js';
+import { bytes, choice, list, optional, struct, u16, u32, u64, u8 } from '../codec.js';
 import { byAnswer } from '../tally.js';
 import { refuseUnless } from './blocks.js';
 import { readValue } from './genesis.js';
@@ -46,6 +46,7 @@ const trackRules = struct({
   places: u64,
 });
 const petitionTally = optional(struct({ reopen: u64, cancel: u64, reopenedFrom: optional(u64) }));
+const electionTally = struct({ seats: u8, threshold: u8, votes: list(u64) });
 const hashChain = struct({ count: u64, hash: bytes });
 const suffix = struct({ comments: hashChain, revisions: hashChain, winner: optional(u8) });
 
@@ -121,7 +122,7 @@ function readVote(reader) {
   // The track of a spend.
   reader.optional(u8.read);
   const flags = reader.u8();
-  refuseUnless(flags < 32, 'This vote uses unsupported rules.');
+  refuseUnless(flags < 48, 'This vote uses unsupported rules.');
   const [end] = [reader.u64(), reader.u64()];
   return {
     totalPower,
@@ -134,6 +135,7 @@ function readVote(reader) {
     isSecondCall: Boolean(flags & 4),
     isEmergency: Boolean(flags & 8),
     ranked: flags & 16 ? readRanked(reader) : null,
+    election: flags & 32 ? electionTally.read(reader) : null,
   };
 }
 
@@ -150,5 +152,6 @@ export function readProposal(reader) {
     ),
     lastStep: reader.list(readStep).at(-1),
   };
-  return reader.rest ? { ...record, ...suffix.read(reader) } : record;
+  if (!reader.rest) return record;
+  return { ...record, ...suffix.read(reader), isElection: reader.rest > 0 && reader.u8() === 1 };
 }
