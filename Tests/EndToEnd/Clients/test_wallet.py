@@ -27,8 +27,8 @@ class WalletTests(unittest.TestCase):
     @long
     def test_overwritten_drafts_block_nothing(self):
         for _ in range(65):
-            quiet("send", "bob", "1alt", "--from", "grace", "--save", "draft.json")
-        quiet("tx", "wait", quiet("tx", "submit", "draft.json"))
+            quiet("send", "bob", "1alt", "--from", "grace", "--save", "redone.json")
+        quiet("tx", "wait", quiet("tx", "submit", "redone.json"))
 
     def test_recovery_phrase_finds_a_rotated_account(self):
         words = value("keys", "new", "laptop", "--unencrypted")["mnemonic"]
