@@ -11,7 +11,7 @@ public struct Committee: CanonicalCodable, Hashable, Sendable {
     public static let queueMax = Roster.membersMax * motionsPerMemberMax
     /// How many executed motions are remembered, and as many others.
     public static let historyMax = 12
-    /// What the deposit pays for: the largest record, its indexes and a full history.
+    /// What the deposit pays for: about the largest record, its indexes and a full history.
     public static let depositBytes = 30_000
 
     public let name: String

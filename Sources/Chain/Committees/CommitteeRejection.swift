@@ -16,6 +16,7 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case seatedTwice(Address)
     case fundedBeforeCreation(Address)
     case rulesTightened(Address)
+    case seatedDuringVote(Address)
 
     case title
     case lifetime
@@ -64,6 +65,8 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
             Reason("committee.funded_before_creation", ["committee": .account(address)])
         case .rulesTightened(let address):
             Reason("committee.rules_tightened", ["committee": .account(address)])
+        case .seatedDuringVote(let address):
+            Reason("committee.seated_during_vote", ["committee": .account(address)])
         case .title: Reason("motion.title")
         case .lifetime: Reason("motion.lifetime")
         case .actionNotAllowed(let action):

@@ -43,8 +43,8 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
         return max(1, UInt64(clamping: (total + divisor - 1) / divisor))
     }
 
-    /// The candidates who are seated if the election passes, most votes first. A tie goes to the
-    /// earlier nomination.
+    /// The candidates with the most votes and the minimum share, most votes first. A tie goes to
+    /// the earlier nomination.
     public var leaders: [Int] {
         let minimum = minimumVotes
         let ranked = votes.indices.filter { votes[$0] >= minimum }
@@ -52,16 +52,32 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
         return Array(ranked.prefix(Int(seats)))
     }
 
-    /// The votes of the weakest leaders who could approve a motion together; nil if there are
-    /// fewer leaders than the threshold.
-    public var mandate: UInt64? {
-        let weakest = leaders.suffix(Int(threshold))
-        guard weakest.count == threshold else { return nil }
-        return UInt64(clamping: weakest.reduce(UInt128(0)) { $0 + UInt128(votes[$1]) })
+    /// The leaders who are seated if the election passes; empty without a mandate.
+    ///
+    /// Any `threshold` of them hold the Minimum Yes, so that a minority cannot take control while
+    /// the majority backs few candidates. The weakest seats stay empty if that achieves it:
+    /// otherwise a small ballot for extra candidates could make any election fail.
+    public func winners(of totalPower: UInt64, minYes: Ratio) -> [Int] {
+        lineups.last { minYes.isReached(by: mandate(of: $0), of: totalPower) } ?? []
     }
 
-    /// Without this test, a minority could take control while the majority backs few candidates.
+    /// The best mandate that leaving seats empty can achieve; nil with too few leaders.
+    public var mandate: UInt64? { lineups.first.map { mandate(of: $0) } }
+
     public func hasMandate(of totalPower: UInt64, minYes: Ratio) -> Bool {
-        mandate.map { minYes.isReached(by: $0, of: totalPower) } ?? false
+        !winners(of: totalPower, minYes: minYes).isEmpty
+    }
+
+    /// The possible results, smallest first. Each has every leader with a full quota of the votes.
+    private var lineups: [[Int]] {
+        let (leaders, total) = (leaders, total)
+        let assured = leaders.count { UInt128(votes[$0]) * (UInt128(seats) + 1) > total }
+        return stride(from: max(Int(threshold), assured), through: leaders.count, by: 1)
+            .map { Array(leaders.prefix($0)) }
+    }
+
+    /// The votes of the weakest members who could approve a motion together.
+    private func mandate(of lineup: [Int]) -> UInt64 {
+        lineup.suffix(Int(threshold)).reduce(Amount.zero) { $0.advanced(by: votes[$1]) }.value
     }
 }

@@ -3,13 +3,15 @@ import Cryptography
 
 /// Seats elected committees (<doc:Committees#Elected-committees>).
 enum Appointments {
-    static func seat(_ appointment: Appointment, at now: Timestamp, in state: inout State) {
+    static func seat(
+        _ appointment: Appointment, at now: Timestamp, height: Height, in state: inout State
+    ) {
         let address = appointment.committee
         var committee =
             Committees.find(address, in: state)
             ?? Committee(name: appointment.name, control: .elected(tracks: []))
         committee.termEnd = appointment.term == 0 ? nil : now.advanced(by: appointment.term)
-        state.write(.committees(.elected(address)), address)
+        state.write(.committees(.elected(address)), height)
         Committees.seat(appointment.roster, in: committee, at: address, &state)
     }
 
@@ -17,7 +19,7 @@ enum Appointments {
     static func writeGenesis(_ genesis: Genesis, into state: inout State) throws(Rejection) {
         for appointment in genesis.committees {
             let address = appointment.committee
-            seat(appointment, at: genesis.time, in: &state)
+            seat(appointment, at: genesis.time, height: .genesis, in: &state)
             let held = state.balance(of: address).advanced(
                 by: Staking.bonded(of: address, in: state).value)
             try CommitteeRoles.add([], to: address, holding: held, in: &state)
@@ -60,17 +62,16 @@ extension CommitteeDecision: DecisionRules {
         }
         guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
         else { return nil }
-        var needed = (tracks + [.people]).reduce(voted) { $0.strictest(context.parameters.row($1)) }
-        // These two only decide when a vote opens.
-        (needed.deposit, needed.places) = (voted.deposit, voted.places)
-        return needed == voted ? nil : .committee(.rulesTightened(committee))
+        return voted.covers(tracks + [.people], context.parameters)
+            ? nil : .committee(.rulesTightened(committee))
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
         switch self {
         case .appoint(let appointment):
             try Committees.check(appointment.roster, for: committee, in: state)
-            Appointments.seat(appointment, at: context.block.now, in: &state)
+            Appointments.seat(
+                appointment, at: context.block.now, height: context.block.height, in: &state)
         case .elect(let plan): Elections.seatWinners(of: plan, context, in: &state)
         }
     }

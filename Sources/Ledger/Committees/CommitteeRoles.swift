@@ -16,27 +16,36 @@ enum CommitteeRoles {
         for address in Set(beneficiaries(of: decision)).sorted() {
             try state.work(GasSchedule.search)
             try Committees.checkNotDissolved(address, in: state)
-            guard Committees.exists(address, in: state) else { continue }
+            guard let seated: Height = state.read(.committees(.elected(address))),
+                let old = Committees.find(address, in: state)?.tracks
+            else { continue }
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
             let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
-            try add(tracks, to: address, in: &state)
+            let new = try add(tracks, to: address, in: &state)
+            // Otherwise a shorter, cheaper vote could swap the members just before the funds arrive.
+            let parameters = context.parameters
+            let row = old.reduce(parameters.row(.people)) { $0.strictest(parameters.row($1)) }
+            if let vote, seated > vote.openedHeight, !row.covers(new, parameters) {
+                throw .committee(.seatedDuringVote(address))
+            }
         }
     }
 
     /// Also adds the track of the committee's open streams, taken as one spend.
     ///
     /// - Parameter holding: native tokens that count towards that spend.
+    /// - Returns: all of the elected committee's tracks.
+    @discardableResult
     static func add(
         _ tracks: [Track], to address: Address, holding: Amount = .zero, in state: inout State
-    ) throws(Rejection) {
-        guard var committee = Committees.find(address, in: state), committee.isElected else {
-            return
-        }
+    ) throws(Rejection) -> [Track] {
+        guard var committee = Committees.find(address, in: state) else { return [] }
         let combined = try combinedTrack(of: address, holding: holding, in: &state)
         let all = committee.tracks + tracks
         committee.control = .elected(
             tracks: Track.allCases.filter { all.contains($0) || $0 == combined })
         Committees.store(committee, at: address, in: &state)
+        return committee.tracks
     }
 
     private static func combinedTrack(of address: Address, holding: Amount, in state: inout State)
@@ -71,5 +80,15 @@ enum CommitteeRoles {
             .community, .committee, .misplaced:
             return paid
         }
+    }
+}
+
+extension TrackRow {
+    /// Whether a vote under this row is as strict as one on each of these tracks.
+    func covers(_ tracks: [Track], _ parameters: Parameters) -> Bool {
+        var needed = tracks.reduce(self) { $0.strictest(parameters.row($1)) }
+        // These two only decide when a vote opens.
+        (needed.deposit, needed.places) = (deposit, places)
+        return needed == self
     }
 }

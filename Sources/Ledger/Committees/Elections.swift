@@ -63,26 +63,18 @@ enum Elections {
         of plan: ElectionPlan, _ context: DecisionContext, in state: inout State
     ) {
         guard let proposal: Proposal = state.read(.proposal(context.proposal)),
-            proposal.status == .queued, let tally = proposal.vote?.election
+            proposal.status == .queued, let winners = proposal.vote?.winners
         else { return }
-        var list = Nominations.list(of: proposal.id, in: state)
-        let (winners, minimum) = (tally.leaders, tally.minimumVotes)
-        guard list.candidates.count == tally.votes.count, winners.count >= plan.threshold else {
+        Nominations.settle(proposal, seating: winners, in: &state)
+        let list = Nominations.list(of: proposal.id, in: state)
+        guard winners.count >= plan.threshold, winners.allSatisfy(list.candidates.indices.contains)
+        else {
             return state.violate("election \(proposal.id) passed with enough of its candidates")
         }
-        var forfeited = Amount.zero
-        for (index, candidate) in list.candidates.enumerated() {
-            let loss = tally.votes[index] < minimum ? candidate.deposit.value / 5 : 0
-            forfeited = forfeited.advanced(by: loss)
-            list.candidates[index].deposit = candidate.deposit.lowered(by: loss)
-            list.candidates[index].wasSeated = winners.contains(index)
-        }
-        Nominations.store(list, of: proposal.id, in: &state)
-        CommitteeDeposits.release(
-            forfeited, to: ModuleAccounts.treasury, for: proposal.id, in: &state)
         let roster = Roster(winners.map { list.candidates[$0].account }, threshold: plan.threshold)
         Appointments.seat(
             Appointment(name: plan.name, roster: roster, term: plan.term), at: context.block.now,
+            height: context.block.height,
             in: &state)
     }
 }
@@ -90,7 +82,7 @@ enum Elections {
 extension ProposalVote {
     /// The indexes of the candidates who would be seated if the vote ended now, ascending.
     public var winners: [Int] {
-        guard let election, meetsThresholds else { return [] }
-        return election.leaders.sorted()
+        guard let election, Tally.isPassing(tally, total: totalPower, row: row) else { return [] }
+        return election.winners(of: totalPower, minYes: row.minYes).sorted()
     }
 }

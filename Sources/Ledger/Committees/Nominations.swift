@@ -49,6 +49,26 @@ enum Nominations {
         store(list, of: id, in: &state)
     }
 
+    /// Records the result, and takes a fifth from the candidates below the minimum share. If nobody
+    /// is seated, only a full list pays: crowding out all rivals must not be free.
+    static func settle(_ proposal: Proposal, seating winners: [Int], in state: inout State) {
+        guard let tally = proposal.vote?.election else { return }
+        var list = list(of: proposal.id, in: state)
+        guard !winners.isEmpty || list.candidates.count == CandidateList.countMax else { return }
+        let minimum = tally.minimumVotes
+        var forfeited = Amount.zero
+        for (index, votes) in zip(list.candidates.indices, tally.votes) {
+            let deposit = list.candidates[index].deposit
+            let loss = votes < minimum ? deposit.value / 5 : 0
+            forfeited = forfeited.advanced(by: loss)
+            list.candidates[index].deposit = deposit.lowered(by: loss)
+            list.candidates[index].wasSeated = winners.contains(index)
+        }
+        store(list, of: proposal.id, in: &state)
+        CommitteeDeposits.release(
+            forfeited, to: ModuleAccounts.treasury, for: proposal.id, in: &state)
+    }
+
     /// Pays a candidate's deposit back once the election has ended.
     ///
     /// - Returns: whether there was one to pay.
@@ -69,7 +89,7 @@ enum Nominations {
         return true
     }
 
-    static func store(_ list: CandidateList, of id: ProposalID, in state: inout State) {
+    private static func store(_ list: CandidateList, of id: ProposalID, in state: inout State) {
         state.write(.committees(.candidates(id)), list, removingIf: list.candidates.isEmpty)
     }
 

@@ -154,6 +154,7 @@ extension Governance {
         let hasQuorum = Tally.hasQuorum(vote.tally, total: vote.totalPower, row: vote.row)
         let isVetoed = Tally.isVetoed(vote.tally)
         try settleDeposits(of: &proposal, by: vote, block.revision, in: &state)
+        Nominations.settle(proposal, seating: [], in: &state)
         let outcome = hasQuorum && isVetoed ? ProposalStatus.vetoed : .rejected
         var reason: Reason? = hasQuorum ? nil : .quorumMissed
         if proposal.isElection, Tally.isPassing(vote.tally, total: vote.totalPower, row: vote.row) {
