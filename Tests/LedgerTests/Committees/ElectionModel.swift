@@ -1,0 +1,109 @@
+import Cryptography
+
+/// A naive model of one election on the *people* track, written from the specification. It shares
+/// no code with the ledger and keeps no counter: every result is a recount of all ballots.
+struct ElectionModel {
+    enum Choice: Equatable {
+        /// Basis points for each candidate, in nomination order.
+        case split([UInt64])
+        case no, abstain, veto
+    }
+
+    let seats: Int
+    let threshold: Int
+    /// In nomination order.
+    var candidates: [(account: Address, deposit: UInt64)] = []
+    var stake: [Address: UInt64] = [:]
+    /// Basis points, by delegator and representative.
+    var delegations: [Address: [Address: UInt64]] = [:]
+    var ballots: [Address: Choice] = [:]
+
+    // MARK: Nominations
+
+    /// - Parameter isLate: whether the last fifth of the period has begun.
+    mutating func stand(_ account: Address, deposit: UInt64, isLate: Bool) -> Bool {
+        if let index = candidates.firstIndex(where: { $0.account == account }) {
+            guard deposit > candidates[index].deposit else { return false }
+            candidates[index].deposit = deposit
+            return true
+        }
+        guard deposit >= 100_000_000 else { return false }
+        if candidates.count == 32 {
+            let smallest = candidates.map(\.deposit).min() ?? 0
+            guard !isLate, deposit >= 2 * smallest else { return false }
+            let displaced = candidates.last { $0.deposit == smallest }?.account
+            candidates.removeAll { $0.account == displaced }
+        }
+        candidates.append((account, deposit))
+        return true
+    }
+
+    mutating func withdraw(_ account: Address, isLate: Bool) -> Bool {
+        guard !isLate, candidates.contains(where: { $0.account == account }) else { return false }
+        candidates.removeAll { $0.account == account }
+        return true
+    }
+
+    func refund(of candidate: Int) -> UInt64 {
+        let deposit = candidates[candidate].deposit
+        return winners.isEmpty || hasMinimumShare(candidate) ? deposit : deposit - deposit / 5
+    }
+
+    // MARK: Counting
+
+    func power(of voter: Address) -> UInt64 {
+        stake.reduce(0) { sum, holder in
+            if holder.key == voter { return sum + holder.value }
+            guard ballots[holder.key] == nil else { return sum }
+            return sum + holder.value * (delegations[holder.key]?[voter] ?? 0) / 10_000
+        }
+    }
+
+    func power(for choice: Choice) -> UInt64 {
+        ballots.filter { $0.value == choice }.keys.map(power).reduce(0, +)
+    }
+
+    var votes: [UInt64] {
+        var votes = candidates.map { _ in UInt64(0) }
+        for case (let voter, .split(let weights)) in ballots {
+            let power = power(of: voter)
+            var parts = weights.map { power * $0 / 10_000 }
+            let largest = weights.firstIndex { $0 == weights.max() } ?? 0
+            parts[largest] += power - parts.reduce(0, +)
+            votes = zip(votes, parts).map(+)
+        }
+        return votes
+    }
+
+    var yes: UInt64 { votes.reduce(0, +) }
+
+    func hasMinimumShare(_ candidate: Int) -> Bool {
+        yes > 0 && votes[candidate] * 4 * UInt64(seats) >= yes
+    }
+
+    /// Candidates with the minimum share whom fewer than `seats` others beat.
+    var leaders: [Int] {
+        let votes = votes
+        return votes.indices.filter { candidate in
+            let ahead = votes.indices.count { (votes[$0], candidate) > (votes[candidate], $0) }
+            return ahead < seats && hasMinimumShare(candidate)
+        }
+    }
+
+    /// Why nobody would be seated. The mandate is checked for every coalition of leaders.
+    var obstacle: String? {
+        let (total, votes, leaders) = (stake.values.reduce(0, +), votes, leaders)
+        let decided = yes + power(for: .no) + power(for: .veto)
+        guard 5 * (decided + power(for: .abstain)) >= total else { return "quorum" }
+        guard 3 * power(for: .veto) <= decided else { return "veto" }
+        guard 5 * yes > 3 * decided, 100 * yes >= 8 * total else { return "approval" }
+        guard leaders.count >= threshold else { return "too few leaders" }
+        for coalition in 0..<1 << leaders.count where coalition.nonzeroBitCount == threshold {
+            let held = leaders.indices.filter { coalition >> $0 & 1 == 1 }.map { votes[leaders[$0]] }
+            guard 100 * held.reduce(0, +) >= 8 * total else { return "mandate" }
+        }
+        return nil
+    }
+
+    var winners: Set<Address> { obstacle == nil ? Set(leaders.map { candidates[$0].account }) : [] }
+}
