@@ -14,6 +14,7 @@ struct AddressBook {
     /// Read once, because most draws need them.
     let proposals: [Proposal]
     let assets: [AssetView]
+    let committees: [CommitteeView]
     private var kinds: [[Address]] = []
 
     init(_ chain: AuditedChain) {
@@ -23,6 +24,7 @@ struct AddressBook {
             State(over: state).read(.proposal(last.lowered(by: $0)), as: Proposal.self)
         }
         assets = Queries.assets(limit: 12, over: state)
+        committees = CommitteeQueries.committees(.all, limit: 12, over: state)
         streams = Queries.streams(limit: 20, at: chain.head.timestamp, over: state).map(
             \.id.account)
         invitations = Community.accounts.flatMap {
@@ -39,7 +41,7 @@ struct AddressBook {
                 Community.accounts, Community.newcomers + [Address(words: Digest.zero.words)],
                 multisigs,
                 Community.dormant, streams, invitations, contracts,
-                numbered,
+                numbered, committees.map(\.address) + [Committee.address(electedAs: "board")],
             ].filter { !$0.isEmpty } + (ModuleAccounts.all + [ModuleAccounts.deposits]).map { [$0] }
     }
 

@@ -9,6 +9,7 @@ extension AuditedChain {
     func auditRecords() throws(AuditFailure) {
         try auditVotes()
         try auditProposalDeposits()
+        try auditCommittees()
         // Earlier versions accept payments that nobody can take out again.
         guard genesis.revision >= .three else { return }
         try auditBalances()
@@ -111,6 +112,7 @@ extension AuditedChain {
             let power = ballots.reduce(0) { $0 + $1.own + $1.received }
             try require(ballots.count == vote.ballots, "vote \(proposal.id) miscounts its ballots")
             try require(power <= vote.totalPower, "vote \(proposal.id) counts stake twice")
+            try auditCounters(of: vote, ballots)
             guard vote.ranked == nil else { continue }
             try require(vote.tally.cast == power, "vote \(proposal.id) loses or gains power")
             for option in [\BallotAmounts.yes, \.no, \.abstain, \.veto] {

@@ -75,15 +75,23 @@ struct AuditedChain {
             })
     }
 
-    /// Simulates an unsigned transaction in the next block.
-    func simulate(_ transaction: Transaction) throws -> Simulation {
-        let context = BlockContext(
+    var nextBlock: BlockContext {
+        BlockContext(
             height: head.height.advanced(by: 1), epoch: instance.epoch,
             view: head.view.advanced(by: 1), parentView: head.view,
             headerTime: head.timestamp.advanced(by: 1), parentTimestamp: head.timestamp,
             proposer: 0, gasLimit: parameters.blockGasLimit)
-        return try Ledger.simulate(
-            SignedTransaction(transaction: transaction, signatures: []), context: context,
+    }
+
+    func dryRun(_ content: MotionContent, by executor: Address) throws -> MotionDryRun {
+        try Ledger.dryRun(
+            content, executor: executor, gasLimit: 10_000_000, context: nextBlock, over: state)
+    }
+
+    /// Simulates an unsigned transaction in the next block.
+    func simulate(_ transaction: Transaction) throws -> Simulation {
+        try Ledger.simulate(
+            SignedTransaction(transaction: transaction, signatures: []), context: nextBlock,
             over: state)
     }
 

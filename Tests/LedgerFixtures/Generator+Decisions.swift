@@ -48,6 +48,8 @@ extension Generator {
         case .grant: .community(grant())
         case .vesting: .community(vesting())
         case .describe: .community(.describe(publicProfile()))
+        case .appointCommittee: .committee(.appoint(appointment()))
+        case .electCommittee: .committee(.elect(electionPlan()))
         case .misplaced: .misplaced(action(.transfer).action)
         }
     }

@@ -64,6 +64,7 @@ struct Generator {
     }
 
     func recipient() -> Address {
+        if dice.oneIn(10) { return committee().address }
         guard dice.oneIn(5) else { return account() }
         if let addressBook { return addressBook.any(dice) }
         return dice.pick(

@@ -12,7 +12,11 @@ enum ActionKind: CaseIterable {
     case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
     case payFromStream, closeStream, delegateFromStream, createInvitation, cancelInvitation
     case acceptInvitation, setProfile, propose, revise, comment, castRanking
+    case stand, withdrawCandidacy, castAllocation, createCommittee, setMembers, dissolveCommittee
+    case resign, openMotion, approveMotion, rejectMotion, executeMotion, withdrawMotion
     case misplaced
+
+    var needsMotion: Bool { self == .setMembers || self == .dissolveCommittee }
 
     init(_ action: Action) {
         self =
@@ -66,6 +70,18 @@ enum ActionKind: CaseIterable {
             case .community(.revise): .revise
             case .community(.comment): .comment
             case .community(.castRanking): .castRanking
+            case .committee(.create): .createCommittee
+            case .committee(.setMembers): .setMembers
+            case .committee(.dissolve): .dissolveCommittee
+            case .committee(.resign): .resign
+            case .committee(.open): .openMotion
+            case .committee(.approve): .approveMotion
+            case .committee(.reject): .rejectMotion
+            case .committee(.execute): .executeMotion
+            case .committee(.withdraw): .withdrawMotion
+            case .committee(.stand): .stand
+            case .committee(.withdrawCandidacy): .withdrawCandidacy
+            case .committee(.castAllocation): .castAllocation
             case .misplaced: .misplaced
             }
     }
@@ -76,7 +92,7 @@ enum DecisionKind: CaseIterable {
     case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, pause, resume
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
     case storeCode, createContract, callContract, migrateContract, setKeeper
-    case budget, grant, vesting, describe
+    case budget, grant, vesting, describe, appointCommittee, electCommittee
     case misplaced
 
     init(_ decision: Decision) {
@@ -100,6 +116,8 @@ enum DecisionKind: CaseIterable {
             case .community(.grant): .grant
             case .community(.vesting): .vesting
             case .community(.describe): .describe
+            case .committee(.appoint): .appointCommittee
+            case .committee(.elect): .electCommittee
             case .contract(.store): .storeCode
             case .contract(.create): .createContract
             case .contract(.call): .callContract

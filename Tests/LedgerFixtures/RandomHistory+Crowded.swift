@@ -31,7 +31,7 @@ extension RandomHistory {
         let dice = Dice(seed: 1)
         // These would leave later steps less to do.
         let actions = ActionKind.allCases.filter {
-            ![.leave, .closeStream, .cancelProposal].contains($0)
+            ![.leave, .closeStream, .cancelProposal, .dissolveCommittee, .resign].contains($0)
         }
         let decisions = DecisionKind.allCases.filter {
             ![.pause, .setParameter, .upgrade].contains($0)
@@ -58,7 +58,7 @@ extension RandomHistory {
             try append(ballots(dice))
             try append(ticks: 15)
         }
-        for kind in actions + [.createInvitation, .createInvitation] {
+        for kind in actions + [.createInvitation, .createInvitation, .openMotion, .openMotion] {
             try perform(.act(kind), dice)
         }
     }
@@ -120,11 +120,13 @@ extension RandomHistory {
         let generator = Generator(
             chain: chain, dice: dice, actors: everyone, addressBook: book
         )
-        var all = dice.oneIn(2) ? ballots(dice) : []
-        // Streams come only from proposals, and many actions need one.
-        let draft = generator.draft(
-            dice.pick(dice.oneIn(2) ? DecisionKind.allCases : [.stream, .budget, .grant, .vesting]))
-        if let signed = generator.transaction(.submitProposal(draft), from: generator.account()) {
+        // First in the block, where the motion's ID is predictable.
+        var all = try passage(dice.pick(dice.pick([theme.kinds, ActionKind.allCases])), generator)
+        if dice.oneIn(2) { all += ballots(dice) }
+        // Streams and elections come only from proposals, and many actions need one.
+        let needed: [DecisionKind] = [.stream, .budget, .grant, .vesting, .electCommittee]
+        let proposal = generator.propose(dice.pick(dice.oneIn(2) ? DecisionKind.allCases : needed))
+        if let signed = generator.transaction(proposal, from: generator.account()) {
             all.append(signed)
         }
         all += topUps(everyone)
@@ -184,7 +186,7 @@ extension RandomHistory {
 
     /// Renumbers each lane, because all were drawn for the same state. Fixture signatures stay
     /// valid.
-    private func sequenced(_ all: [SignedTransaction]) -> [SignedTransaction] {
+    func sequenced(_ all: [SignedTransaction]) -> [SignedTransaction] {
         let rules = Rules(over: chain.state)
         var counts: [Address: [UInt16: UInt64]] = [:]
         return all.compactMap { signed in

@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Ledger
 
@@ -11,7 +12,7 @@ struct RandomHistory {
     enum Step {
         case act(ActionKind)
         case propose(DecisionKind)
-        case voteTogether, wait, doubleSign, toggleDowntime
+        case voteTogether, passMotion, wait, doubleSign, toggleDowntime
     }
 
     /// One byte selects the step and the others seed it.
@@ -20,6 +21,7 @@ struct RandomHistory {
     static let steps: [Step] =
         ActionKind.allCases.map(Step.act) + DecisionKind.allCases.map(Step.propose)
         + repeatElement(.voteTogether, count: 10) + [.wait, .wait, .doubleSign, .toggleDowntime]
+        + repeatElement(.passMotion, count: 3)
 
     var chain: AuditedChain
     private(set) var executedCount = 0
@@ -27,6 +29,10 @@ struct RandomHistory {
     private(set) var succeededActions: Set<ActionKind> = []
     private(set) var failedActions: Set<ActionKind> = []
     private(set) var executedDecisions: Set<DecisionKind> = []
+    /// The part of `succeededActions` that committees performed.
+    private(set) var succeededInMotions: Set<ActionKind> = []
+    /// By content hash, because the ledger drops an executed motion's actions.
+    private var motions: [Digest: [ActionKind]] = [:]
 
     /// - Parameter exitPeriod: in epochs. With mainnet's 24, no stake matures in a short history.
     init(_ revision: Revision, kind: ChainKind, exitPeriod: UInt64? = nil) {
@@ -62,9 +68,14 @@ struct RandomHistory {
         switch step {
         case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
             try overspendAndRetry(dice)
+        case .act(let kind) where kind.needsMotion && !dice.oneIn(4): try passMotion(kind, dice)
+        case .passMotion: try passMotion(dice.pick(ActionKind.allCases), dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
         case .propose(let kind):
-            try append(draw(dice) { ($0.account(), .submitProposal($0.draft(kind))) })
+            try append(draw(dice) { ($0.account(), $0.propose(kind)) })
+            if kind == .electCommittee {
+                try append(sequenced((0..<4).flatMap { _ in draw(dice) { $0.stand() } }))
+            }
         case .voteTogether: try append(ballots(dice))
         case .wait: try append(ticks: dice.pick([5, 10, 20, 200]))
         case .doubleSign: try append(evidence: dice.oneIn(3) ? chain.doubleSigning(by: seat) : [])
@@ -94,6 +105,30 @@ struct RandomHistory {
         try append([chain.signed(chain.transaction([gift, gift, retry], from: member))])
     }
 
+    private mutating func passMotion(_ kind: ActionKind, _ dice: Dice) throws(AuditFailure) {
+        try append(sequenced(passage(kind, Generator(chain: chain, dice: dice))))
+    }
+
+    /// Draws a few motions, and passes the first whose dry run succeeds, or else the last.
+    func passage(_ kind: ActionKind, _ generator: Generator) throws(AuditFailure)
+        -> [SignedTransaction]
+    {
+        for attempt in 1...3 {
+            let (content, author) = generator.motion(kind)
+            // Nothing else reaches a node's ledger.
+            guard (try? MotionContent(decoding: content.encoded())) != nil else { continue }
+            do {
+                guard try chain.dryRun(content, by: author).failure == nil || attempt == 3 else {
+                    continue
+                }
+            } catch {
+                throw AuditFailure(description: "a motion's dry run broke an invariant: \(error)")
+            }
+            return generator.passage(of: content, by: author)
+        }
+        return []
+    }
+
     private func draw(_ dice: Dice, _ move: (Generator) -> Generator.Move) -> [SignedTransaction] {
         let generator = Generator(chain: chain, dice: dice)
         return dice.list(upTo: 3) { move(generator) }
@@ -103,11 +138,13 @@ struct RandomHistory {
     /// Everybody casts the same ballot on every new proposal. Random ballots would pass nothing.
     func ballots(_ dice: Dice) -> [SignedTransaction] {
         let open = GovernanceQueries.proposals(status: .voting, limit: 8, over: chain.state)
-        let actions = open.map(\.proposal).filter { $0.vote?.ballots ?? 0 < 4 }.map {
+        let actions = open.filter { $0.proposal.vote?.ballots ?? 0 < 4 }.map {
             guard dice.oneIn(10) else { return $0.approval }
             let weights = BallotWeights(veto: 10_000)
             return Action.castBallot(
-                BallotCast(proposal: $0.id, contentHash: $0.contentHash, weights: weights))
+                BallotCast(
+                    proposal: $0.proposal.id, contentHash: $0.proposal.contentHash, weights: weights
+                ))
         }
         return Community.accounts.map { chain.signed(chain.transaction(actions, from: $0)) }
     }
@@ -127,6 +164,7 @@ struct RandomHistory {
             let kinds = signed.transaction.actions.map(ActionKind.init)
             if receipt.status.isOK {
                 succeededActions.formUnion(kinds)
+                recordMotions(in: signed.transaction)
             } else {
                 failedActions.formUnion(kinds)
             }
@@ -137,6 +175,16 @@ struct RandomHistory {
             else { continue }
             let decisions = content.options.split(content.decisions)[Int(view.proposal.winner ?? 0)]
             executedDecisions.formUnion(decisions.map(DecisionKind.init))
+        }
+    }
+
+    private mutating func recordMotions(in transaction: Transaction) {
+        for case .committee(.open(let content, _)) in transaction.actions {
+            motions[content.hash] = content.actions.map(ActionKind.init)
+        }
+        for case .committee(.execute(_, let hash)) in transaction.actions {
+            succeededInMotions.formUnion(motions[hash] ?? [])
+            succeededActions.formUnion(motions[hash] ?? [])
         }
     }
 }

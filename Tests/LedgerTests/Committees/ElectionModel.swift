@@ -99,7 +99,9 @@ struct ElectionModel {
         guard 5 * yes > 3 * decided, 100 * yes >= 8 * total else { return "approval" }
         guard leaders.count >= threshold else { return "too few leaders" }
         for coalition in 0..<1 << leaders.count where coalition.nonzeroBitCount == threshold {
-            let held = leaders.indices.filter { coalition >> $0 & 1 == 1 }.map { votes[leaders[$0]] }
+            let held = leaders.indices.filter { coalition >> $0 & 1 == 1 }.map {
+                votes[leaders[$0]]
+            }
             guard 100 * held.reduce(0, +) >= 8 * total else { return "mandate" }
         }
         return nil

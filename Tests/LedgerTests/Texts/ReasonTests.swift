@@ -11,6 +11,7 @@ import Texts
     private static let steps: [Reason] = [
         .quorumMissed, .depositMissed, .noPlace, .depositRose, .byProposer, .byPetition,
         .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)), .secondCall,
+        .tooFewCandidates, .noMandate,
     ]
     private static let all = StoredRejections.all.map(\.reason) + steps
 

@@ -20,6 +20,7 @@ enum StoredRejections {
         enacted += list(from: StreamRejection.trancheCount(17), next).map(Rejection.stream)
         enacted += list(from: AssetRejection.assetName, next).map(Rejection.asset)
         enacted += list(from: UpgradeRejection.upgradeName, next).map(Rejection.upgrade)
+        enacted += list(from: CommitteeRejection.name, next).map(Rejection.committee)
         let governance = list(from: GovernanceRejection.titleEmpty, next)
         let staking = list(from: StakingRejection.unknownValidator(account), next)
         let contracts = list(from: ContractRejection.tooDeep, next).map(Rejection.contract)
@@ -74,8 +75,50 @@ enum StoredRejections {
         case .needsRevision: .expiredAt(Timestamp(5))
         case .expiredAt, .account, .staking, .governance, .decision, .petition, .pause,
             .treasury,
-            .stream, .asset, .upgrade, .contract, .community:
+            .stream, .asset, .upgrade, .contract, .community, .committee:
             nil
+        }
+    }
+
+    private static func next(_ reason: CommitteeRejection) -> CommitteeRejection? {
+        let (motion, id) = (MotionID(4), ProposalID(7))
+        return switch reason {
+        case .name: .roster
+        case .roster: .term
+        case .term: .cannotSign(account)
+        case .cannotSign: .unknown(account)
+        case .unknown: .notMember(account)
+        case .notMember: .notSelfGoverned
+        case .notSelfGoverned: .inUse(by: "funds")
+        case .inUse: .dissolved(account)
+        case .dissolved: .frozen(account)
+        case .frozen: .termEnded(account)
+        case .termEnded: .seatedTwice(account)
+        case .seatedTwice: .fundedBeforeCreation(account)
+        case .fundedBeforeCreation: .rulesTightened(account)
+        case .rulesTightened: .title
+        case .title: .lifetime
+        case .lifetime: .actionNotAllowed("resign")
+        case .actionNotAllowed: .dissolutionNotLast
+        case .dissolutionNotLast: .tooManyMotions
+        case .tooManyMotions: .unknownMotion(motion)
+        case .unknownMotion: .notOpen(motion, .voided)
+        case .notOpen: .contentDiffers(motion)
+        case .contentDiffers: .notAuthor(motion)
+        case .notAuthor: .belowThreshold(motion, missing: 2)
+        case .belowThreshold: .seats
+        case .seats: .electionNotAlone
+        case .electionNotAlone: .nominationPeriod
+        case .nominationPeriod: .electionNotRevisable(id)
+        case .electionNotRevisable: .notElection(id)
+        case .notElection: .nominationsClosed(id)
+        case .nominationsClosed: .candidatesLocked(id)
+        case .candidatesLocked: .candidateDeposit(minimum: Amount(3))
+        case .candidateDeposit: .notCandidate(account)
+        case .notCandidate: .candidatesDiffer(id)
+        case .candidatesDiffer: .allocation(seats: 2)
+        case .allocation: .allocationRequired(id)
+        case .allocationRequired: nil
         }
     }
 

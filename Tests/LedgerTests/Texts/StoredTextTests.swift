@@ -43,7 +43,7 @@ import Testing
     private static func isNew(_ rejection: Rejection) -> Bool {
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
-        case .needsRevision, .expiredAt, .account, .contract, .community: true
+        case .needsRevision, .expiredAt, .account, .contract, .community, .committee: true
         case .treasury(.mintLimit), .treasury(.floorRaisedTooFast): true
         case .governance(.documentCount), .governance(.documentName), .governance(.documentEmpty),
             .governance(.duplicateDocument), .governance(.documentsTooLarge):

@@ -81,7 +81,8 @@ struct TwinLives {
             case .governance(.pause(_, .pauseEnded)): seen.insert("pauseEnded")
             case .governance(.executionFailed): seen.insert("executionFailed")
             case .governance(.stakeReturned): seen.insert("stakeReturned")
-            case .governance, .transferred, .validators, .contract, .token, .account, .community:
+            case .governance, .transferred, .validators, .contract, .token, .account, .community,
+                .committee:
                 break
             }
         }
