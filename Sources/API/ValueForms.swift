@@ -93,6 +93,7 @@ extension ProposalID: NumberForm {}
 extension AssetID: NumberForm {}
 extension StreamID: NumberForm {}
 extension InvitationID: NumberForm {}
+extension MotionID: NumberForm {}
 extension EscrowID: NumberForm {}
 /// In milliseconds since 1970.
 extension Timestamp: NumberForm {}
@@ -241,6 +242,7 @@ public protocol Named: CaseIterable, Hashable, Sendable {
 }
 
 extension ProposalStatus: Named {}
+extension MotionStatus: Named {}
 extension Track: Named {}
 extension TopicGroup: Named {}
 extension PetitionKind: Named {}

@@ -10,6 +10,7 @@ public indirect enum ActionJSON: Codable, Sendable {
     case token(TokenActionJSON)
     case contract(ContractActionJSON)
     case community(CommunityActionJSON)
+    case committee(CommitteeActionJSON)
     case decision(DecisionJSON)
     case unknown([String: AnyJSON])
 
@@ -17,7 +18,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         AccountActionJSON.CodingKeys.names, StakeActionJSON.CodingKeys.names,
         TokenActionJSON.CodingKeys.names, ContractActionJSON.CodingKeys.names,
         DecisionJSON.CodingKeys.names, RightsActionJSON.CodingKeys.names,
-        CommunityActionJSON.CodingKeys.names,
+        CommunityActionJSON.CodingKeys.names, CommitteeActionJSON.CodingKeys.names,
     ]
 
     public init(from decoder: any Decoder) throws {
@@ -32,6 +33,7 @@ public indirect enum ActionJSON: Codable, Sendable {
             case 4: .decision(try DecisionJSON(from: form))
             case 5: .rights(try RightsActionJSON(from: form))
             case 6: .community(try CommunityActionJSON(from: form))
+            case 7: .committee(try CommitteeActionJSON(from: form))
             default: .unknown(try [String: AnyJSON](from: decoder))
             }
     }
@@ -45,6 +47,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         case .token(let action): try action.encode(to: form)
         case .contract(let action): try action.encode(to: form)
         case .community(let action): try action.encode(to: form)
+        case .committee(let action): try action.encode(to: form)
         case .decision(let decision): try decision.encode(to: form)
         case .unknown(let fields): try fields.encode(to: encoder)
         }
@@ -94,6 +97,7 @@ public indirect enum ActionJSON: Codable, Sendable {
         case .contract(let action): self = .contract(ContractActionJSON(action, chain))
         case .token(let action): self = .token(TokenActionJSON(action, chain))
         case .community(let action): self = .community(CommunityActionJSON(action, chain))
+        case .committee(let action): self = .committee(CommitteeActionJSON(action, chain))
         case .misplaced(let decision): self.init(decision, chain)
         }
     }
@@ -109,6 +113,7 @@ extension Action {
         case .token(let action): self = .token(try action.value(chain))
         case .contract(let action): self = .contract(try action.value(chain))
         case .community(let action): self = .community(try action.value(chain))
+        case .committee(let action): self = .committee(try action.value(chain))
         case .decision(let decision): self = .misplaced(try decision.value(chain))
         case .unknown(let fields):
             throw IntentProblem("type", "unknown action `\(fields["type"]?.plain ?? "")`")
@@ -129,7 +134,8 @@ extension Decision {
         case .account(.submitProposal), .account(.proposeWithDocuments), .community(.propose),
             .community(.reviseProposal):
             throw IntentProblem("type", "a proposal cannot submit another proposal")
-        case .account, .rights, .stake, .token, .community, .unknown:
+        case .committee(.openMotion): throw IntentProblem("type", "a proposal cannot open a motion")
+        case .account, .rights, .stake, .token, .community, .committee, .unknown:
             self = .misplaced(try Action(json, chain))
         }
     }

@@ -20,6 +20,8 @@ public struct ActionSentences {
     public var presentCode: [AddressJSON: Digest] = [:]
     /// Of the addresses among arguments.
     public var prefix = ""
+    /// By content hash.
+    var motions: [Digest: (committee: AddressJSON, title: String, actions: [ActionJSON])] = [:]
 
     public init(
         amount: @escaping (Amount, AssetID) -> String,
@@ -29,8 +31,21 @@ public struct ActionSentences {
         self.account = account
     }
 
-    /// One line for the action; of a proposal also one for each thing that it decides.
+    /// The review of a transaction. A motion that it approves and executes is listed once.
+    public func lines(of actions: [ActionJSON]) -> [String] {
+        var sentences = self
+        return actions.flatMap { action in
+            let lines = sentences.lines(action)
+            if case .committee(let step) = action, let hash = step.authorizedContent {
+                sentences.motions[hash] = nil
+            }
+            return lines
+        }
+    }
+
+    /// One line for the action, followed by the content of a proposal or motion.
     public func lines(_ action: ActionJSON) -> [String] {
+        if case .committee(let step) = action { return [sentence(step)] + motionLines(step) }
         if case .decision = action {
             return [sentence(of: action) + " This requires a governance proposal."]
         }
@@ -54,6 +69,7 @@ public struct ActionSentences {
         case .token(let action): sentence(action)
         case .contract(let action): sentence(action)
         case .community(let action): sentence(action)
+        case .committee(let action): sentence(action)
         case .decision(let decision): sentence(decision)
         case .unknown: "Perform an action that this node does not recognize."
         }

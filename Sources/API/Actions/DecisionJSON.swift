@@ -32,11 +32,14 @@ public enum DecisionJSON: Codable, Sendable {
         recipient: AddressJSON, reviewer: AddressJSON, milestones: [MilestoneJSON], expires: Number)
     case vesting(recipient: AddressJSON, amount: Amount, cliff: Number, over: Number)
     case describe(name: String, statement: String, link: String)
+    /// A `term` is in milliseconds from the seating; 0 for no limit.
+    case appointCommittee(name: String, members: [AddressJSON], threshold: UInt8, term: Number)
+    case electCommittee(name: String, seats: UInt8, threshold: UInt8, term: Number)
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, upgrade
         case cancelUpgrade, pause, resume, cancelQueued, pauseContract, resumeContract
-        case budget, grant, vesting, describe
+        case budget, grant, vesting, describe, appointCommittee, electCommittee
     }
 
     func value(_ chain: ChainDescription) throws(IntentProblem) -> Decision {
@@ -64,18 +67,15 @@ public enum DecisionJSON: Codable, Sendable {
                     mintAuthority: try MintAuthority(named: authority),
                     allotments: try chain.allotments(supply)))
         case .mint(let asset, let amount, let recipient):
-            return .mint(
-                AssetMint(
-                    asset: asset, amount: amount,
-                    recipient: try chain.address(recipient, "recipient")))
+            let recipient = try chain.address(recipient, "recipient")
+            return .mint(AssetMint(asset: asset, amount: amount, recipient: recipient))
         case .returnStake(let escrow): return .returnStake(escrow)
         case .upgrade(let name, let version, let first, let last):
             return .upgrade(
                 UpgradePlan(name: name, version: version, firstEpoch: first, lastEpoch: last))
         case .cancelUpgrade(let version): return .cancelUpgrade(version)
         case .pause(let module, let duration):
-            return .pause(
-                ModulePause(module: try module.known("module"), duration: duration.value))
+            return .pause(ModulePause(module: try module.known("module"), duration: duration.value))
         case .resume(let module): return .resume(try module.known("module"))
         case .cancelQueued(let proposal): return .cancelQueued(proposal)
         case .pauseContract(let contract, let duration):
@@ -101,6 +101,12 @@ public enum DecisionJSON: Codable, Sendable {
             return .community(.vesting(plan))
         case .describe(let name, let text, let link):
             return .community(.describe(PublicProfile(name: name, statement: text, link: link)))
+        case .appointCommittee(let name, let members, let threshold, let term):
+            let roster = try chain.roster(members, threshold)
+            return .committee(.appoint(Appointment(name: name, roster: roster, term: term.value)))
+        case .electCommittee(let name, let seats, let needed, let term):
+            let plan = ElectionPlan(name: name, seats: seats, threshold: needed, term: term.value)
+            return .committee(.elect(plan))
         }
     }
 
@@ -110,7 +116,8 @@ public enum DecisionJSON: Codable, Sendable {
         case .spend, .stream, .mint, .budget, .grant, .vesting: true
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
-            .cancelQueued, .pauseContract, .resumeContract, .describe:
+            .cancelQueued, .pauseContract, .resumeContract, .describe, .appointCommittee,
+            .electCommittee:
             false
         }
     }
@@ -162,6 +169,7 @@ extension ActionJSON {
             json = .pauseContract(contract: chain.text(contract), duration: Number(duration))
         case .resumeContract(let contract): json = .resumeContract(contract: chain.text(contract))
         case .community(let decision): json = DecisionJSON(decision, chain)
+        case .committee(let decision): json = DecisionJSON(decision, chain)
         case .contract(let action):
             self = .contract(ContractActionJSON(action, chain))
             return
@@ -220,6 +228,12 @@ extension ActionSentences {
                 + ". It cannot be recalled, and all of it can be staked and vote."
         case .describe(let name, let statement, let link):
             profile("the community's profile", name, statement, link)
+        case .appointCommittee(let name, let members, let threshold, let term):
+            "Appoint the committee “\(line(name))” \(tenure(term)), replacing any sitting members "
+                + "with \(roster(members, threshold))"
+        case .electCommittee(let name, let seats, let threshold, let term):
+            "Elect the committee “\(line(name))” \(tenure(term)), replacing any sitting members. "
+                + approvals(threshold, of: Int(seats))
         }
     }
 

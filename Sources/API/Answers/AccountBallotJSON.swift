@@ -18,6 +18,6 @@ extension AccountBallotJSON {
             VotedProposalJSON(
                 proposal: view.proposal, title: view.title, status: Name(view.status),
                 options: view.options.isEmpty ? nil : view.options.map { OptionJSON($0) }),
-            BallotJSON(view.ballot.voter, view.ballot.ballot, chain))
+            BallotJSON(view.ballot.voter, view.ballot.ballot, among: view.candidates, chain))
     }
 }

@@ -90,6 +90,7 @@ public enum AuthorityJSON: Codable, Sendable {
         case .feeCollector: "feeCollector"
         case nil where id == ContractRecord.moduleID: "contract"
         case nil where id == InvitationID.moduleID: "invitation"
+        case nil where id == Committee.moduleID: "committee"
         case nil: id == StreamID.moduleID ? "stream" : String(id)
         }
     }

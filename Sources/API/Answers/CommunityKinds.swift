@@ -7,7 +7,7 @@ extension GovernanceKinds {
             "budget", "budget", "Fund a manager who can then pay anyone without another vote.",
             .treasury, nil, spendRule,
             [
-                .account("manager", "the manager, usually a multisig"), .asset,
+                .account("manager", "the manager, usually a committee or multisig"), .asset,
                 .amount("amount", "the total"),
                 span("over", "the period over which the funds become available", required: false),
                 expires,
@@ -42,6 +42,40 @@ extension GovernanceKinds {
                 text("link", "an https URL", PublicProfile.linkBytesMax),
             ]),
     ]
+
+    /// From protocol version 4.
+    static let committees: [KindJSON] = [
+        KindJSON(
+            "election", "electCommittee", "Elect a committee from self-nominated candidates.",
+            .people, nil, membershipRule,
+            [
+                committeeName, count("seats", "the number of seats"),
+                count("threshold", "the approvals that a motion needs; a majority of the seats"),
+                term,
+            ]),
+        KindJSON(
+            "appoint", "appointCommittee", "Create an elected committee, or replace its members.",
+            .people, nil, membershipRule,
+            [
+                committeeName,
+                .list("members", "the members", 1...Roster.membersMax, [.account("", "a member")]),
+                count("threshold", "the approvals that a motion needs"), term,
+            ]),
+    ]
+
+    private static let membershipRule =
+        "the strictest of people and the tracks that gave the committee its funds and roles"
+    private static let committeeName = text(
+        "name", "the committee's name: lowercase letters, digits and hyphens",
+        Committee.nameBytesMax, required: true)
+    private static let term = FieldJSON(
+        name: "term", type: .duration, description: "the term of office; 0 for no limit",
+        unit: "ms", required: false, min: "0", max: String(Committee.termMax))
+
+    private static func count(_ name: String, _ text: String) -> FieldJSON {
+        FieldJSON(
+            name: name, type: .integer, description: text, min: "1", max: String(Roster.membersMax))
+    }
 
     private static let expires = span("expires", "the time until unspent funds return")
 

@@ -18,6 +18,7 @@ extension EventJSON {
         case .governance(let event): self = event.json(chain, dates)
         case .contract(let event): self = event.json(chain, dates)
         case .community(let event): self = event.json(chain)
+        case .committee(let event): self = event.json(chain, dates)
         case .token(let event): self = event.json(chain)
         case .account(let event): self = event.json(chain, dates)
         }
@@ -296,6 +297,37 @@ extension CommunityEvent {
                 proposal: revision.content.id, number: Number(revision.number),
                 contentHash: revision.contentHash)
         case .optionWon(let id, let option): .optionWon(proposal: id, option: option)
+        }
+    }
+}
+
+extension CommitteeEvent {
+    fileprivate func json(_ chain: ChainDescription, _ dates: DeadlineDates) -> EventJSON {
+        let text = chain.text(_:)
+        switch self {
+        case .membersChanged(let change):
+            let (end, endMs) = change.termEnd.map(dates.date).told
+            return .membersChanged(
+                committee: text(change.committee), name: change.name, elected: change.isElected,
+                members: change.roster.members.map(text), threshold: change.roster.threshold,
+                termEnd: Nullable(end), termEndMs: Nullable(endMs),
+                removed: change.removed.map(text), voided: change.voided)
+        case .dissolved(let committee): return .committeeDissolved(committee: text(committee))
+        case .motionOpened(let id, let committee, let author, let hash, let expiry, let title):
+            return dates.tell(expiry) {
+                .motionOpened(
+                    motion: id, committee: text(committee), author: text(author), title: title,
+                    contentHash: hash, expires: $0, expiresMs: $1)
+            }
+        case .motionVoted(let id, let committee, let member, let approves):
+            return .motionVoted(
+                motion: id, committee: text(committee), member: text(member), approves: approves)
+        case .motionEnded(let id, let committee, let status):
+            return .motionEnded(motion: id, committee: text(committee), status: Name(status))
+        case .nominated(let id, let candidate, let deposit):
+            return .nominated(proposal: id, candidate: text(candidate), deposit: deposit)
+        case .candidacyEnded(let id, let candidate, let displaced):
+            return .candidacyEnded(proposal: id, candidate: text(candidate), displaced: displaced)
         }
     }
 }

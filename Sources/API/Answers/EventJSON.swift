@@ -174,6 +174,22 @@ public indirect enum EventJSON: Codable, Sendable {
     /// `option` is an index, counted from 0.
     case optionWon(proposal: ProposalID, option: UInt8)
 
+    /// A committee was created or seated, changed its members, or lost one by resignation.
+    case membersChanged(
+        committee: AddressJSON, name: String, elected: Bool, members: [AddressJSON],
+        threshold: UInt8, termEnd: Nullable<TimeJSON>, termEndMs: Nullable<Timestamp>,
+        removed: [AddressJSON], voided: [MotionID])
+    case committeeDissolved(committee: AddressJSON)
+    case motionOpened(
+        motion: MotionID, committee: AddressJSON, author: AddressJSON, title: String,
+        contentHash: Digest, expires: TimeJSON, expiresMs: Timestamp)
+    case motionVoted(motion: MotionID, committee: AddressJSON, member: AddressJSON, approves: Bool)
+    /// Precedes the events of an executed motion's actions.
+    case motionEnded(motion: MotionID, committee: AddressJSON, status: Name<MotionStatus>)
+    /// `deposit` is the candidate's total.
+    case nominated(proposal: ProposalID, candidate: AddressJSON, deposit: Amount)
+    case candidacyEnded(proposal: ProposalID, candidate: AddressJSON, displaced: Bool)
+
     case unknown([String: AnyJSON])
 
     enum CodingKeys: String, CodingKey, CaseIterable {
@@ -194,7 +210,8 @@ public indirect enum EventJSON: Codable, Sendable {
         case accountCreated, authorityPlanned, changeStopped, recoveryVoted, recoveryAgreed
         case sessionGranted, sessionRevoked, streamPaid, streamClosed, invitationCreated
         case invitationAccepted, invitationReturned, profileChanged, commentPosted
-        case revisionPublished, optionWon
+        case revisionPublished, optionWon, membersChanged, committeeDissolved, motionOpened
+        case motionVoted, motionEnded, nominated, candidacyEnded
         case unknown = "*"
     }
 

@@ -17,3 +17,15 @@ public struct KeyAccountJSON: Codable, Sendable {
         soleSigner = signers.keys.count == 1
     }
 }
+
+/// A multisig that still accepts a key which another account has replaced.
+public struct FormerKeyJSON: Codable, Sendable {
+    /// Anybody can list any key, so the key's owner may not know this account.
+    public let address: AddressJSON
+    /// Each is `HEX`, `p256:HEX` or `passkey:HEX`.
+    public let keys: [String]
+
+    package init(_ account: Address, keys: [AccountKey], _ chain: ChainDescription) {
+        (address, self.keys) = (chain.text(account), keys.map(\.text))
+    }
+}

@@ -24,6 +24,7 @@ public struct KindJSON: Codable, Sendable {
     /// Of the newest rules.
     public static let all =
         GovernanceKinds.all + GovernanceKinds.contracts + GovernanceKinds.community
+        + GovernanceKinds.committees
 
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
@@ -73,7 +74,7 @@ public struct FieldJSON: Codable, Sendable {
     /// Of a text, in bytes of UTF-8.
     public private(set) var bytesMax: Number?
     public private(set) var choices: [String]?
-    /// Of the items of a list, or of an object.
+    /// Of the items of a list, or of an object. A list of plain values has one unnamed field.
     public private(set) var fields: [FieldJSON]?
 
     static func amount(_ name: String, _ description: String) -> FieldJSON {
@@ -141,6 +142,7 @@ public struct KindsJSON: Codable, Sendable {
         items =
             GovernanceKinds.all + (parameters.revision >= .two ? GovernanceKinds.contracts : [])
             + (parameters.revision.hasCommunityFeatures ? GovernanceKinds.community : [])
+            + (parameters.revision.hasCommittees ? GovernanceKinds.committees : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -381,6 +383,8 @@ enum GovernanceKinds {
         case .pauseContract: "pause-contract"
         case .resumeContract: "resume-contract"
         case .community(let decision): decision.name
+        case .committee(.appoint): "appoint"
+        case .committee(.elect): "election"
         case .misplaced, .contract(.store): nil
         }
     }

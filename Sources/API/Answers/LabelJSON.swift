@@ -12,7 +12,8 @@ public struct LabelsJSON: Codable, Sendable {
 /// An account's self-declared name, or the purpose of an account that the ledger controls.
 public struct LabelJSON: Codable, Sendable {
     public let address: AddressJSON
-    /// `profile`, `validator`, `module`, `invitation`, `budget`, `grant`, `vesting` or `stream`.
+    /// `profile`, `validator`, `module`, `invitation`, `budget`, `grant`, `vesting`, `stream`,
+    /// `electedCommittee` or `committee`. A `committee` is self-governed and chose its own name.
     public let kind: String
     /// Untrusted text.
     public let name: String

@@ -46,7 +46,7 @@ public struct EarlyVoteJSON: Codable, Sendable {
         let isOver = proposal.proposal.status.isFinal
         let extendsDelay = (proposal.content?.decisions ?? []).contains {
             guard case .pause(let pause) = $0 else { return false }
-            return [.transfers, .staking, .streams].contains(pause.module)
+            return pause.module.isNeededToJoin
         }
         message =
             "Because the chain \(isOver ? "was" : "is") new, \(percent)% of the supply outside the "

@@ -134,6 +134,8 @@ public struct ProposalJSON: Codable, Sendable {
     public let slates: [SlateJSON]?
     /// The index of the option that won when a ranked vote last closed.
     public let winner: UInt8?
+    /// Absent unless the proposal is an election.
+    public var election: ElectionJSON?
     /// Absent unless the proposal is a draft.
     public let discussion: DiscussionJSON?
     /// Absent without comments.
@@ -196,6 +198,7 @@ public struct ProposalJSON: Codable, Sendable {
         }
         self.slates = isRanked ? slates : nil
         winner = proposal.winner
+        election = ElectionJSON(view, chain)
         discussion = DiscussionJSON(proposal.phase, dates)
         comments = HashChainJSON(proposal.comments)
         revisions = HashChainJSON(proposal.revisions)
@@ -267,8 +270,17 @@ public struct BallotJSON: Codable, Sendable {
     /// The rank of each option, then of `none`. The weights of such a ballot are a summary: Yes if
     /// it accepts any option, otherwise No.
     public let ranks: [UInt8]?
+    /// How a Yes ballot in an election divides its power.
+    public let allocation: [VoteShareJSON]?
 
     public init(_ voter: Address, _ ballot: Ballot, _ chain: ChainDescription) {
+        self.init(voter, ballot, among: nil, chain)
+    }
+
+    public init(
+        _ voter: Address, _ ballot: Ballot, among candidates: CandidateList?,
+        _ chain: ChainDescription
+    ) {
         self.voter = chain.text(voter)
         weights = WeightsJSON(ballot.weights)
         power = Amount(ballot.power)
@@ -278,6 +290,7 @@ public struct BallotJSON: Codable, Sendable {
         height = ballot.height
         reason = ballot.reason
         ranks = ballot.ranking?.ranks
+        allocation = candidates?.shares(of: ballot, chain)
     }
 }
 

@@ -50,6 +50,8 @@ public struct WeightJSON: Codable, Sendable {
         @Nullable public var votes: WeightsJSON?
         /// The ranking behind `votes`, in a ranked vote.
         public let ranks: [UInt8]?
+        /// The representative's candidates, in an election.
+        public let allocation: [VoteShareJSON]?
     }
 
     public let voter: AddressJSON
@@ -74,6 +76,10 @@ public struct WeightJSON: Codable, Sendable {
     public let isForgotten: Bool?
 
     public init(_ view: WeightView, _ chain: ChainDescription) {
+        self.init(view, among: nil, chain)
+    }
+
+    public init(_ view: WeightView, among candidates: CandidateList?, _ chain: ChainDescription) {
         voter = chain.text(view.voter)
         snapshot = view.snapshot
         own = Amount(view.own)
@@ -82,14 +88,15 @@ public struct WeightJSON: Codable, Sendable {
             return Part(
                 representative: chain.text(part.lent.representative.account),
                 weight: part.lent.representative.weight, power: Amount(part.lent.power),
-                votes: ballot.map { WeightsJSON($0.weights) }, ranks: ballot?.ranking?.ranks)
+                votes: ballot.map { WeightsJSON($0.weights) }, ranks: ballot?.ranking?.ranks,
+                allocation: candidates?.shares(of: ballot, chain))
         }
         received = Amount(view.received)
         takenBack = Amount(view.takenBack)
         ownExcluded = view.ownExcluded > 0 ? Amount(view.ownExcluded) : nil
         receivedExcluded = view.receivedExcluded > 0 ? Amount(view.receivedExcluded) : nil
         power = Amount(view.power)
-        ballot = view.ballot.map { BallotJSON(view.voter, $0, chain) }
+        ballot = view.ballot.map { BallotJSON(view.voter, $0, among: candidates, chain) }
         isForgotten = view.isForgotten ? true : nil
     }
 }

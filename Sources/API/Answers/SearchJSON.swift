@@ -3,7 +3,7 @@ import Chain
 /// Something that a search found.
 public struct FoundJSON: Codable, Hashable, Sendable {
     /// `block`, `transaction`, `account`, `validator`, `proposal`, `epoch`, `asset`, `parameter`,
-    /// `contract` or `code`.
+    /// `contract`, `code`, `committee` or `motion`.
     public let type: String
     /// What the path of its type takes: a height, a hash, an address, a number or a name.
     public let id: String

@@ -20,7 +20,7 @@ extension Event {
         case .transferred, .contract, .token, .account: nil
         case .validators: .validator
         case .staking(let event): event.isOfAccount ? .stake : .validator
-        case .governance, .community: .gov
+        case .governance, .community, .committee: .gov
         }
     }
 }

@@ -117,9 +117,8 @@ public struct TimelineJSON: Codable, Sendable {
         let proposal = view.proposal
         switch proposal.phase {
         case .draft(_, let until):
-            return [
-                Next("discussionEnds", at: dates.date(of: until), "then the deposit stage begins")
-            ]
+            let note = proposal.isElection ? "nominations close" : "the deposit stage begins"
+            return [Next("discussionEnds", at: dates.date(of: until), "then \(note)")]
         case .collecting(let until):
             return [
                 Next(
@@ -171,10 +170,16 @@ public struct TimelineJSON: Codable, Sendable {
                     "fails", at: dates.date(of: failure.until),
                     "if no attempt succeeds by then"),
             ]
-        case .ended:
-            guard proposal.deposit.sum > .zero, proposal.deposit.refund != .none else { return [] }
-            return [Next("claims", at: nil, "depositors can claim their refunds")]
+        case .ended: return claims(view)
         }
+    }
+
+    private static func claims(_ view: ProposalView) -> [Next] {
+        let (deposit, candidates) = (view.proposal.deposit, view.candidates?.candidates ?? [])
+        let claimants =
+            (deposit.sum > .zero && deposit.refund != .none ? ["depositors"] : [])
+            + (candidates.contains { $0.deposit > .zero } ? ["candidates"] : [])
+        return claimants.map { Next("claims", at: nil, "\($0) can claim their refunds") }
     }
 }
 

@@ -71,6 +71,7 @@ extension Revision {
                 "Lets a recall offset the same proposal's spending, and refunds a deposit whose "
                     + "requirement rose.",
                 "Keeps all contract deadlines running while a single contract is paused.",
+                "Enables committees, their motions, and elections for several seats.",
             ]
         }
     }

@@ -33,7 +33,7 @@ public struct BuildJSON: Codable, Sendable {
             ?? transaction.feePayer.map { ", paid by \(sentences.account(chain.text($0)))" }
         let memo = String(decoding: transaction.memo, as: UTF8.self)
         text =
-            transaction.actions.flatMap { sentences.lines(ActionJSON($0, chain)) }
+            sentences.lines(of: transaction.actions.map { ActionJSON($0, chain) })
             + (memo.isEmpty ? [] : ["Add the memo “\(sentences.line(memo))”."]) + [
                 "Pay a fee of at most \(chain.amountText(transaction.maxFee))\(payer ?? "")."
             ]

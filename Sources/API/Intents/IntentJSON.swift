@@ -54,6 +54,25 @@ public struct ActionList: SelfDescribing, Codable, Sendable {
     }
 
     public func encode(to encoder: any Encoder) throws { try items.encode(to: encoder) }
+
+    func values(writtenAs written: AnyJSON?, _ chain: ChainDescription) throws(IntentProblem)
+        -> [Action]
+    {
+        guard (1...Limits.transactionActionsMax).contains(items.count) else {
+            throw IntentProblem("actions", "1 to \(Limits.transactionActionsMax) are allowed")
+        }
+        let actions = try items.reading("actions") { json throws(IntentProblem) in
+            try Action(json, chain).checked()
+        }
+        let shown = AnyJSON.list(
+            try actions.map { action throws(IntentProblem) in
+                try readIntent(json(ActionJSON(action, chain)))
+            })
+        if let problem = written?.difference(from: shown) {
+            throw problem.within("actions")
+        }
+        return actions
+    }
 }
 
 /// An intent that was read and understood as a whole.
@@ -94,19 +113,7 @@ public struct TransactionIntent: Sendable {
         guard memo.count <= Limits.memoBytesMax else {
             throw IntentProblem("memo", "exceeds \(Limits.memoBytesMax) bytes")
         }
-        guard (1...Limits.transactionActionsMax).contains(intent.actions.items.count) else {
-            throw IntentProblem("actions", "1 to \(Limits.transactionActionsMax) are allowed")
-        }
-        actions = try intent.actions.items.reading("actions") { json throws(IntentProblem) in
-            try Action(json, chain).checked()
-        }
-        let shown = AnyJSON.list(
-            try actions.map { action throws(IntentProblem) in
-                try readIntent(json(ActionJSON(action, chain)))
-            })
-        if let problem = fields["actions"]?.difference(from: shown) {
-            throw problem.within("actions")
-        }
+        actions = try intent.actions.values(writtenAs: fields["actions"], chain)
     }
 }
 
@@ -196,7 +203,7 @@ extension AnyJSON {
     ]
 
     /// With what may be left out; a decoder passes over fields that a type does not have.
-    fileprivate var completed: AnyJSON {
+    var completed: AnyJSON {
         switch self {
         case .object(let fields):
             .object(AnyJSON.usual.merging(fields.mapValues(\.completed)) { $1 })

@@ -62,6 +62,11 @@ extension Parameter {
             number("untilMs", "End of the period, exclusive."),
         ] + page("statement-cursor")
     static let proposal = number("id", "Proposal ID.")
+    static let motion = number("id", "Motion ID.")
+    static let motionStatus = Parameter(
+        "status", "Filter by motion status.", choice(MotionStatus.allCases.map(\.name)))
+    static let elected = Parameter(
+        "elected", "`1` lists only elected committees.", choice(["0", "1"]))
     static let root = text("root", "Document root.", format: "hash")
     /// Anybody can propose the root of another's document with a wrong length.
     static let length = number("length", "Document length in bytes.")

@@ -44,6 +44,8 @@ extension ProblemKind {
     public static let dryRunNotFound = ProblemKind(404, "gov.no_dry_run")
     public static let parameterNotFound = ProblemKind(404, "gov.unknown_parameter")
     public static let invitationNotFound = ProblemKind(404, "invitation.not_found")
+    public static let committeeNotFound = ProblemKind(404, "committee.unknown")
+    public static let motionNotFound = ProblemKind(404, "motion.unknown")
     public static let streamNotFound = ProblemKind(404, "gov.stream_not_found")
     public static let assetNotFound = ProblemKind(404, "bank.asset_not_found")
     public static let contractNotFound = ProblemKind(404, "contract.unknown")

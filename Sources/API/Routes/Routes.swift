@@ -140,6 +140,10 @@ public enum Routes {
     public static let keyAccounts = Route<Page<KeyAccountJSON>>(
         "/v1/keys/:key/accounts", "The rotated and multisig accounts that list a key as a signer.",
         [.key] + Parameter.page("address"))
+    public static let formerKeys = Route<Page<FormerKeyJSON>>(
+        "/v1/accounts/:address/former-keys",
+        "The multisigs that still accept a key which an account has replaced.",
+        [.account] + Parameter.page("address"))
     public static let treasury = Route<TreasuryJSON>.ofState(
         "/v1/treasury", "Treasury balances.")
     public static let supply = Route<Page<SupplyJSON>>.ofState(
@@ -203,6 +207,38 @@ public enum Routes {
         "/v1/accounts/:address/invitations/:key", "One open invitation.",
         [.account, .text("key", "The invitation's public key.", format: "hash")],
         problems: [.invitationNotFound])
+
+    // MARK: Committees
+
+    public static let committees = Route<Page<CommitteeJSON>>.ofState(
+        "/v1/committees", "Committees, ordered by address.",
+        [
+            .text("member", "Filter by member; active memberships come first.", format: "address"),
+            .elected,
+        ] + Parameter.page("address"))
+    public static let committee = Route<CommitteeJSON>.ofState(
+        "/v1/committees/:address", "One committee.", [.account], problems: [.committeeNotFound])
+    public static let committeeMotions = Route<Page<MotionJSON>>.ofState(
+        "/v1/committees/:address/motions",
+        "A committee's open and recently ended motions, newest first.",
+        [.account, .motionStatus] + Parameter.page(), problems: [.committeeNotFound])
+    public static let accountMotions = Route<Page<MotionJSON>>.ofState(
+        "/v1/accounts/:address/motions",
+        "The open motions of an account's active memberships, newest first.",
+        [.account] + Parameter.page())
+    public static let motion = Route<MotionJSON>.ofState(
+        "/v1/motions/:id", "One motion, with its actions and valid votes.", [.motion],
+        problems: [.motionNotFound])
+    public static let motionDryRun = Route<MotionDryRunJSON>(
+        "/v1/motions/:id/dry-run", "Simulate a motion as if it had enough approvals.",
+        [
+            .motion,
+            .text("executor", "The executing member (default: the author).", format: "address"),
+        ], problems: [.motionNotFound])
+    public static let motionDraftDryRun = Route<MotionDryRunJSON>(
+        "/v1/motions/dry-run", "Simulate a motion before opening it.",
+        body: BodyDescription(MotionDraftJSON.self, summary: "The motion and its executor."),
+        problems: [.malformedIntent, .tooLarge])
 
     // MARK: Contracts
 

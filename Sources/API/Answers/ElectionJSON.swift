@@ -1,0 +1,106 @@
+import Chain
+import Cryptography
+import Ledger
+
+/// The candidates and count of an election. Its nomination period is the proposal's `discussion`.
+public struct ElectionJSON: Codable, Sendable {
+    public struct Candidate: Codable, Sendable {
+        public let account: AddressJSON
+        /// What is still held; claimable once the proposal has ended.
+        public let deposit: Amount
+        /// 0 before the vote, and on a receipt that the node's archive cannot restore.
+        public let votes: Amount
+        public let seated: Bool
+        /// Self-declared. Absent in lists.
+        public var profile: PublicProfileJSON?
+    }
+
+    /// The votes of the weakest `threshold` leaders, against the track's Minimum Yes.
+    public struct Mandate: Codable, Sendable {
+        /// Null while there are fewer leaders than the threshold.
+        @Nullable public var votes: Amount?
+        public let needed: Amount
+        public let met: Bool
+    }
+
+    /// These five fields are absent on a receipt that the node's archive cannot restore.
+    public let committee: AddressJSON?
+    public let name: String?
+    public let seats: UInt8?
+    public let threshold: UInt8?
+    /// In milliseconds; 0 for no limit.
+    public let term: Number?
+    /// In the order of nomination.
+    public var candidates: [Candidate]
+    /// What a ballot commits to.
+    public let candidatesHash: Digest
+    /// Who is seated if the election passes, most votes first.
+    public let leaders: [AddressJSON]
+    /// The candidates who are tied for the last seats, which go to the earlier nominations.
+    public let tied: [AddressJSON]
+    /// What a leader needs. This and `mandate` are absent before the vote.
+    public let minimumVotes: Amount?
+    public let mandate: Mandate?
+    /// What a new candidate must deposit; absent after the nominations.
+    public var minimumDeposit: Amount?
+
+    init?(_ view: ProposalView, _ chain: ChainDescription) {
+        guard let list = view.candidates else { return nil }
+        let (plan, tally) = (view.content?.decisions.election, view.proposal.vote?.election)
+        committee = plan.map { chain.text(Committee.address(electedAs: $0.name)) }
+        (name, seats, threshold) = (plan?.name, plan?.seats, plan?.threshold)
+        term = plan.map { Number($0.term) }
+        candidates = zip(list.candidates, tally?.votes ?? list.candidates.map { _ in 0 }).map {
+            Candidate(
+                account: chain.text($0.account), deposit: $0.deposit, votes: Amount($1),
+                seated: $0.wasSeated)
+        }
+        candidatesHash = list.hash
+        leaders = (tally?.leaders ?? []).compactMap { list.account(at: $0, chain) }
+        tied = (tally?.tied ?? []).compactMap { list.account(at: $0, chain) }
+        minimumVotes = tally.map { Amount($0.minimumVotes) }
+        let needed = MissingPower(.zero, total: view.totalPower, row: view.row).minYes
+        mandate = tally.map { tally in
+            Mandate(
+                votes: tally.mandate.map { Amount($0) }, needed: Amount(UInt64(clamping: needed)),
+                met: tally.hasMandate(of: view.totalPower, minYes: view.row.minYes))
+        }
+    }
+
+    /// The counters, to project how a ballot would change the leaders; nil before the vote.
+    public var tally: ElectionTally? {
+        guard mandate != nil, let seats, let threshold else { return nil }
+        return ElectionTally(
+            seats: seats, threshold: threshold, votes: candidates.map(\.votes.value))
+    }
+}
+
+/// A candidate's part of a ballot.
+public struct VoteShareJSON: Codable, Hashable, Sendable {
+    public let candidate: AddressJSON
+    /// In basis points.
+    public let weight: UInt16
+}
+
+extension ElectionTally {
+    fileprivate var tied: [Int] {
+        guard let last = leaders.last else { return [] }
+        let equal = votes.indices.filter { votes[$0] == votes[last] }
+        return equal.last == last ? [] : equal
+    }
+}
+
+extension CandidateList {
+    /// Archived ballots come from peers, so an index can be out of range.
+    fileprivate func account(at index: Int, _ chain: ChainDescription) -> AddressJSON? {
+        candidates.indices.contains(index) ? chain.text(candidates[index].account) : nil
+    }
+
+    func shares(of ballot: Ballot?, _ chain: ChainDescription) -> [VoteShareJSON]? {
+        ballot?.allocation?.shares.compactMap { share in
+            account(at: Int(share.candidate), chain).map {
+                VoteShareJSON(candidate: $0, weight: share.weight)
+            }
+        }
+    }
+}

@@ -1,0 +1,109 @@
+import Chain
+import Cryptography
+import Ledger
+
+/// A committee's pending or recently ended transaction.
+public struct MotionJSON: Codable, Sendable {
+    public let id: MotionID
+    public let committee: AddressJSON
+    /// Self-declared unless `elected`; empty after a dissolution.
+    public let committeeName: String
+    public let elected: Bool
+    public let author: AddressJSON
+    public let title: String
+    public let status: Name<MotionStatus>
+    public let contentHash: Digest
+    /// Equal for motions that make the same payments; null without payments.
+    @Nullable public var paymentsHash: Digest?
+    /// While the motion is open, these omit votes that a change of the member's rights has voided.
+    public let approvals: [AddressJSON]
+    public let rejections: [AddressJSON]
+    /// The members without a valid vote; empty unless the motion is open.
+    public let awaiting: [AddressJSON]
+    /// Null unless the motion is open.
+    @Nullable public var threshold: UInt8?
+    /// Whether a member may execute it now. The dry run shows whether that would succeed.
+    public let executable: Bool
+    /// Refunded to the author at `endedHeight`.
+    public let deposit: Amount
+    public let openedHeight: Height
+    public let expires: TimeJSON
+    public let expiresMs: Timestamp
+    /// Null while the motion is open, or voided and not yet cleared.
+    @Nullable public var endedHeight: Height?
+    @Nullable public var endedAt: TimeJSON?
+    @Nullable public var endedAtMs: Timestamp?
+    /// Absent in lists and from `endedHeight` on.
+    public var actions: [ActionJSON]?
+    /// The other open or recently executed motions with the same payments. Absent in lists.
+    public var duplicates: [MotionID]?
+
+    public init(_ view: MotionView, after head: NodeStatus, _ chain: ChainDescription) {
+        let motion = view.motion
+        let deciding = view.status == .open ? view.committee : nil
+        let approving = motion.votes.filter(\.approves)
+        (id, title, status) = (motion.id, motion.title, Name(view.status))
+        (committee, author) = (chain.text(motion.committee), chain.text(motion.author))
+        committeeName = view.committee?.name ?? ""
+        elected = view.committee?.isElected ?? false
+        contentHash = motion.contentHash
+        approvals = approving.map { chain.text($0.member) }
+        rejections = motion.votes.filter { !$0.approves }.map { chain.text($0.member) }
+        let voters = motion.votes.map(\.member)
+        awaiting = (deciding?.roster.members ?? []).filter { !voters.contains($0) }
+            .map { chain.text($0) }
+        executable =
+            deciding.map { approving.count >= $0.threshold && !$0.hasTermEnded(after: head) }
+            ?? false
+        (deposit, openedHeight) = (motion.deposit, motion.openedHeight)
+        (expires, expiresMs) = DeadlineDates(after: head).date(of: motion.expiry).told
+        paymentsHash = motion.paymentsHash
+        threshold = deciding?.threshold
+        endedHeight = motion.end?.height
+        (endedAt, endedAtMs) = (motion.end?.time).told
+    }
+
+    /// What members approve; nil without `actions`.
+    ///
+    /// - Throws: unless the committee, title and actions match `contentHash`.
+    public func content(_ chain: ChainDescription) throws(IntentProblem) -> MotionContent? {
+        guard let actions else { return nil }
+        let content = try chain.motion(committee, title, actions)
+        guard content.hash == contentHash else {
+            throw IntentProblem("contentHash", "does not match the motion's content")
+        }
+        return content
+    }
+}
+
+/// What a motion's actions would do now if it had enough approvals.
+public struct MotionDryRunJSON: Codable, Sendable {
+    public let ok: Bool
+    /// The block after which it ran.
+    public let height: Height
+    public let contentHash: Digest
+    /// The author's refundable deposit.
+    public let deposit: Amount
+    /// Excludes the intrinsic gas of the executing transaction.
+    public let gasUsed: Digits<UInt64>
+    @Nullable public var error: ReasonJSON?
+    /// Empty after a failure.
+    public let events: [EventJSON]
+    /// The other open or recently executed motions with the same payments.
+    public var duplicates: [MotionID] = []
+    /// As in a simulation. They cover `duplicates`.
+    public var warnings: [String] = []
+
+    package init(
+        _ outcome: Result<MotionDryRun, BrokenInvariant>, contentHash: Digest, deposit: Amount,
+        after status: NodeStatus, _ chain: ChainDescription
+    ) {
+        let (run, dates) = (try? outcome.get(), DeadlineDates(after: status))
+        let failure = run == nil ? BrokenInvariant.refusal : run?.failure?.reason
+        (ok, height) = (failure == nil, status.height)
+        (self.contentHash, self.deposit) = (contentHash, deposit)
+        gasUsed = Digits(run?.gasUsed ?? 0)
+        events = (run?.events ?? []).map { EventJSON($0, chain, dates) }
+        error = failure.map { ReasonJSON($0, chain, dates) }
+    }
+}
