@@ -173,8 +173,8 @@ extension ActionSentences {
         case .executeMotion(let id, let hash): "Execute motion \(id), with content hash \(hash)."
         case .withdrawMotion(let id): "Withdraw motion \(id)."
         case .stand(let id, let deposit):
-            "Stand in election \(id) with a total deposit of \(native(deposit)). You forfeit a "
-                + "fifth if others are seated and you miss the minimum share of the votes."
+            "Stand in election \(id) with a total deposit of \(native(deposit)). You can lose "
+                + "a fifth of it if you miss the minimum share of the votes."
         case .withdrawCandidacy(let id): "Withdraw your candidacy in election \(id)."
         case .castAllocation(let id, let hash, let candidates, let shares, let reason):
             "Vote for \(list(shares)) in election \(id)\(ballotDetails(reason, hash)) "
@@ -187,7 +187,8 @@ extension ActionSentences {
     }
 
     func roster(_ members: [AddressJSON], _ threshold: UInt8) -> String {
-        "\(members.map(account).joined(separator: ", ")). \(approvals(threshold, of: members.count))"
+        members.map(account).joined(separator: ", ")
+            + ". \(approvals(threshold, of: members.count))"
     }
 
     func approvals(_ threshold: UInt8, of seats: Int) -> String {

@@ -79,9 +79,11 @@ public enum ContractActionJSON: Codable, Sendable {
 }
 
 extension [ActionJSON] {
-    /// What these actions ask of contracts, by themselves or in what they propose.
+    /// What these actions ask of contracts, directly or in their motions and proposals.
     public var ofContracts: [ContractActionJSON] {
-        let all = self + flatMap { $0.proposed?.actions ?? [] }
+        var own = self
+        for case .committee(.openMotion(_, _, let actions, _)) in self { own += actions }
+        let all = own + own.flatMap { $0.proposed?.actions ?? [] }
         return all.compactMap { if case .contract(let action) = $0 { action } else { nil } }
     }
 }

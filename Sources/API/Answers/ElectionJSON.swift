@@ -15,7 +15,7 @@ public struct ElectionJSON: Codable, Sendable {
         public var profile: PublicProfileJSON?
     }
 
-    /// The votes of the weakest `threshold` leaders, against the track's Minimum Yes.
+    /// The best mandate that the leaders can achieve, against the track's Minimum Yes.
     public struct Mandate: Codable, Sendable {
         /// Null while there are fewer leaders than the threshold.
         @Nullable public var votes: Amount?
@@ -34,8 +34,10 @@ public struct ElectionJSON: Codable, Sendable {
     public var candidates: [Candidate]
     /// What a ballot commits to.
     public let candidatesHash: Digest
-    /// Who is seated if the election passes, most votes first.
+    /// The strongest candidates with the minimum share, at most one per seat, most votes first.
     public let leaders: [AddressJSON]
+    /// The leaders who are seated if the vote meets its ordinary thresholds.
+    public let winners: [AddressJSON]
     /// The candidates who are tied for the last seats, which go to the earlier nominations.
     public let tied: [AddressJSON]
     /// What a leader needs. This and `mandate` are absent before the vote.
@@ -57,17 +59,19 @@ public struct ElectionJSON: Codable, Sendable {
         }
         candidatesHash = list.hash
         leaders = (tally?.leaders ?? []).compactMap { list.account(at: $0, chain) }
-        tied = (tally?.tied ?? []).compactMap { list.account(at: $0, chain) }
+        let seated = tally?.winners(of: view.totalPower, minYes: view.row.minYes) ?? []
+        winners = seated.compactMap { list.account(at: $0, chain) }
+        tied = (tally?.tied(withLastOf: seated) ?? []).compactMap { list.account(at: $0, chain) }
         minimumVotes = tally.map { Amount($0.minimumVotes) }
         let needed = MissingPower(.zero, total: view.totalPower, row: view.row).minYes
         mandate = tally.map { tally in
             Mandate(
                 votes: tally.mandate.map { Amount($0) }, needed: Amount(UInt64(clamping: needed)),
-                met: tally.hasMandate(of: view.totalPower, minYes: view.row.minYes))
+                met: !seated.isEmpty)
         }
     }
 
-    /// The counters, to project how a ballot would change the leaders; nil before the vote.
+    /// The counters, to project how a ballot would change the winners; nil before the vote.
     public var tally: ElectionTally? {
         guard mandate != nil, let seats, let threshold else { return nil }
         return ElectionTally(
@@ -83,8 +87,8 @@ public struct VoteShareJSON: Codable, Hashable, Sendable {
 }
 
 extension ElectionTally {
-    fileprivate var tied: [Int] {
-        guard let last = leaders.last else { return [] }
+    fileprivate func tied(withLastOf winners: [Int]) -> [Int] {
+        guard let last = winners.last ?? leaders.last else { return [] }
         let equal = votes.indices.filter { votes[$0] == votes[last] }
         return equal.last == last ? [] : equal
     }

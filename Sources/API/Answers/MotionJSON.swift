@@ -76,34 +76,32 @@ public struct MotionJSON: Codable, Sendable {
     }
 }
 
-/// What a motion's actions would do now if it had enough approvals.
-public struct MotionDryRunJSON: Codable, Sendable {
-    public let ok: Bool
-    /// The block after which it ran.
-    public let height: Height
+/// What a motion's dry run adds to a simulation.
+public struct MotionFactsJSON: Codable, Sendable {
     public let contentHash: Digest
     /// The author's refundable deposit.
     public let deposit: Amount
-    /// Excludes the intrinsic gas of the executing transaction.
-    public let gasUsed: Digits<UInt64>
-    @Nullable public var error: ReasonJSON?
-    /// Empty after a failure.
-    public let events: [EventJSON]
-    /// The other open or recently executed motions with the same payments.
-    public var duplicates: [MotionID] = []
-    /// As in a simulation. They cover `duplicates`.
-    public var warnings: [String] = []
+    /// The other open or recently executed motions with the same payments. `warnings` covers them.
+    public let duplicates: [MotionID]
 
-    package init(
-        _ outcome: Result<MotionDryRun, BrokenInvariant>, contentHash: Digest, deposit: Amount,
-        after status: NodeStatus, _ chain: ChainDescription
-    ) {
-        let (run, dates) = (try? outcome.get(), DeadlineDates(after: status))
-        let failure = run == nil ? BrokenInvariant.refusal : run?.failure?.reason
-        (ok, height) = (failure == nil, status.height)
-        (self.contentHash, self.deposit) = (contentHash, deposit)
-        gasUsed = Digits(run?.gasUsed ?? 0)
+    package init(contentHash: Digest, deposit: Amount, duplicates: [MotionID]) {
+        (self.contentHash, self.deposit, self.duplicates) = (contentHash, deposit, duplicates)
+    }
+}
+
+/// What a motion's actions would do now if it had enough approvals. There is no transaction yet, so
+/// `fee` is 0 and `gasUsed` excludes intrinsic gas.
+public typealias MotionDryRunJSON = Joined<MotionFactsJSON, SimulationJSON>
+
+extension SimulationJSON {
+    /// - Parameter run: nil if it broke an invariant.
+    package init(_ run: MotionDryRun?, _ chain: ChainDescription, _ dates: DeadlineDates) {
+        let failure = run == nil ? BrokenInvariant.refusal.reason : run?.failure?.reason
+        let reason = failure.map { ReasonJSON($0, chain, dates) }
+        code = reason?.code ?? "ok"
+        (gasUsed, fee) = (Digits(run?.gasUsed ?? 0), .zero)
         events = (run?.events ?? []).map { EventJSON($0, chain, dates) }
-        error = failure.map { ReasonJSON($0, chain, dates) }
+        proposals = []
+        (error, hint, facts) = (reason?.message, reason?.hint, reason?.facts)
     }
 }
