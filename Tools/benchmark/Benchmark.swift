@@ -26,7 +26,7 @@ struct Benchmark: AsyncParsableCommand {
 
     enum Part: String, CaseIterable, ExpressibleByArgument {
         case core, state, stake, governance, contracts, gas, latency, throughput, restart, join
-        case growth, community, signer, voting, launch, audience, cold
+        case growth, community, committees, signer, voting, launch, audience, cold
     }
 
     @Flag(help: "Less of everything: done in under a minute.")
@@ -144,7 +144,8 @@ struct Benchmark: AsyncParsableCommand {
             ContractFigures.measure(isQuick: quick, into: &report)
         }
         if parts.contains(.community) { CommunityFigures.measure(into: &report) }
-        let own: [Part] = [.core, .state, .stake, .governance, .contracts, .community]
+        if only.contains(.committees) { CommitteeFigures.measure(isQuick: quick, into: &report) }
+        let own: [Part] = [.core, .state, .stake, .governance, .contracts, .community, .committees]
         guard parts.contains(where: { !own.contains($0) }) else { return }
         let program = try program(althing)
         let size = ClusterSize(validators: validators, idleAccounts: accounts)

@@ -107,22 +107,8 @@ struct ContractFigures {
         return cost(of: [chain.transaction([action], from: 0, gas: 30_000_000)], times: times)
     }
 
-    /// The least nanoseconds that this thread needed for a block. Other work on the machine only
-    /// ever adds time, and would distort the ratios between programs.
     private func cost(of block: [SignedTransaction], times: Int? = nil) -> (time: Int64, gas: Int64)
     {
-        var (least, gas) = (Int64.max, UInt64(0))
-        for _ in 0..<(times ?? repetitions) {
-            let start = Self.threadTime
-            gas = chain.execute(block).execution.outcome.gasUsed
-            least = min(least, Self.threadTime - start)
-        }
-        return (least, Int64(gas))
-    }
-
-    private static var threadTime: Int64 {
-        var time = timespec()
-        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
-        return Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec)
+        chain.cost(of: block, times: times ?? repetitions)
     }
 }

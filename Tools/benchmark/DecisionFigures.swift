@@ -6,17 +6,37 @@ import StateTree
 /// The ends of votes with few and with very many ballots, on one chain: they read the sum of the
 /// ballots, never one.
 enum ClosingFigures {
-    /// The medians of the blocks that end the votes, in nanoseconds.
+    /// The CPU times of the blocks that end the votes, in nanoseconds.
     static func measure(_ ballots: [Int], optionCount: Int = 0) -> [Int64] {
-        // A deposit is at most a thousandth of the supply.
-        var chain = LedgerChain(accounts: 64)
         let draft = ProposalDraft(
             title: "A vote", body: "", decisions: [], deposit: Amount(10_000_000))
         let options = (0..<optionCount).map { ProposalOption("option \($0)") }
         let action = CommunityAction.propose(
             ProposalSubmission(draft, options: options), discussion: 0)
+        return measure(ballots) { $0.append([$0.transaction([.community(action)], from: 0)]) }
+    }
+
+    /// The same for elections with the most seats and candidates.
+    static func measureElections(_ ballots: [Int]) -> [Int64] {
+        measure(ballots) { chain in
+            let election = CommitteeFigures.election(seats: Roster.membersMax)
+            chain.append([chain.transaction([election], from: 0)])
+            let stand = CommitteeAction.stand(
+                GovernanceQueries.lastProposal(over: chain.state),
+                deposit: chain.genesis.parameters.depositBase)
+            chain.append(
+                (0..<CandidateList.countMax).map {
+                    chain.transaction([.committee(stand)], from: $0)
+                })
+            chain.append(after: Milliseconds.second)
+        }
+    }
+
+    private static func measure(_ ballots: [Int], propose: (inout LedgerChain) -> Void) -> [Int64] {
+        // A deposit is at most a thousandth of the supply.
+        var chain = LedgerChain(accounts: 64)
         for count in ballots {
-            chain.append([chain.transaction([.community(action)], from: 0)])
+            propose(&chain)
             chain.append()
             var proposal = chain.proposal(GovernanceQueries.lastProposal(over: chain.state))
             guard var vote = proposal.vote else { preconditionFailure("the vote is open") }
@@ -33,15 +53,13 @@ enum ClosingFigures {
             }
             let wait = vote.end.value - chain.time.value
             let expected = Event.governance(.statusChanged(id, .queued))
-            let times = (0..<21).map { _ in
-                let (execution, time) = chain.execute(after: wait)
-                precondition(execution.blockEvents.contains(expected), "the vote has ended")
-                return time
-            }
+            let events = chain.execute(after: wait).execution.blockEvents
+            precondition(events.contains(expected), "the vote has ended")
+            let time = chain.cost(of: [], after: wait, times: 21).time
             chain.append(after: wait)
             // What was decided is executed, so that it is in no other's time.
             chain.append()
-            return times.sorted()[times.count / 2]
+            return time
         }
     }
 }
@@ -53,16 +71,22 @@ extension ProposalVote {
         let power = totalPower / 10 * 9 / UInt64(count)
         let ranking = ranked.map { Ranking(Array(1...UInt8($0.optionCount + 1))) }
         ranked?.leader = 0
+        let allocation = election.map { tally in
+            Allocation(
+                (0..<tally.seats).map { VoteShare($0, weight: 10_000 / UInt16(tally.seats)) })
+        }
+        let split = BallotWeights(yes: 7_000, no: 2_000, abstain: 1_000)
+        let weights = ranking?.summary ?? (allocation == nil ? split : BallotWeights(yes: 10_000))
         for index in 0..<count {
-            let weights = ranking?.summary ?? BallotWeights(yes: 7_000, no: 2_000, abstain: 1_000)
             let amounts = Tally.split(power, by: weights)
             let voter = Address(Digest(.message, Accounts.seed(index)).bytes)
             var ballot = Ballot(
                 weights: weights, own: power, amounts: amounts, height: openedHeight,
                 reason: "for these good reasons")
-            ballot.ranking = ranking
+            (ballot.ranking, ballot.allocation) = (ranking, allocation)
             state.write(.ballot(id, voter), ballot)
             if let ranking { ranked?.matrix.add(power, along: ranking) }
+            if let allocation { election?.add(power, by: allocation) }
             tally.yes += amounts.yes
             tally.no += amounts.no
             tally.abstain += amounts.abstain

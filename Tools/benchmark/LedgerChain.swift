@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Foundation
 import Harness
 import Ledger
 import StateTree
@@ -95,6 +96,26 @@ struct LedgerChain {
             }
         }
         return times.sorted()[times.count / 2]
+    }
+
+    /// The least CPU time that this thread needed for a block, in nanoseconds. Other work on the
+    /// machine only ever adds time, and would distort the ratios between blocks.
+    func cost(of block: [SignedTransaction], after milliseconds: UInt64 = 1, times: Int) -> (
+        time: Int64, gas: Int64
+    ) {
+        var (least, gas) = (Int64.max, UInt64(0))
+        for _ in 0..<times {
+            let start = Self.threadTime
+            gas = execute(block, after: milliseconds).execution.outcome.gasUsed
+            least = min(least, Self.threadTime - start)
+        }
+        return (least, Int64(gas))
+    }
+
+    private static var threadTime: Int64 {
+        var time = timespec()
+        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+        return Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec)
     }
 
     /// Writes records that no block writes, in the place of a block.
