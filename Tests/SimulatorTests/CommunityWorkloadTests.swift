@@ -31,4 +31,21 @@ import Testing
             #expect(streams.contains { $0.record.advanced ?? .zero > .zero })
         }
     }
+
+    @Test func `validators agree on an elected committee and its motions`() {
+        var plan = WorldPlan(seed: 1, validators: 4)
+        plan.revision = .newest
+        plan.milliseconds = 30_000
+        plan.load = WorldPlan.Load(perSecondThousandths: 8_000, accounts: 4)
+        plan.load.committeePermille = 1_000
+        let world = World(plan)
+        #expect(world.run().violations.isEmpty)
+        for node in world.nodes {
+            let all = CommitteeQueries.committees(.all, limit: 100, over: node.published)
+                .map(\.committee)
+            #expect(all.contains { $0.isElected && !$0.executed.isEmpty })
+            #expect(all.contains { !$0.isElected && !$0.executed.isEmpty })
+            #expect(all.contains { !$0.discarded.isEmpty })
+        }
+    }
 }

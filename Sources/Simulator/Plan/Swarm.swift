@@ -62,6 +62,7 @@ public enum Swarm {
         plan.load.poolPermille = 300
         plan.load.rightsPermille = 200
         plan.load.communityPermille = 200
+        plan.load.committeePermille = 400
     }
 
     private static func drawEpochs(of plan: inout WorldPlan, _ random: inout SeededRandom) {

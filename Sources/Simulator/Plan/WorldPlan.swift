@@ -42,6 +42,8 @@ public struct WorldPlan: Sendable {
         public var rightsPermille: UInt64 = 0
         /// How many transactions concern invitations and profiles.
         public var communityPermille: UInt64 = 0
+        /// How many of the remaining transfers become committee and election actions.
+        public var committeePermille: UInt64 = 0
 
         public init(
             perSecondThousandths: UInt64, invalidPermille: UInt64 = 0, accounts: Int = 12

@@ -117,7 +117,8 @@ struct Cast: Sendable {
                 preconditionFailure("a number fits a parameter: \(error)")
             }
         }
-        if plan.usesCommunity { parameters.shortenSmallSpends() }
+        if plan.usesCommunity { parameters.shorten(.spendSmall) }
+        if plan.usesCommittees { parameters.shorten(.people) }
         return parameters
     }
 

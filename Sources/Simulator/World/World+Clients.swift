@@ -70,6 +70,11 @@ extension World {
                 ? useGovernance(by: &content, at: node) + keys
                 : keys + useCommunity(by: &content, at: node)
         }
+        if case .transfer = content.actions.first, plan.usesCommittees,
+            chances.clients.chance(plan.load.committeePermille)
+        {
+            keys = useCommittees(by: &content, at: node) + keys
+        }
         guard isInvalid else { return cast.sign(content, with: keys) }
         switch chances.clients.below(7) {
         case 0: content.sequence = next + chances.clients.within(1...80)

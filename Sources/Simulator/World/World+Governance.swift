@@ -11,12 +11,11 @@ extension World {
             transaction.actions = actions
             return []
         }
-        let latest = GovernanceQueries.proposals(limit: 1, over: node.published).first?.proposal
-        guard let proposal = latest, !proposal.status.isFinal else {
+        guard let proposal = liveProposal(isElection: false, at: node) else {
             transaction.actions = [.community(.propose(competingBudgets(), discussion: 2_000))]
             return []
         }
-        if proposal.status == .voting { return [rank(proposal, by: &transaction, at: node)] }
+        if proposal.status == .voting { return [rank(proposal, by: &transaction)] }
         let post = CommentPost(
             proposal: proposal.id, contentHash: proposal.contentHash, text: "Why?")
         let isOwn = proposal.proposer == transaction.sender
@@ -24,6 +23,13 @@ extension World {
             .community(isOwn ? .revise(proposal.id, competingBudgets()) : .comment(post))
         ]
         return []
+    }
+
+    /// The latest proposal of its kind, unless it has ended.
+    func liveProposal(isElection: Bool, at node: SimulatedNode) -> Proposal? {
+        let latest = GovernanceQueries.proposals(limit: 8, over: node.published).map(\.proposal)
+            .first { $0.isElection == isElection }
+        return latest?.status.isFinal == false ? latest : nil
     }
 
     private func competingBudgets() -> ProposalSubmission {
@@ -39,19 +45,20 @@ extension World {
             options: ["a", "b"].map { ProposalOption($0, actionCount: 1) })
     }
 
-    /// Only operators have stake. They vote in a spare lane, and the client pays.
-    private func rank(
-        _ proposal: Proposal, by transaction: inout Transaction, at node: SimulatedNode
-    ) -> PublicKey {
-        let key = chances.clients.pick(cast.members).operatorKey
+    private func rank(_ proposal: Proposal, by transaction: inout Transaction) -> PublicKey {
+        let key = sendAsVoter(on: proposal.id, &transaction)
         let ranking = Ranking(chances.clients.pick([[1, 2, 3], [3, 1, 2], [1, 1, 2]]))
         let ballot = RankingCast(
             proposal: proposal.id, contentHash: proposal.contentHash, ranking: ranking)
-        (transaction.feePayer, transaction.sender) = (transaction.sender, Address(key))
-        (transaction.lane, transaction.sequence) = (
-            UInt16(truncatingIfNeeded: proposal.id.value), 0
-        )
         transaction.actions = [.community(.castRanking(ballot))]
+        return key
+    }
+
+    /// Only operators have stake. They vote in a spare lane, and the client pays.
+    func sendAsVoter(on id: ProposalID, _ transaction: inout Transaction) -> PublicKey {
+        let key = chances.clients.pick(cast.members).operatorKey
+        (transaction.feePayer, transaction.sender) = (transaction.sender, Address(key))
+        (transaction.lane, transaction.sequence) = (UInt16(truncatingIfNeeded: id.value), 0)
         return key
     }
 
@@ -93,12 +100,12 @@ extension Genesis {
 
 extension Parameters {
     /// A whole election then fits into one run.
-    mutating func shortenSmallSpends() {
+    mutating func shorten(_ track: Track) {
         for (component, value): (TrackComponent, UInt64) in [
             (.period, 4_000), (.confirm, 1_000), (.delay, 1_000),
         ] {
             do throws(ParameterProblem) {
-                try set(.track(.spendSmall, component), to: .integer(value))
+                try set(.track(track, component), to: .integer(value))
             } catch {
                 preconditionFailure("a number fits a parameter: \(error)")
             }
