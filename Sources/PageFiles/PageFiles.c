@@ -110,6 +110,9 @@ static const struct PageFile files[] = {
     {"js/client/light/chain.js", (const unsigned char[]){
 #embed "www/js/client/light/chain.js" suffix(, 0)
     }},
+    {"js/client/light/committees.js", (const unsigned char[]){
+#embed "www/js/client/light/committees.js" suffix(, 0)
+    }},
     {"js/client/light/community.js", (const unsigned char[]){
 #embed "www/js/client/light/community.js" suffix(, 0)
     }},

@@ -134,6 +134,13 @@ export async function contentHash(proposal) {
 }
 
 /**
+ * What an election ballot commits to.
+ * @param {{account: string}[]} candidates in the order of their nomination
+ */
+export const candidatesHash = async (candidates) => toHex(
+  await digest('alt.nominees.v1', ...candidates.map(({ account }) => encoded(address, account))));
+
+/**
  * A document's Merkle root, and its chunks with their proofs.
  * @param {Uint8Array} bytes
  * @returns {Promise<{root: string, chunks: {bytes: Uint8Array, siblings: Uint8Array[]}[]}>}

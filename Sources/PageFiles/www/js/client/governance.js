@@ -94,6 +94,48 @@ export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecond
 }
 
 /**
+ * Counts an election as the ledger does (“Counting” in the committees manual).
+ * @param {Record<string, any>} election with `seats`, `threshold` and its candidates' `votes`
+ * @returns {{minimum: bigint, leaders: string[], tied: string[], mandate: bigint | null}}
+ */
+export function countElection({ seats, threshold, candidates }) {
+  const all = [...candidates].map(({ account, votes }) => ({ account, votes: BigInt(votes) }));
+  /** @param {{votes: bigint}[]} some */
+  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
+  const minimum = divideUp(total(all), 4n * BigInt(seats)) || 1n;
+  // The sort is stable, so a tie goes to the earlier nomination.
+  const ranked = all
+    .filter(({ votes }) => votes >= minimum)
+    .sort((one, other) => Number(other.votes - one.votes));
+  const leaders = ranked.slice(0, seats);
+  const tied = ranked.filter(
+    ({ votes }) => votes === ranked[seats]?.votes && votes === ranked[seats - 1].votes,
+  );
+  return {
+    minimum,
+    leaders: leaders.map(({ account }) => account),
+    tied: tied.map(({ account }) => account),
+    mandate: leaders.length < threshold ? null : total(leaders.slice(-threshold)),
+  };
+}
+
+/** @param {Record<string, any>} proposal */
+export const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
+
+/**
+ * @type {(proposal: Record<string, any>, address?: string) => Record<string, any> | undefined}
+ */
+export const candidacyOf = ({ election }, address) =>
+  [...(election?.candidates ?? [])].find(({ account }) => account === address);
+
+/**
+ * The candidate's deposit that an account can claim now.
+ * @type {(proposal: Record<string, any>, address?: string) => bigint}
+ */
+export const candidateRefund = (proposal, address) =>
+  isLive(proposal) ? 0n : BigInt(candidacyOf(proposal, address)?.deposit ?? 0);
+
+/**
  * The power that a petition needs.
  * @param {Vote} vote
  * @param {'reopen' | 'cancel'} kind

@@ -2,8 +2,9 @@
 
 import { content, contracts, documents, keeper, optionList, publicProfile, roster, sum,
   topicNames } from './actions.js';
-import { address, blob, both, bytes, choice, fixed, flagged, joined, list, oneOf, optional, struct,
-  text, u16, u32, u64, u8 } from './codec.js';
+import { digest, fromHex, toHex } from './bytes.js';
+import { address, blob, both, bytes, choice, encoded, fixed, flagged, joined, list, oneOf, optional,
+  struct, text, u16, u32, u64, u8 } from './codec.js';
 
 const keyed = (more, ofPasskey) => oneOf({
   ed25519: [[0], { publicKey: bytes, ...more }],
@@ -122,3 +123,18 @@ export const transaction = joined(
     gasLimit: u64 }),
   flagged({ feePayer: address, expiresAtMs: u64, rightsVersion: u64 }),
   struct({ actions, memo: blob }));
+
+/** @param {{committee: string, title: string, actions: object[]}} fields */
+export const motionHash = async (fields) =>
+  toHex(await digest('alt.motion.v1', encoded(motionContent, fields)));
+
+/**
+ * Equal for motions that make the same payments in any order; null without payments.
+ * @param {Record<string, any>[]} all a motion's actions
+ */
+export async function paymentsHash(all) {
+  const payments = all
+    .filter(({ type }) => ['transfer', 'payFromStream', 'mintToken'].includes(type))
+    .map((each) => toHex(encoded(struct({ to: address, ...sum }), each))).sort();
+  return payments.length ? toHex(await digest('alt.payments.v1', fromHex(payments.join('')))) : null;
+}

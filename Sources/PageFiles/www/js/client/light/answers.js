@@ -1,12 +1,13 @@
 // Compares the numbers of an answer with the records that prove them. What no record proves is for
 // the page to mark.
 
-import { contentBytes, contentHash, documentBytes, topicNames, upgradePlan } from '../actions.js';
-import { addressBytes } from '../address.js';
+import { candidatesHash, contentBytes, contentHash, documentBytes, publicProfile, topicNames,
+  upgradePlan } from '../actions.js';
+import { addressBytes, addressText, electedAddress } from '../address.js';
 import { Reader, fromHex, isEqual, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
-import { countVote, hasPart, petitionThreshold } from '../governance.js';
+import { countElection, countVote, hasPart, petitionThreshold } from '../governance.js';
 import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, short, whoText } from '../session.js';
 import { answers } from '../tally.js';
@@ -32,6 +33,22 @@ const exact = (amount) => chain.exact(amount);
 /** For values whose type and nesting matter. */
 const sameJSON = (what, said, signed) =>
   same(what, JSON.stringify(said ?? null), JSON.stringify(signed ?? null));
+
+/**
+ * Compares every field of `signed`, at any depth, and ignores the response's other fields.
+ * @type {(subject: string, said: any, signed: Record<string, any>) => void}
+ */
+export function sameFields(subject, said, signed) {
+  if (Array.isArray(signed)) {
+    same(`the length of ${subject} is`, Array.isArray(said) && said.length, signed.length);
+  }
+  for (const [name, value] of Object.entries(signed)) {
+    const field = `“${name}” of ${subject}`;
+    if (value && typeof value === 'object') sameFields(field, said?.[name], value);
+    else sameJSON(`${field} is`, said?.[name], value);
+  }
+}
+
 export const digits = (address) => toHex(addressBytes(address));
 /** A number as keys have it. */
 export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
@@ -320,6 +337,35 @@ async function ranked(answer, { vote }, state) {
   }
 }
 
+const candidatesOf = async (id, state) => await state.read(`050087${key(id)}`, (reader) =>
+  reader.list(() => ({ account: addressText(reader.raw(32), chain.prefix),
+    deposit: String(reader.u64()), seated: Boolean(reader.u8()) }))) ?? [];
+
+/**
+ * Verifies an election's plan, candidates, profiles and count. A receipt proves who stood and who
+ * was seated, but not each candidate's votes.
+ */
+async function election({ id, actions, body, election: said }, signed, state) {
+  same(`proposal ${id} is an election:`, Boolean(said), Boolean(signed.isElection));
+  if (!said) return;
+  const subject = `election ${id}`;
+  const { name, seats, threshold, term } = actions[0] ?? {};
+  const candidates = await candidatesOf(id, state);
+  for (const [index, each] of candidates.entries()) {
+    if (!signed.outcome) each.votes = String(signed.vote?.election.votes[index] ?? 0);
+    // Lists leave out the body and the profiles.
+    each.profile = body == null ? null
+      : await state.read(`050076${digits(each.account)}`, struct(publicProfile).read)
+        ?? { name: '', statement: '', link: '' };
+  }
+  sameFields(subject, said, { name, seats, threshold, term, candidates,
+    committee: name && await electedAddress(name, chain.prefix),
+    candidatesHash: await candidatesHash(candidates) });
+  if (!seats) return;
+  const { leaders, tied } = countElection(said);
+  sameFields(subject, said, { leaders, tied });
+}
+
 /**
  * Verifies a pruned proposal's archived content against its receipt. The chain keeps no hash of its
  * rules, earlier steps, pairwise tally or effects, so screens must mark those as unverified.
@@ -362,6 +408,7 @@ async function proposalWith(bodies, answer, state) {
     same(`the vote on ${name} ends on`, endsAtMs, end, (time) => date(Number(time)));
   }
   await summary(answer, signed, state);
+  await election(answer, signed, state);
   if (signed.outcome) {
     await receipt(answer, signed, bodies);
     return;
@@ -387,12 +434,19 @@ export async function assets({ items }, state) {
 
 /** Of one proposal. */
 export const votes = (id) => async ({ items }, state) => {
-  for (const { voter, weights, power, own, received, amounts, height, reason, ranks } of items) {
+  let candidates;
+  for (const item of items) {
+    const { voter, weights, power, own, received, amounts, height, reason, ranks } = item;
     const ballot = await state.read(`050004${key(id)}${digits(voter)}`, partly((reader) =>
       ({ weights: answers.map(() => reader.u16()), own: reader.u64(), received: reader.u64(),
         amounts: answers.map(() => reader.u64()), height: reader.u64(), reason: reader.text(),
-        ranks: reader.rest ? [...reader.blob()] : null })));
-    sameJSON(`${short(voter)} ranked`, ranks, ballot.ranks);
+        ranks: reader.rest ? [...reader.blob()] : null,
+        // An allocation follows an empty ranking.
+        shares: reader.rest ? reader.list(() => [reader.u8(), reader.u16()]) : null })));
+    sameJSON(`${short(voter)} ranked`, ranks, ballot.shares ? null : ballot.ranks);
+    candidates ??= ballot.shares && await candidatesOf(id, state);
+    sameFields(`the ballot of ${short(voter)}`, item, { allocation: ballot.shares
+      ?.map(([index, weight]) => ({ candidate: candidates[index].account, weight })) });
     sameJSON(`${short(voter)} gave the reason`, reason, ballot.reason);
     same(`${short(voter)} voted in block`, height, ballot.height);
     same(`${short(voter)} voted`, answers.map((each) => weights[each]), ballot.weights);

@@ -165,14 +165,15 @@ const patience = 800;
  * Asks for an answer with its proof.
  *
  * @param compare throws where a record says something else; `answers.js` has one for each path.
+ * @param {{awaitsVerdict?: boolean}} [options] by default, a slow check finishes in the background
  */
-export async function proven(path, query, compare) {
+export async function proven(path, query, compare, { awaitsVerdict } = {}) {
   if (!hasCrypto) return get(path, query);
   const answer = await get(path, { ...query, proof: 1 });
   mark(answer, true);
   let isLate = false;
   const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
-  await Promise.race([verdict, sleep(patience)]);
+  await (awaitsVerdict ? verdict : Promise.race([verdict, sleep(patience)]));
   isLate = true;
   return answer;
 }
