@@ -49,6 +49,7 @@ extension GenesisCommand {
                 Console.write("supply      \(genesis.print(supply))")
                 for part in advice.supplyParts { Console.write("            \(part)") }
             }
+            for line in genesis.committeeSummaries.flatMap(\.lines) { Console.write(line) }
             let electorate = Electorate(genesis)
             Console.write("voters      \(electorate.summary)")
             if !genesis.invitations.isEmpty {
@@ -113,6 +114,7 @@ extension GenesisCommand {
                     "genesisHash": .string(old.genesisHash.hex), "height": .string("\(old.height)"),
                 ])
             }
+            let committees = genesis.committeeSummaries.map(\.json)
             let supply = old == nil ? genesis.supply : nil
             return .object([
                 .init("chainID", .string(genesis.chainID.text)),
@@ -125,6 +127,7 @@ extension GenesisCommand {
                 .init("toleratedFailures", advice.map { .number($0.toleratedFailures) } ?? .null),
                 .init("supply", supply.map { .string("\($0.value)") } ?? .null),
                 .init("electorate", old == nil ? Electorate(genesis).json : .null),
+                .init("committees", old == nil ? .array(committees) : .null),
                 .init("hash", .string(genesis.hash.hex)),
                 .init("warnings", .array((advice?.warnings ?? []).map { .string($0) })),
             ])

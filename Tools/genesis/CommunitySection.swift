@@ -3,7 +3,7 @@ import Cryptography
 import Terminal
 import Texts
 
-// The `vesting`, `invitations` and `community` fields of a genesis file.
+// The `vesting`, `invitations`, `committees` and `community` fields of a genesis file.
 extension StrictReader {
     mutating func vesting(_ json: JSON?, prefix: String?) -> [GenesisVesting] {
         items(of: json, at: "vesting", limit: GenesisVesting.countMax).compactMap { item in
@@ -39,6 +39,29 @@ extension StrictReader {
         }
     }
 
+    mutating func committees(_ json: JSON?, prefix: String?) -> [Appointment] {
+        items(of: json, at: "committees", limit: Genesis.committeesMax).compactMap { item in
+            let fields = fields(
+                of: item.value, at: item.path, required: ["name", "members", "threshold"],
+                optional: ["term"])
+            let name = text(
+                fields["name"], at: item.path + ".name", bytesMax: Committee.nameBytesMax)
+            let members = items(
+                of: fields["members"], at: item.path + ".members", limit: Roster.membersMax
+            ).compactMap { address($0.value, at: $0.path, prefix: prefix) }
+            let threshold = number(
+                fields["threshold"], at: item.path + ".threshold", in: 1...UInt64(Roster.membersMax)
+            )
+            let term = string(
+                fields["term"], at: item.path + ".term",
+                expected: "a duration like 365d; omit the field for an unlimited term"
+            ) { text in (try? DurationText.parse(text)).flatMap { $0 > 0 ? $0 : nil } }
+            guard let name, let threshold else { return nil }
+            return Appointment(
+                name: name, roster: Roster(members, threshold: UInt8(threshold)), term: term ?? 0)
+        }
+    }
+
     mutating func community(_ json: JSON?) -> PublicProfile {
         guard let json else { return PublicProfile() }
         let names = ["name", "statement", "link"]
@@ -68,6 +91,17 @@ extension GenesisInvitation {
         .object([
             "key": .string(key.hex), "amount": .string("\(amount.value)"),
             "lifetime": .string(DurationText.print(lifetime)),
+        ])
+    }
+}
+
+extension Appointment {
+    func json(prefix: String) -> JSON {
+        .object([
+            "name": .string(name),
+            "members": .array(roster.members.map { .string($0.text(prefix: prefix)) }),
+            "threshold": .number(roster.threshold),
+            "term": term == 0 ? nil : .string(DurationText.print(term)),
         ])
     }
 }

@@ -27,11 +27,12 @@ func differences(_ old: JSON?, _ new: JSON?, at path: String = "") -> [String] {
     }
 }
 
-/// Pairs the items of two lists by their owner or key, so that an insertion is one line.
+/// Pairs the items of two lists by their owner, key or name, so that an insertion is one line.
 /// Nil for other lists, and for those with duplicates.
 private func differences(byIdentity old: [JSON], _ new: [JSON], at path: String) -> [String]? {
     func identity(_ item: JSON) -> String {
-        ["address", "operatorKey", "delegator", "validator", "recipient", "key"].compactMap {
+        if item["members"] != nil { return printable(item["name"]?.text ?? "") }
+        return ["address", "operatorKey", "delegator", "validator", "recipient", "key"].compactMap {
             item[$0]?.text
         }
         .joined(separator: " ")

@@ -88,7 +88,7 @@ struct Electorate {
         let isLasting = genesis.hasMainnetRules
         let funded = genesis.accounts.filter { !$0.balances.isEmpty }.map(\.address)
         let stranded = (isLasting ? holders : Set(genesis.vesting.map(\.plan.recipient)))
-            .subtracting(funded)
+            .subtracting(funded + genesis.committees.map(\.committee))
         if let first = stranded.min() {
             lines.append(
                 "no tokens for fees: \(first.text(prefix: genesis.prefix))"

@@ -72,7 +72,7 @@ struct GenesisAdvice {
     /// One line each.
     var warnings: [String] {
         accountWarnings + endpointWarnings + powerWarnings + feeWarnings + periodWarnings
-            + safeguardWarnings
+            + safeguardWarnings + genesis.committeeSummaries.flatMap(\.warnings)
             + Electorate(genesis).warnings
     }
 

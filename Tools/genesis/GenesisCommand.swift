@@ -11,7 +11,7 @@ public struct GenesisCommand: ParsableCommand {
         abstract: "Create, validate and compare genesis files.",
         subcommands: [
             NewGenesis.self, AddAccount.self, AddAccounts.self, AddVesting.self, RemoveAccount.self,
-            Entry.self, AddValidator.self,
+            AddCommittee.self, RemoveCommittee.self, Entry.self, AddValidator.self,
             RemoveValidator.self, SetValue.self, PublishKeys.self,
             Check.self, Hash.self, Diff.self, Collect.self, Links.self,
         ])

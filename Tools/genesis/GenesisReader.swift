@@ -54,6 +54,7 @@ extension StrictReader {
             ],
             optional: [
                 "protocolVersion", "rules", "continues", "vesting", "community", "invitations",
+                "committees",
             ])
         let chainID = string(
             fields["chainID"], at: "chainID",
@@ -85,6 +86,7 @@ extension StrictReader {
         let vesting = vesting(fields["vesting"], prefix: prefix)
         let community = community(fields["community"])
         let invitations = invitations(fields["invitations"])
+        let committees = committees(fields["committees"], prefix: prefix)
         guard problems.isEmpty, let chainID, let revision, let time, let prefix, let asset,
             let parameters
         else { return nil }
@@ -94,7 +96,7 @@ extension StrictReader {
             validators: validators.compactMap(\.self), delegations: delegations.compactMap(\.self))
         genesis.continuation = continuation
         (genesis.vesting, genesis.community) = (vesting, community)
-        genesis.invitations = invitations
+        (genesis.invitations, genesis.committees) = (invitations, committees)
         genesis.authorities = accounts.compactMap(\.?.authority)
         return genesis
     }
@@ -323,7 +325,7 @@ extension StrictReader {
             parse: Signature.init(hex:))
     }
 
-    private mutating func text(_ json: JSON?, at path: String, bytesMax: Int) -> String? {
+    mutating func text(_ json: JSON?, at path: String, bytesMax: Int) -> String? {
         string(json, at: path, expected: "at most \(bytesMax) bytes of text") {
             $0.utf8.count <= bytesMax ? $0 : nil
         }

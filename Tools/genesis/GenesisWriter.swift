@@ -26,6 +26,8 @@ extension Genesis {
             "vesting": vesting.isEmpty ? nil : .array(vesting.map { $0.json(prefix: prefix) }),
             "community": community.isEmpty ? nil : community.json,
             "invitations": invitations.isEmpty ? nil : .array(invitations.map(\.json)),
+            "committees": committees.isEmpty
+                ? nil : .array(committees.map { $0.json(prefix: prefix) }),
             "continues": continuation?.json(prefix: prefix),
         ])
     }

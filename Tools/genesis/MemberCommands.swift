@@ -44,7 +44,10 @@ extension GenesisCommand {
         var replace = false
 
         @Flag(
-            help: "With --replace, remove unlisted accounts and invitations, except operators.")
+            help: """
+                With --replace, remove unlisted accounts and invitations, except operators and \
+                committees.
+                """)
         var removeUnlisted = false
 
         @OptionGroup var listOptions: ListOptions
@@ -115,27 +118,20 @@ extension GenesisCommand {
         /// - Parameter genesis: without the listed accounts.
         /// - Returns: a line for every other holder, which is either removed or kept.
         private func handleUnlisted(in genesis: inout Genesis) -> [String] {
-            var holdings: [Address: Amount] = [:]
-            let parts =
-                genesis.accounts.map { ($0.address, $0.balances.first?.amount ?? .zero) }
-                + genesis.delegations.map { ($0.delegator, $0.amount) }
-                + genesis.vesting.map {
-                    ($0.plan.recipient, $0.plan.amount.lowered(by: $0.staked.value))
-                }
-            for (owner, amount) in parts {
-                holdings[owner] = amount.advanced(by: holdings[owner]?.value ?? 0)
-            }
-            let operators = Set(genesis.validators.map(\.operatorAddress))
-            let others = Set(holdings.keys).subtracting(operators)
+            let holdings = Dictionary(genesis.allocations) { $0.advanced(by: $1.value) }
+            var roles: [Address: String] = [:]
+            for entry in genesis.validators { roles[entry.operatorAddress] = "operator" }
+            for entry in genesis.committees { roles[entry.committee] = "committee" }
+            let others = Set(holdings.keys).subtracting(roles.keys)
             let lines = holdings.sorted { $0.key < $1.key }.map { owner, amount in
                 let verb =
-                    !others.contains(owner) ? "kept operator" : removeUnlisted ? "removed" : "kept"
+                    roles[owner].map { "kept " + $0 } ?? (removeUnlisted ? "removed" : "kept")
                 return "\(verb) \(owner.text(prefix: genesis.prefix)) with \(genesis.print(amount))"
             }
             guard removeUnlisted || others.isEmpty else {
                 return lines + [
                     "warning: the kept accounts are not in the list; to remove all but the "
-                        + "operators, repeat this command with --remove-unlisted"
+                        + "operators and committees, repeat this command with --remove-unlisted"
                 ]
             }
             genesis.remove(others)
@@ -260,6 +256,13 @@ extension Genesis {
         delegations += try list.map(ordered, row: \.row) {
             try spreader.place($0.stake, of: $0.address, with: $0.validator)
         }.joined()
+    }
+
+    /// Every balance, delegation and unstaked vesting amount.
+    var allocations: [(owner: Address, amount: Amount)] {
+        let balances = accounts.map { ($0.address, $0.balances.first?.amount ?? .zero) }
+        return balances + delegations.map { ($0.delegator, $0.amount) }
+            + vesting.map { ($0.plan.recipient, $0.unstaked) }
     }
 
     /// Removes balances, delegations and vesting streams.

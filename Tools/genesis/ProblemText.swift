@@ -23,7 +23,7 @@ struct ProblemText {
     }
 
     private static var place: Regex<(Substring, Substring, Substring)> {
-        /\b(accounts|validators|delegations|vesting)\[([0-9]+)\]/
+        /\b(accounts|validators|delegations|vesting|committees)\[([0-9]+)\]/
     }
 
     private func named(_ text: String) -> String {
@@ -47,6 +47,8 @@ struct ProblemText {
         case "vesting" where genesis.vesting.indices.contains(index):
             return "vesting of "
                 + genesis.vesting[index].plan.recipient.text(prefix: genesis.prefix)
+        case "committees" where genesis.committees.indices.contains(index):
+            return "committee " + printable(genesis.committees[index].name)
         default: return "\(list)[\(number)]"
         }
     }
