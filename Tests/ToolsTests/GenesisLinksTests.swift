@@ -133,6 +133,55 @@ import Testing
         #expect(try load(["Al,,\(address),125", "Zoe,,,77", "Yan,,,130"]) == "ok")
     }
 
+    @Test(arguments: [["Ann,,,100", "Bo,,,110"], ["Ann,,,100", "Bo,,,160", "Cy,,,100"]])
+    func `the largest amount of a small list is not a total`(rows: [String]) throws {
+        #expect(try load(rows) == "ok" && draft.invitations.count == rows.count)
+    }
+
+    @Test func `each invitation keeps its own expiry`() throws {
+        #expect(try load([zoe], "--expires", "30d") == "ok")
+        #expect(try load([yan], "--expires", "180d") == "ok")
+        let genesis = try draft
+        #expect(try load([zoe, yan], "--replace") == "ok" && draft == genesis)
+    }
+
+    @Test(arguments: [
+        ("Zoe,,,30", "Zoe,zoe@example.org,,30"), ("Zoe,zoe@example.org,,30", "Zoe,,,30"),
+        ("Zoe,zoe@example.com,,30", "Zoe,zoe@example.org,,30"), ("Zoe Li,,,30", "Li Zoe,,,30"),
+        ("Zoe\u{200F} Li,,,30", "Zoe\u{200F} Li,,,30"),
+    ])
+    func `someone with changed details is not invited twice`(old: String, new: String) throws {
+        #expect(try load([old]) == "ok")
+        #expect(try load([new]) == "list.invalid")
+        #expect(try load([new], "--replace", "--remove-unlisted") == "ok")
+        #expect(try draft.invitations.count == 1)
+    }
+
+    @Test func `a new row cannot change which column identifies people`() throws {
+        #expect(try load(["1,Ann,,10"], header: "id,who,address,amount") == "ok")
+        #expect(try load(["x2,Bo,,10"], header: "id,who,address,amount") == "list.invalid")
+    }
+
+    @Test func `a new draft never reuses the completed links of a rehearsal`() throws {
+        #expect(try load([zoe]) == "ok" && run(["links", "--page", "https://a.example"]) == "ok")
+        #expect(try load([zoe, yan], "--replace") == "ok")
+        try GenesisFile.write(GenesisSample.genesis, to: draftPath)
+        #expect(try load([zoe], "--replace", "--remove-unlisted") == "file.exists")
+    }
+
+    @Test func `an import deletes the copy of the secrets that a killed one left`() throws {
+        let paths = [linksPath + ".1.tmp", linksPath + ".old.tmp", draftPath + ".1.tmp"]
+        for path in paths { try GenesisFile.write("", to: path) }
+        #expect(try load([zoe]) == "ok")
+        #expect(paths.map { FileManager.default.fileExists(atPath: $0) } == [false, true, true])
+    }
+
+    @Test func `a links file that could not be read again is not saved`() throws {
+        #expect(try load([zoe]) == "ok")
+        let page = "https://a.example/" + String(repeating: "a", count: 70_000)
+        #expect(try run(["links", "--page", page]) == "file.too_long" && entries.count == 1)
+    }
+
     @Test func `a draft of version 3 needs an inviter`() throws {
         var genesis = GenesisSample.genesis
         genesis.revision = .three

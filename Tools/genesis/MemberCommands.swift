@@ -68,13 +68,19 @@ extension GenesisCommand {
             defer { lock?.release() }
             var genesis = try options.read()
             var list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
+            guard list.has(.address) else {
+                let problem = ListProblem(
+                    "no column is named `address`; rename one, or add an empty `address` column "
+                        + "to invite everyone")
+                throw CommandError(list: file, [problem])
+            }
             if skipMissing, inviter == nil {
                 list.skip(because: "no address") { [list] in list.cell(.address, of: $0).isEmpty }
             }
             let members = try members(in: list, genesis)
             let guests = try guests(in: list, genesis)
             let reserve = guests.map(\.amount).clampedSum
-            let lifetime = try lifetime(in: genesis)
+            let lifetime = try lifetimes(in: genesis)
             var links = try linksFile(for: guests, genesis)
             var notes =
                 try links.map { try removeInvitations(of: guests, list, $0, in: &genesis) } ?? []
@@ -98,8 +104,10 @@ extension GenesisCommand {
                 lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
             } else if !guests.isEmpty {
                 try checkArePeople(guests, beside: members.map(\.total), in: list)
-                links?.invite(guests, lifetime: lifetime, in: &genesis)
-                lines += invitationSummary(of: guests, lifetime: lifetime, genesis)
+                let added = links?.invite(guests, to: genesis, lifetime: lifetime) ?? []
+                genesis.invitations += added
+                lines += invitationSummary(of: added, genesis)
+                list.hasLinksFile = true
             }
             if !guests.isEmpty {
                 notes.append("warning: " + Electorate.invitedMembersWait(genesis))
@@ -172,10 +180,11 @@ extension GenesisCommand {
                 ("staked  ", members.map(\.stake).filter { $0 > .zero }),
                 ("vesting ", members.compactMap(\.vesting?.plan.amount)),
             ]
-            return parts.map {
+            let totals = parts.map {
                 "\($0)  \(genesis.print($1.clampedSum)) for \($1.count) "
                     + ($1.count == 1 ? "account" : "accounts")
-            } + members.map(\.total).extremes(genesis.print)
+            }
+            return totals + members.map(\.total).extremes(genesis.print).map { "accounts  " + $0 }
         }
     }
 

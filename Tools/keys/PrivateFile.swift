@@ -62,6 +62,17 @@ public enum PrivateFile {
         try syncFolder(of: path)
     }
 
+    /// Deletes the temporary copies that killed processes left, which hold the same secrets.
+    /// No other process may be writing the file.
+    package static func removeLeftovers(beside path: String) {
+        let file = URL(fileURLWithPath: path)
+        let directory = file.deletingLastPathComponent().path
+        for name in (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        where name.wholeMatch(of: /(.+)\.[0-9]+\.tmp/)?.1 == file.lastPathComponent[...] {
+            unlink(directory + "/" + name)
+        }
+    }
+
     private static func writeTemporary(
         beside path: String, bytes: [UInt8]
     ) throws(Failure) -> String {

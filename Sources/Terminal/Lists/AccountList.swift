@@ -18,6 +18,8 @@ public struct AccountList {
     public let table: ListTable
     /// The rows that pay or invite someone.
     public internal(set) var rows: [Row] = []
+    /// Whether `otherColumns` are copied to a links file, rather than ignored.
+    package var hasLinksFile = false
     let options: ListOptions
     let used: [ListColumn]
     var skipped: [(reason: String, line: Int)] = []
@@ -225,15 +227,21 @@ public struct AccountList {
         let count = rows.count + skipped.count
         var reasons: [String] = []
         for (reason, _) in skipped where !reasons.contains(reason) { reasons.append(reason) }
-        let ignored = layout.columns.indices.filter { index in
+        let unread = layout.columns.indices.filter { index in
             !used.contains(layout.columns[index]) && rows.contains { !$0[index].isEmpty }
         }
-        let names = printable(ignored.map(layout.name).joined(separator: ", "))
+        let copied = Set(hasLinksFile ? otherColumns.map(\.index) : [])
+        let columns = [
+            ("ignored columns", unread.filter { !copied.contains($0) }),
+            ("columns for the links file only", unread.filter(copied.contains)),
+        ].filter { !$1.isEmpty }.map { label, indices in
+            "\(label): " + printable(indices.map(layout.name).joined(separator: ", "))
+        }
         return ["read \(count) \(count == 1 ? "row" : "rows"), skipped \(skipped.count)"]
             + reasons.map { reason in
                 let lines = skipped.filter { $0.reason == reason }.map(\.line)
                 return "skipped \(linesText(lines)): \(reason)"
-            } + (ignored.isEmpty ? [] : ["ignored columns: \(names)"])
+            } + columns
     }
 }
 

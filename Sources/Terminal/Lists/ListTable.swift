@@ -88,9 +88,12 @@ public struct ListTable {
     /// address, or else the name. Empty if the row has neither.
     public func person(in row: Row) -> String {
         let email = row[emailColumn]
-        return (email.isEmpty ? name(in: row) : email).lowercased().filter {
-            $0 != "'" && !$0.isWhitespace
+        // `DelimitedText.line` adds apostrophes, and writes control characters as spaces.
+        let scalars = (email.isEmpty ? name(in: row) : email).lowercased().unicodeScalars.filter {
+            $0 != "'" && !$0.properties.isWhitespace && !$0.properties.isBidiControl
+                && $0.properties.generalCategory != .control
         }
+        return String(scalars)
     }
 
     private func name(in row: Row) -> String {

@@ -33,15 +33,18 @@ extension GenesisCommand.AddAccounts {
         let rest = Array(amounts.dropLast()).clampedSum
         let nearTotal = rest.lowered(by: rest.value / 4)...rest.advanced(by: rest.value / 4)
         let secondLargest = amounts.dropLast().last ?? .zero
+        // A total is above or below at least two rows.
+        let edges = amounts.count > 2 ? [list.rows.first?.line, list.rows.last?.line] : []
         let rows = list.rows.filter { list.cell(.address, of: $0).isEmpty }
-        _ = try list.map(Array(zip(rows, guests)), row: \.0) { _, guest in
+        _ = try list.map(Array(zip(rows, guests)), row: \.0) { row, guest in
             // Nameless rows are matched in order, so nothing else may identify them.
             let isInterchangeable = members.isEmpty && guest.cells.allSatisfy(\.text.isEmpty)
             guard isInterchangeable || !guest.person.isEmpty else {
                 throw ListProblem(
                     "no address; add a name or e-mail address to invite, or pass --skip-missing")
             }
-            if guest.amount > secondLargest, nearTotal.contains(guest.amount),
+            if edges.contains(row.line), guest.amount > secondLargest,
+                nearTotal.contains(guest.amount),
                 !guest.person.contains("@")
             {
                 throw ListProblem(
@@ -50,16 +53,17 @@ extension GenesisCommand.AddAccounts {
         }
     }
 
-    /// Without `--expires`, a repeated import keeps the lifetime of the draft's invitations.
-    func lifetime(in genesis: Genesis) throws -> UInt64 {
-        if expires == nil, let earlier = genesis.invitations.map(\.lifetime).max() {
-            return earlier
+    /// Without `--expires`, an invitation keeps its lifetime, and a new one gets the longest.
+    func lifetimes(in genesis: Genesis) throws -> (PublicKey) -> UInt64 {
+        let earlier = Dictionary(genesis.invitations.map { ($0.key, $0.lifetime) }) { $1 }
+        if expires == nil, let longest = earlier.values.max() {
+            return { earlier[$0] ?? longest }
         }
         let lifetime = try PeriodText.parse(expires ?? "90d", "--expires")
         guard (1...Invitation.lifetimeMax).contains(lifetime) else {
             throw ValidationError("--expires must be above 0 and at most 180d")
         }
-        return lifetime
+        return { _ in lifetime }
     }
 
     /// Nil if the draft neither has nor gets invitations.
@@ -77,9 +81,15 @@ extension GenesisCommand.AddAccounts {
                 hint: "restore the file, or pass it to --links. To replace lost links, import the "
                     + "whole list with --replace --remove-unlisted", exit: .notFound)
         }
+        // Links that were shared in a rehearsal must not redeem real funds.
+        guard missing < genesis.invitations.count || !file.hasCompletedLinks else {
+            throw CommandError(
+                "file.exists", "\(file.path) has the completed links of another genesis",
+                hint: "they may have been shared; move the file, or choose another with --links",
+                exit: .refused)
+        }
         let leftovers = inviter == nil ? file.leftoverCount(for: guests, in: genesis) : 0
         guard leftovers > 0 else { return file }
-        // Links that were shared in a rehearsal must not redeem real funds.
         guard replace else {
             throw CommandError(
                 "file.exists",
@@ -105,6 +115,15 @@ extension GenesisCommand.AddAccounts {
         }
         let keys = Set(invited.map(\.key))
         genesis.invitations.removeAll { keys.contains($0.key) }
+        let namesakes = removeUnlisted ? [] : file.namesakes(of: list, in: genesis)
+        guard namesakes.isEmpty else {
+            throw CommandError(
+                "list.invalid",
+                "these people seem to be invited already, with other details: "
+                    + LinksFile.names(of: namesakes, withEmail: true),
+                hint: "import the whole list, including any namesakes, with --replace "
+                    + "--remove-unlisted; nothing was changed", exit: .usage)
+        }
         guard replace, !genesis.invitations.isEmpty else { return [] }
         let others = file.descriptions(in: genesis)
         guard removeUnlisted else {
@@ -117,15 +136,16 @@ extension GenesisCommand.AddAccounts {
         return others.map { "removed " + $0 }
     }
 
-    func invitationSummary(of guests: [Guest], lifetime: UInt64, _ genesis: Genesis) -> [String] {
-        let amounts = guests.map(\.amount)
+    func invitationSummary(of added: [GenesisInvitation], _ genesis: Genesis) -> [String] {
+        let amounts = added.map(\.amount)
+        let lifetime = added.map(\.lifetime).min() ?? 0
         let total =
-            "invited   \(genesis.print(amounts.clampedSum)) for \(guests.count) "
-            + (guests.count == 1 ? "row" : "rows") + " without an address, "
+            "invited   \(genesis.print(amounts.clampedSum)) for \(added.count) "
+            + (added.count == 1 ? "row" : "rows") + " without an address, "
             + "valid for at least \(DurationText.print(lifetime))"
         let flags = options.flag + (links.map { ["--links", $0] } ?? [])
         let next = Shell.command(["genesis", "links", "--page", "URL"] + flags)
-        return [total] + amounts.extremes(genesis.print)
+        return [total] + amounts.extremes(genesis.print).map { "links     " + $0 }
             + ["once the genesis is final, complete the links: \(next)"]
     }
 }

@@ -12,6 +12,9 @@ struct GenesisLinks {
 
     var path: String { file.path }
 
+    /// Whether `genesis links` has added a URL, after which links are sent out.
+    var hasCompletedLinks: Bool { file.entries.contains { $0.link.page.contains("://") } }
+
     static func defaultPath(beside genesis: String) -> String {
         (genesis.hasSuffix(".json") ? String(genesis.dropLast(5)) : genesis) + "-invitations.csv"
     }
@@ -52,6 +55,19 @@ struct GenesisLinks {
         }.map(\.element)
     }
 
+    /// The draft's invitations that have the name of someone on the list, as after an
+    /// e-mail address was added or corrected, or the name columns were swapped.
+    func namesakes(of list: AccountList, in genesis: Genesis) -> [LinksFile.Entry] {
+        func words(_ name: String) -> [Substring] {
+            name.lowercased().split { !$0.isLetter && !$0.isNumber }.sorted()
+        }
+        let keys = Set(genesis.invitations.map(\.key))
+        let open = file.entries.filter { keys.contains($0.key) }
+        guard !open.isEmpty else { return [] }
+        let names = Set(list.rows.map { words(list.table.label(of: $0)) }).subtracting([[]])
+        return open.filter { names.contains(words($0.label)) }
+    }
+
     /// How many guests have a link that is not in the draft, as after an interrupted import.
     func leftoverCount(for guests: [Guest], in genesis: Genesis) -> Int {
         let keys = Set(genesis.invitations.map(\.key))
@@ -68,19 +84,20 @@ struct GenesisLinks {
     }
 
     /// A guest who is already in the file keeps their secret.
-    mutating func invite(_ guests: [Guest], lifetime: UInt64, in genesis: inout Genesis) {
-        guard !guests.isEmpty else { return }
+    mutating func invite(_ guests: [Guest], to genesis: Genesis, lifetime: (PublicKey) -> UInt64)
+        -> [GenesisInvitation]
+    {
         var link = InvitationLink(
             page: file.entries.last?.link.page ?? "", genesisHash: genesis.hash,
             funder: Self.funder(of: genesis), checkpoint: nil, secret: [])
-        for (guest, position) in zip(guests, file.positions(of: guests)) {
+        let positions = file.positions(of: guests)
+        return zip(guests, positions).map { guest, position in
             if position == nil {
                 link.secret = SecureRandom.bytes(count: 32)
                 file.add(guest, link)
             }
             let key = file.entries[position ?? file.entries.count - 1].key
-            genesis.invitations.append(
-                GenesisInvitation(key: key, amount: guest.amount, lifetime: lifetime))
+            return GenesisInvitation(key: key, amount: guest.amount, lifetime: lifetime(key))
         }
     }
 
@@ -102,7 +119,7 @@ struct GenesisLinks {
                 secret: old.secret)
             updated.replaceLink(of: index, with: link)
         }
-        try updated.save()
+        try updated.save(isOnlyRecord: true)
     }
 
     /// What the coordinator must know before sending the links.

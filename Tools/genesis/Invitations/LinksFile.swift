@@ -23,6 +23,9 @@ package struct LinksFile {
         }
     }
 
+    /// Above a list's limit, because each row gains a link.
+    private static let bytesMax = GivenText.largeBytesMax
+
     package let path: String
     package private(set) var entries: [Entry] = []
     private var titles: [String]
@@ -39,7 +42,7 @@ package struct LinksFile {
     ///   - isOwn: whether a link has the expected funder and chain.
     package init(reading path: String, option: String, isOwn: (InvitationLink) -> Bool) throws {
         self.path = path
-        guard let table = try? Self.table(ListFile.text(at: path)) else {
+        guard let table = try? Self.table(ListFile.text(at: path, atMost: Self.bytesMax)) else {
             throw Self.unusable(path, option: option, "it is not a file of invitation links")
         }
         titles = table.titles
@@ -67,7 +70,7 @@ package struct LinksFile {
 
     /// Whom each link is for. Rows without a link are skipped, because nothing is funded from this.
     package static func labels(in path: String) throws -> [PublicKey: String] {
-        let text = try ListFile.text(at: path)
+        let text = try ListFile.text(at: path, atMost: Self.bytesMax)
         guard let table = try? table(text) else { return [:] }
         let pairs = table.body.compactMap { entry($0, of: table) }.map { ($0.key, $0.label) }
         return Dictionary(pairs) { $1 }
@@ -136,26 +139,35 @@ package struct LinksFile {
         entries[index].cells[column] = cell
     }
 
-    package func save() throws {
+    /// Call this while holding an `EditLock`.
+    ///
+    /// - Parameter isOnlyRecord: whether nothing but this file says who has been invited.
+    package func save(isOnlyRecord: Bool = false) throws {
         let rows = entries.map { $0.cells + titles.dropFirst($0.cells.count).map { _ in "" } }
+        let text = ([titles] + rows).map { DelimitedText.line($0) + "\n" }.joined()
         // The byte order mark makes Excel read names as UTF-8.
-        let text = "\u{FEFF}" + ([titles] + rows).map { DelimitedText.line($0) + "\n" }.joined()
-        if hasNewColumns { try checkPeople(in: String(text.unicodeScalars.dropFirst())) }
+        let bytes = Array("\u{FEFF}".utf8) + text.utf8
+        guard bytes.count <= Self.bytesMax, let table = try? Self.table(text) else {
+            throw CommandError(
+                "file.too_long", "\(path) would be too large to read again",
+                hint: "remove the columns that you do not need; nothing was changed", exit: .usage)
+        }
+        if isOnlyRecord || hasNewColumns { try checkPeople(in: table) }
         do {
-            try PrivateFile.replace(path, bytes: Array(text.utf8))
+            try PrivateFile.replace(path, bytes: bytes)
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }
+        PrivateFile.removeLeftovers(beside: path)
     }
 
     /// Someone who is not recognised when the file is read again would be funded twice.
-    private func checkPeople(in text: String) throws {
-        let people = (try? Self.table(text)).map { $0.body.map($0.person) }
-        guard people == entries.map(\.person) else {
+    private func checkPeople(in table: ListTable) throws {
+        guard table.body.map(table.person) == entries.map(\.person) else {
             throw CommandError(
                 "list.invalid", "the list's name or e-mail columns differ from those of \(path)",
-                hint: "give them the same titles as in that file; nothing was changed", exit: .usage
-            )
+                hint: "title them `name` and `email` in both files, and do not pass them to "
+                    + "--ignore-column; nothing was changed", exit: .usage)
         }
     }
 }
