@@ -51,10 +51,10 @@ extension Sentences {
             - Generate a new key for each invitation.
         invitation.ended
             Invitation {id} is not open: it may be accepted, cancelled or expired.
-            - Its funder can check with `althing invite list`, and create a new one.
+            - Check with `althing invite list`; for a genesis invitation, add `--from treasury`.
         invitation.not_funder
             Only the account that funded invitation {id} can cancel it.
-            - `althing invite list` shows your invitations.
+            - `althing invite list` shows your invitations. Nobody can cancel a genesis invitation.
         invitation.not_payer
             An invitation must be accepted by the first action, and must pay the fee.
             - Open its link, or use `althing invite accept`.

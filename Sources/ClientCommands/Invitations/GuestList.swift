@@ -58,6 +58,7 @@ struct GuestList {
         }
         let lines = Set(addressed.map(\.line))
         list.skip(because: "has an address") { lines.contains($0.line) }
+        list.hasLinksFile = true
         summary = list.summary
     }
 

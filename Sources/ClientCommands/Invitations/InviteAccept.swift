@@ -92,6 +92,20 @@ extension InviteCommand {
                 actions.insert(try await profile(named: displayName, builder), at: 1)
                 effects.append("public name  \(printable(displayName))")
             }
+            let isFromGenesis = invitation.funder.text == chain.text(ModuleID.treasury.address)
+            let summary =
+                "accept invitation \(invitation.id): \(chain.text(invitation.amount)) from "
+                + (isFromGenesis ? "the community" : names.long(invitation.funder.text))
+            try openKeys(for: link, builder)
+            builder.planner.invitation = invitation
+            do {
+                try await desk.send(actions, summary: summary, effects: effects)
+            } catch let error as CommandError {
+                throw addingAdvice(to: error)
+            }
+        }
+
+        private func openKeys(for link: InvitationLink, _ builder: TransactionBuilder) throws {
             // A key from an earlier attempt is used again.
             if let name, try !builder.keystore.names().contains(name) {
                 let key = OpenKeys.Key(
@@ -99,14 +113,19 @@ extension InviteCommand {
                 builder.openKeys[.ed25519(key.secret.publicKey)] = key
             }
             builder.openKeys[.ed25519(link.key)] = OpenKeys.Key(SigningKey(seed: link.secret))
-            builder.planner.invitation = invitation
-            let isFromGenesis = invitation.funder.text == chain.text(ModuleID.treasury.address)
-            try await desk.send(
-                actions,
-                summary:
-                    "accept invitation \(invitation.id): \(chain.text(invitation.amount)) from "
-                    + (isFromGenesis ? "the community" : names.long(invitation.funder.text)),
-                effects: effects)
+        }
+
+        /// A new member has just written down a recovery phrase, and must know that it is valid.
+        private func addingAdvice(to error: CommandError) -> CommandError {
+            var hints = error.hint.map { [$0] } ?? []
+            if error.code == "gov.paused", error.message.contains(PausableModule.staking.name) {
+                hints = ["to join now, omit --validator, and stake after the pause"]
+            }
+            if let name {
+                hints.append("your key `\(name)` was kept, and the same --name uses it again")
+            }
+            let hint = hints.isEmpty ? nil : hints.joined(separator: "\nhint: ")
+            return CommandError(error.code, error.message, hint: hint, exit: error.exit)
         }
 
         private static func wrongChainHint(for link: InvitationLink, _ chain: ChainInfo) -> String {

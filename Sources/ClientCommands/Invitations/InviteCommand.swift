@@ -41,19 +41,24 @@ package struct InviteCommand: ParsableCommand {
 
         func run() async throws {
             guard let from = try from ?? Profile.read(home: options.home).from else {
-                throw ValidationError("pass the funding account to --from")
+                throw ValidationError(
+                    "pass the funder to --from; for genesis invitations, --from treasury")
             }
             let saved = try links.map(LinksFile.labels) ?? [:]
             if let links, saved.isEmpty { Console.note("warning: \(links) contains no links") }
             let (client, chain) = try await options.connect()
             let funder = chain.text(try chain.address(from, home: options.home))
-            let open = try await client.list(Routes.invitations, funder, limit: 100_000).map {
+            let open = try await client.list(Routes.invitations, funder, limit: .max).map {
                 Item(
                     id: $0.id, status: "open", key: $0.key, amount: $0.amount,
                     expiresMs: $0.expiresMs)
             }
             var items = (open + (try await Self.ended(of: funder, client))).sorted { $0.id < $1.id }
             for index in items.indices { items[index].name = saved[items[index].key] }
+            let isEmpty = links == nil ? items.isEmpty : items.allSatisfy { $0.name == nil }
+            if isEmpty, funder != chain.text(ModuleID.treasury.address) {
+                Console.note("note: to list genesis invitations, pass --from treasury")
+            }
             let names = await options.names(in: items.compactMap(\.member), client, chain)
             options.output.show(
                 list: items, id: { "\($0.id)" }, header: ["id", "for", "amount", "status"]
@@ -76,7 +81,7 @@ package struct InviteCommand: ParsableCommand {
                 Console.note("invitations that ended before block \(first) need an archive node")
             }
             let history = try await client.list(
-                Routes.history, funder, query: [("kind", "transfers")], limit: 100_000)
+                Routes.history, funder, query: [("kind", "transfers")], limit: .max)
             return history.flatMap(\.value.events).compactMap { event in
                 if case .invitationAccepted(let id, let owner, let key, let by, let sum) = event,
                     owner.text == funder
@@ -94,7 +99,12 @@ package struct InviteCommand: ParsableCommand {
     struct Cancel: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "cancel", abstract: "Cancel invitations and take back their tokens.",
-            discussion: "Example:\n  althing invite cancel 1 --from alice")
+            discussion: """
+                Nobody can cancel a genesis invitation; it goes to the treasury when it expires.
+
+                Example:
+                  althing invite cancel 1 --from alice
+                """)
 
         @Argument(help: "Up to 64 numbers from `invite list`.")
         var ids: [UInt64]

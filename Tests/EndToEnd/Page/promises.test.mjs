@@ -131,3 +131,14 @@ test('a burst of blocks does not shorten expiry estimates', async () => {
   responses.blocks = { items: [{ timeMs: 60 }, { timeMs: 30 }, { timeMs: 0 }] };
   assert.equal(await blockTime(), 500);
 });
+
+test('only a staking pause tells a new member to join without stake', async () => {
+  const { view } = await module('screens/invite');
+  /** @param {string} value */
+  const review = (value) => {
+    const planned = { problem: { code: 'gov.paused', facts: { module: { value } } } };
+    return fullText(view({ state: {}, data: { step: 'review', validators: [], planned } }));
+  };
+  assert.match(review('staking'), /To join now, choose “Do not stake now”/);
+  assert.doesNotMatch(review('transfers'), /To join now/);
+});

@@ -339,6 +339,15 @@ async function accept({ invite, invitation, account, name, validator, representa
   return finish();
 }
 
+/** @type {(problem: Problem & Fields, name: string) => unknown} */
+function refusal({ message, hint, code, facts }, name) {
+  const advice =
+    code === 'gov.paused' && facts?.module?.value === 'staking'
+      ? 'To join now, choose “Do not stake now” under Validator, and stake after the pause.'
+      : `Try other choices${name ? ', or go back and clear your name' : ''}. ${hint ?? ''}`;
+  return trouble({ message, code, hint: advice }, 'Nothing was signed.');
+}
+
 /** @param {Fields} page */
 function review(page) {
   const {
@@ -387,10 +396,7 @@ function review(page) {
         'This account keeps its profile. To change its name, edit the profile in your wallet.',
       ),
     planned.problem
-      ? trouble(
-          planned.problem,
-          `Nothing was signed. Try other choices${name ? ', or go back and clear your name' : ''}.`,
-        )
+      ? refusal(planned.problem, name)
       : acceptanceTerms(invitation, planned, staking),
     paragraph(
       [
