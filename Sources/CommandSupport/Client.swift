@@ -68,6 +68,17 @@ package final class Client: Sendable {
         try Answered(try await answer(route, names, query))
     }
 
+    /// Like `get`, but nil if the record does not exist.
+    package func find<Answer: Codable & Sendable>(
+        _ route: Route<Answer>, _ name: any CustomStringConvertible
+    ) async throws -> Answer? {
+        do {
+            return try await get(route, name).value
+        } catch let error as CommandError where error.exit == .notFound {
+            return nil
+        }
+    }
+
     /// What stands at a path that has no JSON.
     package func bytes(
         _ route: Route<String>, _ names: any CustomStringConvertible...,

@@ -109,7 +109,7 @@ import Testing
             sequence: 0, validUntil: Height(9), maxFee: Amount(1), gasLimit: 1,
             actions: [.submitProposal(draft)])
         let printed = JSON.object([.init("unsigned", .string(transaction.encoded().hex))])
-        #expect(try PrintedDraft.parse(Array(printed.compact.utf8), name: "p") == draft)
+        #expect(try PrintedDraft.parse(Array(printed.compact.utf8), name: "p").draft == draft)
         for wrong in ["", "{}", "{\"unsigned\":\"00\"}", "[]"] {
             do {
                 _ = try PrintedDraft.parse(Array(wrong.utf8), name: "p")

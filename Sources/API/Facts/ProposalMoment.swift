@@ -7,6 +7,7 @@ package struct ProposalMoment: Sendable {
     package enum Kind: String, Sendable {
         case draftPublished, awaitingVote, voteOpened, voteExtended, secondCall, voteClosing
         case proposalPassed, proposalRejected, executionDelayed, proposalExecuted, proposalEnded
+        case nominationsOpened
     }
 
     package let kind: Kind
@@ -55,7 +56,7 @@ extension ProposalJSON {
         if let index = history.lastIndex(where: { $0.height == height && $0.status == status }) {
             return moment(ofStep: index)
         }
-        let kind = Self.kind(of: status, after: nil)
+        let kind = kind(of: status, after: nil)
         return ProposalMoment(
             kind: kind, key: "\(id):\(height)", time: submittedAtMs ?? Timestamp(0), step: nil,
             headline: headline(kind, status), details: details(kind, reason: "", isCurrent: false),
@@ -65,7 +66,8 @@ extension ProposalJSON {
     /// What ends the current phase.
     package var deadline: (name: String, time: Timestamp)? {
         switch status.value {
-        case .draft: discussion.map { ("Discussion ends", $0.untilMs) }
+        case .draft:
+            discussion.map { (election == nil ? "Discussion ends" : "Nominations end", $0.untilMs) }
         case .deposit: deposit.missing > .zero ? depositUntilMs.map { ("Deposit due", $0) } : nil
         case .voting: endsAtMs.map { ("Voting ends", $0) }
         case .queued:
@@ -88,7 +90,7 @@ extension ProposalJSON {
 
     private func moment(ofStep index: Int) -> ProposalMoment {
         let step = history[index]
-        let kind = Self.kind(of: step.status, after: history[..<index].last?.status)
+        let kind = kind(of: step.status, after: history[..<index].last?.status)
         return ProposalMoment(
             kind: kind, key: "\(id):\(step.height):\(index)", time: step.timeMs, step: step,
             headline: headline(kind, step.status),
@@ -96,11 +98,11 @@ extension ProposalJSON {
             isAnnounced: isAnnounced(kind))
     }
 
-    private static func kind(of status: Name<ProposalStatus>, after previous: Name<ProposalStatus>?)
+    private func kind(of status: Name<ProposalStatus>, after previous: Name<ProposalStatus>?)
         -> ProposalMoment.Kind
     {
         switch status.value {
-        case .draft: .draftPublished
+        case .draft: election == nil ? .draftPublished : .nominationsOpened
         case .deposit: .awaitingVote
         case .voting: status == previous ? .secondCall : .voteOpened
         case .queued: status == previous ? .executionDelayed : .proposalPassed
@@ -122,6 +124,7 @@ extension ProposalJSON {
         let text =
             switch kind {
             case .draftPublished: "Open for discussion"
+            case .nominationsOpened: "Open for nominations"
             case .awaitingVote: "Awaiting a vote"
             case .voteOpened: self.status == .voting ? "Voting is open" : "Voting opened"
             case .voteExtended: "Voting extended"
@@ -129,7 +132,8 @@ extension ProposalJSON {
             case .voteClosing: "Voting closes soon"
             case .proposalPassed: "Passed"
             case .executionDelayed: "Passed, execution delayed"
-            case .proposalExecuted: isPoll ? "Adopted" : "Executed"
+            case .proposalExecuted:
+                election != nil ? "Winners seated" : isPoll ? "Adopted" : "Executed"
             case .proposalRejected, .proposalEnded:
                 status.text.prefix(1).uppercased() + status.text.dropFirst()
             }
@@ -153,6 +157,9 @@ extension ProposalJSON {
         if [.proposalPassed, .proposalRejected, .proposalExecuted].contains(kind), status != .voting
         {
             sentences += [winner.map { "The winner is option \(optionText($0))." }, tieExplanation]
+            if kind != .proposalRejected, election?.tied.isEmpty == false {
+                sentences.append("A tie for the last seats went to the earlier nominations.")
+            }
         }
         return sentences.compactMap(\.self).joined(separator: " ")
     }

@@ -77,6 +77,9 @@ extension Parameter {
     static let voter = text(
         "voter", "Adds this account's voting power and ballot to each proposal, as `mine`.",
         format: "address")
+    static let subscriber = text(
+        "account", "Adds the motions of this committee, or of this account's active memberships.",
+        format: "address")
     static let historyKind = Parameter(
         "kind", "Filter by kind.", choice(HistoryKind.allCases.map(\.rawValue)))
     static let query = Parameter(

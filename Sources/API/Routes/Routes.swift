@@ -324,10 +324,10 @@ public enum Routes {
         "/v1/gov/proposals/:id/dryrun", "A proposal's simulated state changes.",
         [.proposal, .now, .option], problems: [.proposalNotFound, .dryRunNotFound])
     public static let feed = Route<String>(
-        "/v1/gov/feed.atom", "Recent proposal updates as an Atom feed.",
+        "/v1/gov/feed.atom", "Recent proposal updates as an Atom feed.", [.subscriber],
         mediaType: "application/atom+xml")
     public static let calendar = Route<String>(
-        "/v1/gov/calendar.ics", "Upcoming proposal deadlines as a calendar.",
+        "/v1/gov/calendar.ics", "Upcoming proposal deadlines as a calendar.", [.subscriber],
         mediaType: "text/calendar")
     public static let comments = Route<Page<CommentJSON>>(
         "/v1/gov/proposals/:id/comments", "The comments that the node has, newest first.",

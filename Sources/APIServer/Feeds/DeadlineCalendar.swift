@@ -2,7 +2,7 @@ import API
 import Chain
 import Texts
 
-/// The next deadline of each open proposal, in iCalendar format (RFC 5545).
+/// The next deadline of each open proposal, motion and term, in iCalendar format (RFC 5545).
 struct DeadlineCalendar {
     private static let lineBytesMax = 75
 
@@ -17,26 +17,54 @@ struct DeadlineCalendar {
             "BEGIN:VTIMEZONE", "TZID:UTC", "BEGIN:STANDARD", "DTSTART:19700101T000000",
             "TZOFFSETFROM:+0000", "TZOFFSETTO:+0000", "END:STANDARD", "END:VTIMEZONE",
         ]
-        return (header + source.proposals.flatMap(event) + ["END:VCALENDAR"]).map(folded).joined()
+        let events =
+            source.proposals.flatMap(event) + source.motions.flatMap(expiry)
+            + source.elected.flatMap(term)
+        return (header + events + ["END:VCALENDAR"]).map(folded).joined()
     }
 
-    /// The UID has no time in it, so an extended vote moves its event. Deadlines only move later,
-    /// which lets the deadline number the event's revisions (section 3.8.7.4).
     private func event(_ proposal: ProposalJSON) -> [String] {
         let moments = proposal.moments(at: source.now, lead: 0)
         guard let (name, time) = proposal.deadline, let first = moments.first,
             let latest = moments.last
         else { return [] }
         let phase = proposal.failure == nil ? proposal.status.text : "retries"
-        let sequence = max(time, first.time).value / 1_000 - first.time.value / 1_000
+        return event(
+            source.identifier(proposal.id, phase), at: time, since: first.time,
+            updated: latest.time, summary: "\(name): proposal \(proposal.id), \(proposal.title)",
+            details: "\(latest.headline). \(latest.details)", path: "proposals/\(proposal.id)")
+    }
+
+    private func expiry(of motion: MotionJSON, opened: Timestamp) -> [String] {
+        guard motion.status == .open else { return [] }
+        return event(
+            source.identifier("motion", motion.id), at: motion.expiresMs,
+            since: source.chain.genesisTime, updated: opened,
+            summary: "Expires: motion \(motion.id), \(motion.title)",
+            details: motion.opening.details, path: motion.opening.path)
+    }
+
+    private func term(of committee: CommitteeJSON) -> [String] {
+        guard let (key, _, moment) = committee.termReminder, let end = committee.termEndMs
+        else { return [] }
+        let start = source.chain.genesisTime
+        return event(
+            source.identifier(key), at: end, since: start, updated: start,
+            summary: moment.headline, details: moment.details, path: moment.path)
+    }
+
+    /// An extended vote keeps its UID, and so moves its event. Deadlines only move later, which
+    /// lets the deadline number the event's revisions (section 3.8.7.4).
+    private func event(
+        _ id: String, at time: Timestamp, since start: Timestamp, updated: Timestamp,
+        summary: String, details: String, path: String
+    ) -> [String] {
+        let sequence = max(time, start).value / 1_000 - start.value / 1_000
         return [
-            "BEGIN:VEVENT", "UID:" + source.identifier(proposal.id, phase),
-            "SEQUENCE:\(Int32(clamping: sequence))", "DTSTAMP:" + date(latest.time),
-            "DTSTART:" + date(time),
-            "DESCRIPTION:" + escaped("\(latest.headline). \(latest.details)"),
-            "SUMMARY:" + escaped("\(name): proposal \(proposal.id), \(proposal.title)"),
-            "URL:" + source.link(to: proposal).feedText(escaping: [:]), "TRANSP:TRANSPARENT",
-            "END:VEVENT",
+            "BEGIN:VEVENT", "UID:" + id, "SEQUENCE:\(Int32(clamping: sequence))",
+            "DTSTAMP:" + date(updated), "DTSTART:" + date(time), "DESCRIPTION:" + escaped(details),
+            "SUMMARY:" + escaped(summary), "URL:" + source.link(to: path).feedText(escaping: [:]),
+            "TRANSP:TRANSPARENT", "END:VEVENT",
         ]
     }
 

@@ -6,6 +6,7 @@ import HummingbirdCore
 import Ledger
 import Metering
 import NIOCore
+import StateTree
 
 /// What the feed and the calendar are made from.
 struct FeedSource {
@@ -13,10 +14,14 @@ struct FeedSource {
     let name: String
     /// The node's URL as the client used it.
     let origin: String
+    /// Whose motions are included.
+    let account: AddressJSON?
     let now: Timestamp
     let proposals: [ProposalJSON]
+    let elected: [CommitteeJSON]
+    let motions: [(motion: MotionJSON, opened: Timestamp)]
 
-    func link(to proposal: ProposalJSON) -> String { "\(origin)/#/proposals/\(proposal.id)" }
+    func link(to path: String) -> String { "\(origin)/#/\(path)" }
 
     /// The same on every node, so that switching nodes duplicates no entry.
     func identifier(_ parts: any CustomStringConvertible...) -> String {
@@ -27,35 +32,68 @@ struct FeedSource {
 extension Handlers {
     func addFeedRoutes(to table: inout RouteTable) {
         table.respond(Routes.feed) { request, _ in
-            let feed = AtomFeed(source: await source(ProposalStatus.allCases, request))
+            let feed = AtomFeed(source: try await source(ProposalStatus.allCases, request))
             return request.answer(feed.text, as: "application/atom+xml")
         }
         table.respond(Routes.calendar) { request, _ in
             let open = ProposalStatus.allCases.filter { !$0.isFinal }
-            let calendar = DeadlineCalendar(source: await source(open, request))
+            let calendar = DeadlineCalendar(source: try await source(open, request))
             return request.answer(calendar.text, as: "text/calendar")
         }
     }
 
     /// Reads each status separately, so that a flood of cheap proposals hides no open vote.
     private func source(_ statuses: [ProposalStatus], _ request: Request)
-        async -> FeedSource
+        async throws -> FeedSource
     {
         let (state, dates) = (await node.state(), await dates())
         let views = statuses.flatMap {
             let isUrgent = $0 == .voting || $0 == .queued
             return GovernanceQueries.proposals(status: $0, limit: isUrgent ? 100 : 25, over: state)
         }
-        WorkMeter.charge(views.count, .request)
+        let (status, account) = (await node.status(), try address("account", in: request.query))
+        let elected = CommitteeQueries.committees(.elected, limit: .max, over: state)
+        WorkMeter.charge(views.count + elected.count, .request)
         let name = Queries.profile(of: ModuleAccounts.treasury, over: state).name
         let isSecure = request.headers.values(of: "X-Forwarded-Proto").first == "https"
         return FeedSource(
             chain: node.chain, name: name.isEmpty ? "\(node.chain.chainID)" : name,
             origin: (isSecure ? "https://" : "http://") + (request.head.authority ?? ""),
-            now: await node.status().timestamp,
+            account: account.map { node.chain.text($0) }, now: status.timestamp,
             proposals: views.map(node.archive.restore).filter { !$0.proposal.isReceipt }
-                .map { ProposalJSON($0, node.chain, dates, hasBody: false) })
+                .map { ProposalJSON($0, node.chain, dates, hasBody: false) },
+            elected: elected.map { CommitteeJSON($0, after: status, node.chain) },
+            motions: await feedMotions(of: account, after: status, over: state))
     }
+
+    /// The newest 50 open and 25 ended motions.
+    private func feedMotions(
+        of account: Address?, after status: NodeStatus, over state: some StateReader
+    ) async -> [(motion: MotionJSON, opened: Timestamp)] {
+        guard let account else { return [] }
+        let member = Committee.Member(account, isActive: true)
+        let views =
+            CommitteeQueries.committee(account, over: state).map { [$0] }
+            ?? CommitteeQueries.committees(.member(member), limit: .max, over: state)
+        let open = views.flatMap(\.committee.queue).map(\.motion)
+        let ended = views.flatMap { $0.committee.executed + $0.committee.discarded }
+        let ids = open.sorted().suffix(50) + ended.sorted().suffix(25)
+        WorkMeter.charge(views.count + ids.count, .request)
+        var found: [(motion: MotionJSON, opened: Timestamp)] = []
+        for view in ids.compactMap({
+            CommitteeQueries.motion($0, at: status.chainTime, over: state)
+        }) {
+            let motion = MotionJSON(view, after: status, node.chain)
+            // If the block is pruned, the earliest possible time stands in.
+            let opened = await node.blockHead(motion.openedHeight)?.header.timestamp
+            found.append((motion, opened ?? motion.expiresMs.lowered(by: Motion.lifetimeMax)))
+        }
+        return found
+    }
+}
+
+extension MotionJSON {
+    var opening: CommitteeMoment { .opening(id, of: committee, title: title, expiry: expiresMs) }
 }
 
 extension Request {

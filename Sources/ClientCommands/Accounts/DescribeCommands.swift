@@ -6,7 +6,7 @@ import GenesisTool
 import Terminal
 
 /// Edits a public profile. Fields that are not given keep their values.
-struct DescriptionOptions: ParsableArguments {
+struct ProfileEdits: ParsableArguments {
     @Option(help: "The display name, at most 64 bytes.")
     var name: String?
 
@@ -19,26 +19,38 @@ struct DescriptionOptions: ParsableArguments {
     @Option(help: "An https URL.")
     var link: String?
 
-    @Flag(help: "Remove the whole profile.")
-    var remove = false
+    var isEmpty: Bool { [name, statement, statementFile, link].allSatisfy { $0 == nil } }
 
     func validate() throws {
-        guard remove == [name, statement, statementFile, link].allSatisfy({ $0 == nil }) else {
-            throw ValidationError("pass --name, --statement or --link, or else --remove")
-        }
         guard statement == nil || statementFile == nil else {
             throw ValidationError("pass --statement or --statement-file, not both")
         }
     }
 
     func applied(to old: PublicProfileJSON) throws -> PublicProfile {
-        guard !remove else { return PublicProfile() }
         let text = try statementFile.map { try GivenText.read(fileOrInput: $0).trimmingInvisible }
         let profile = PublicProfile(
             name: name ?? old.name, statement: text ?? statement ?? old.statement,
             link: link ?? old.link)
         try profile.check()
         return profile
+    }
+}
+
+struct DescriptionOptions: ParsableArguments {
+    @OptionGroup var edits: ProfileEdits
+
+    @Flag(help: "Remove the whole profile.")
+    var remove = false
+
+    func validate() throws {
+        guard remove == edits.isEmpty else {
+            throw ValidationError("pass --name, --statement or --link, or else --remove")
+        }
+    }
+
+    func applied(to old: PublicProfileJSON) throws -> PublicProfile {
+        remove ? PublicProfile() : try edits.applied(to: old)
     }
 }
 

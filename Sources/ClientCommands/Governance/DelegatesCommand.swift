@@ -50,7 +50,8 @@ extension GovernanceCommand {
                 "address": .string(address), "profile": profile.json,
                 "topics": power.json["topics"], "votes": .array(votes.map(\.json)),
             ])
-            let names = await options.names(in: [address], client, chain)
+            let backed = votes.flatMap { $0.second.allocation ?? [] }.map(\.candidate.text)
+            let names = await options.names(in: [address] + backed, client, chain)
             let heading =
                 ["address   \(address)"] + profile.value.value.lines
                 + names.warnings(about: address)
@@ -60,8 +61,8 @@ extension GovernanceCommand {
                         + "\(chain.text($0.received)) delegated"
                 }
                 let record = votes.map {
-                    let answer = RepresentationText.answer(
-                        $0.second.weights, $0.second.ranks, $0.first.options?.map(\.label) ?? [])
+                    let answer = RepresentationText(chain: chain, names: names).answer(
+                        $0.second, $0.first.options?.map(\.label) ?? [])
                     return "voted     \(answer) on proposal "
                         + "\($0.first.proposal): \(printable($0.first.title))"
                 }

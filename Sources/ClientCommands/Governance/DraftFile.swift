@@ -22,6 +22,8 @@ struct DraftFile {
     var body: String?
     /// As it is written.
     var deposit: String?
+    /// An election's nomination period, in milliseconds.
+    var nominations: UInt64?
     var decisions: [Decision] = []
     var conditions: [ProposalCondition] = []
 
@@ -34,10 +36,11 @@ struct DraftFile {
             throw CommandError("proposal.file", "\(name) is not valid JSON: \(error)", exit: .usage)
         }
         if json["unsigned"] != nil {
-            let draft = try PrintedDraft.parse(bytes, name: name)
+            let (draft, nominations) = try PrintedDraft.parse(bytes, name: name)
             try PrintedDraft.checkUnedited(json, draft, name: name, desk.chain)
             return DraftFile(
-                title: draft.title, body: draft.body, decisions: draft.decisions,
+                title: draft.title, body: draft.body, nominations: nominations,
+                decisions: draft.decisions,
                 conditions: draft.conditions)
         }
         var reader = DraftReader(desk: desk)
@@ -77,7 +80,7 @@ struct DraftReader {
     mutating func draft(_ json: JSON) -> DraftFile {
         let fields = reader.fields(
             of: json, at: "", required: ["actions"],
-            optional: ["title", "body", "deposit", "conditions"])
+            optional: ["title", "body", "deposit", "conditions", "nominations"])
         var draft = DraftFile()
         draft.title = value(fields, "title", "") { $0 }
         draft.body = value(fields, "body", "") { $0 }
@@ -88,6 +91,10 @@ struct DraftReader {
         let actions = reader.items(
             of: fields["actions"], at: "actions", limit: ProposalDraft.decisionsMax)
         draft.decisions = actions.compactMap { decision($0.value, at: $0.path) }
+        draft.nominations = duration(fields, "nominations", "")
+        if draft.nominations != nil, draft.decisions.election == nil, problems.isEmpty {
+            reader.report("nominations", "only an election has a nomination period")
+        }
         let conditions = reader.items(
             of: fields["conditions"], at: "conditions", limit: ProposalCondition.countMax)
         draft.conditions = conditions.compactMap { condition($0.value, at: $0.path) }
@@ -191,7 +198,8 @@ struct DraftReader {
         case .duration:
             if !field.required, fields[name] == nil { return 0 }
             return value(fields, name, path) { text in
-                let parse = most == StreamSchedule.spanMax ? PeriodText.parse : MomentText.duration
+                let isLong = [StreamSchedule.spanMax, Committee.termMax].contains(most)
+                let parse = isLong ? PeriodText.parse : MomentText.duration
                 let time = try parse(text, "the duration")
                 guard ((field.required ? 1 : 0)...most).contains(time) else {
                     let days = most / Milliseconds.day
@@ -202,6 +210,10 @@ struct DraftReader {
         case .list:
             let items = reader.items(
                 of: fields[name], at: StrictReader.path(path, name), limit: Int(clamping: most))
+            if let plain = field.fields?.first, plain.name.isEmpty, plain.type == .account {
+                let accounts = items.compactMap { account([$0.path: $0.value], $0.path, "") }
+                return .list(accounts.map { .text(desk.chain.text($0)) })
+            }
             let objects = items.map { object($0.value, of: field.fields ?? [], at: $0.path) }
             return .list(objects.sorted { $0.asset < $1.asset }.map { .object($0) })
         case .text, .hash, .choice, .parameter, .parameterValue, .boolean, .time, .object, .asset,

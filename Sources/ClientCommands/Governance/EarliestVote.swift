@@ -131,7 +131,9 @@ struct EarliestVote {
     private static func isAboutTreasury(_ action: ActionJSON) -> Bool {
         switch action {
         case .decision(let decision): decision.concernsTreasury
-        case .contract(.storeCode), .account, .rights, .stake, .token, .community, .unknown: false
+        case .contract(.storeCode), .account, .rights, .stake, .token, .community, .committee,
+            .unknown:
+            false
         case .contract: true
         }
     }

@@ -13,7 +13,7 @@ package struct GovernanceCommand: ParsableCommand {
         commandName: "gov", abstract: "DAO governance: propose, vote and follow proposals.",
         subcommands: [
             ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
-            Votes.self, Simulate.self, Kinds.self,
+            Votes.self, Stand.self, Simulate.self, Kinds.self,
             QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
             Delegates.self, Comment.self, Comments.self, Diff.self,
             Petition.self, Execute.self, Attach.self, Fetch.self,
@@ -48,7 +48,9 @@ package struct GovernanceCommand: ParsableCommand {
                 .opening(of: proposal)
             let next =
                 opening.map { "\(WhenText.print(opening: $0.time)): \($0.reason)" }
-                ?? (proposal.status == .draft ? "after the discussion" : "if a voting slot is free")
+                ?? (proposal.status == .draft
+                    ? "after the \(proposal.election == nil ? "discussion" : "nominations")"
+                    : "if a voting slot is free")
             try await builder.send(
                 [.addDeposit(proposal: ProposalID(id), amount: amount)],
                 summary: "add \(text) to the deposit of proposal \(id)",
@@ -70,6 +72,7 @@ package struct GovernanceCommand: ParsableCommand {
                   althing gov vote 1 yes --from @validators
                   althing gov vote 2 --rank oak,raven,none --from bob
                   althing gov vote 2 --rank raven,none,rest --from carol
+                  althing gov vote 7 --for bob=60%,carol=40% --from dave
                 """)
 
         @Argument(help: "The proposal's number.")
@@ -86,6 +89,14 @@ package struct GovernanceCommand: ParsableCommand {
                 """)
         var rank: String?
 
+        @Option(
+            name: .customLong("for"),
+            help: """
+                For an election: candidates by number, address or contact, like 1,3,bob for equal \
+                shares or 1=60%,3=40%.
+                """)
+        var candidates: String?
+
         @Option(help: "A public reason, at most 280 characters.")
         var reason = ""
 
@@ -95,9 +106,9 @@ package struct GovernanceCommand: ParsableCommand {
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
-            guard (choice == nil) != (rank == nil) else {
+            guard [choice, rank, candidates].count(where: { $0 != nil }) == 1 else {
                 throw ValidationError(
-                    "pass either a <choice> such as yes or no, or --rank; "
+                    "pass either a <choice> such as yes or no, or --rank, or --for; "
                         + "quote a ranking that has spaces")
             }
             // As the ledger counts them: a flag is two.
@@ -112,7 +123,10 @@ package struct GovernanceCommand: ParsableCommand {
             let weights = try choice.map(BallotText.parse)
             let builder = try await TransactionBuilder(options)
             let proposal = try await builder.client.get(Routes.proposal, id).value
-            let ballot = try weights.map { try plain($0, on: proposal) } ?? ranked(on: proposal)
+            let ballot =
+                try weights.map { try plain($0, on: proposal) }
+                ?? candidates.map { try allocated($0, on: proposal, builder) }
+                ?? ranked(on: proposal)
             if ballot.supports, !unread, !options.dryRun, proposal.status == .voting {
                 try await DocumentList(proposal, builder.client).confirmYes()
             }
@@ -122,9 +136,13 @@ package struct GovernanceCommand: ParsableCommand {
             try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
-                effects: try await actions + ballot.lines + effects(builder),
+                effects: try await actions + ballot.lines
+                    + effects(of: ballot.action, on: proposal, view, builder),
                 excuse: { results in try await excuse(results, builder.client) })
         }
+
+        private static let electionHint =
+            "choose candidates with --for, or vote no, abstain or veto with all your power"
 
         private typealias Prepared = (action: Action, supports: Bool, text: String, lines: [String])
 
@@ -137,6 +155,11 @@ package struct GovernanceCommand: ParsableCommand {
                     hint: "order the options with --rank; `--rank none,rest` rejects them all",
                     exit: .refused)
             }
+            if proposal.election != nil, max(weights.no, weights.abstain, weights.veto) < 10_000 {
+                throw CommandError(
+                    Rejection.committee(.allocationRequired(proposal.id)).code,
+                    "proposal \(id) is an election", hint: Self.electionHint, exit: .refused)
+            }
             let cast = BallotCast(
                 proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
                 reason: reason)
@@ -147,7 +170,8 @@ package struct GovernanceCommand: ParsableCommand {
             guard proposal.options != nil else {
                 throw CommandError(
                     "gov.not_ranked", "proposal \(id) has no options to rank",
-                    hint: "vote yes, no, abstain or veto", exit: .refused)
+                    hint: proposal.election == nil
+                        ? "vote yes, no, abstain or veto" : Self.electionHint, exit: .refused)
             }
             let text = RankingText(labels: proposal.labels)
             let ranking = try text.parse(rank ?? "")
@@ -158,6 +182,29 @@ package struct GovernanceCommand: ParsableCommand {
                 .community(.castRanking(cast)), ranking.summary.yes > 0,
                 printable(ranking.text(labels: proposal.labels)), text.lines(ranking)
             )
+        }
+
+        private func allocated(
+            _ text: String, on proposal: ProposalJSON, _ builder: TransactionBuilder
+        ) throws -> Prepared {
+            let election = try proposal.requireElection()
+            guard proposal.status == .voting, let seats = election.seats else {
+                throw CommandError(
+                    "gov.not_voting", "election \(id) is not open for voting",
+                    hint: "its status: " + ProposalView(builder.chain, builder.names).line(proposal)
+                )
+            }
+            let accounts = try election.candidates.map { try builder.chain.address($0.account) }
+            let shares = try AllocationText(
+                candidates: accounts, seats: Int(seats), account: builder.address(named:)
+            ).parse(text)
+            // Hashed here, so that a node cannot renumber or hide candidates.
+            let hash = CandidateList(accounts.map { Nominee($0, deposit: .zero) }).hash
+            let cast = AllocationCast(
+                proposal: ProposalID(id), contentHash: proposal.contentHash, candidatesHash: hash,
+                shares: shares, reason: reason)
+            let summary = "for \(shares.count) of \(accounts.count) candidates"
+            return (.committee(.castAllocation(cast)), true, summary, [])
         }
 
         /// A vote that ends as soon as it passes may be decided before all of a group have voted.
@@ -174,14 +221,18 @@ package struct GovernanceCommand: ParsableCommand {
             return { GroupVote.excuse($0, isDecided: isDecided) }
         }
 
-        /// With what each sender votes, and whose ballots it leaves.
-        private func effects(_ builder: TransactionBuilder) async throws -> [String] {
+        /// Each sender's power, the representatives it overrides, and its effect on an election.
+        private func effects(
+            of ballot: Action, on proposal: ProposalJSON, _ view: ProposalView,
+            _ builder: TransactionBuilder
+        ) async throws -> [String] {
             let chain = builder.chain
             let names = builder.names
-            var lines: [String] = []
+            var (lines, voters) = ([String](), [WeightJSON]())
             for sender in builder.senders {
                 let weight = try await builder.client.get(
                     Routes.weight, id, try builder.address(of: sender))
+                voters.append(weight.value)
                 lines.append(
                     "\(sender)  votes with \(chain.text(weight.cappedPower ?? weight.power))")
                 lines += RepresentationText(chain: chain, names: names).exclusions(weight.value)
@@ -192,7 +243,13 @@ package struct GovernanceCommand: ParsableCommand {
                             + names.short(part.representative.text))
                 }
             }
-            return lines
+            var shares: [VoteShareJSON] = []
+            if case .committee(.castAllocation(_, _, _, let own, _)) = ActionJSON(
+                ballot, chain.description)
+            {
+                shares = own
+            }
+            return lines + view.ballotLines(shares, by: voters, on: proposal)
         }
     }
 
@@ -229,7 +286,8 @@ package struct GovernanceCommand: ParsableCommand {
 
     struct Claim: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "claim", abstract: "Reclaim your deposit after a proposal has ended.",
+            commandName: "claim",
+            abstract: "Reclaim your deposit after a proposal or election has ended.",
             discussion: "Example:\n  althing gov claim 1 --from alice")
 
         @Argument(help: "The proposal's number.")

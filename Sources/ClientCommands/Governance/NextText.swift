@@ -21,17 +21,25 @@ struct NextText {
         case .voting: voting(proposal)
         case .queued: queued(proposal)
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
-            refund(proposal, depositors)
+            refund(proposal, depositors) + candidateRefunds(proposal)
         }
     }
 
     func schedule(ofDraft proposal: ProposalJSON) -> [String] {
         guard let discussion = proposal.discussion else { return [] }
         let missing = proposal.deposit.missing
+        let funding = missing > .zero ? "; the vote needs \(view.chain.text(missing)) more" : ""
+        if let threshold = proposal.election?.threshold {
+            return [
+                "nominations end at \(WhenText.print(at: discussion.untilMs))" + funding,
+                "it expires unless at least \(threshold) stand, which costs a fifth of its deposit",
+                "candidates can withdraw or be displaced until "
+                    + WhenText.print(at: discussion.revisableUntilMs),
+            ]
+        }
         let left = ProposalRevision.countMax > proposal.revisions?.count.value ?? 0
         return [
-            "the discussion ends at \(WhenText.print(at: discussion.untilMs))"
-                + (missing > .zero ? "; the vote needs \(view.chain.text(missing)) more" : ""),
+            "the discussion ends at \(WhenText.print(at: discussion.untilMs))" + funding,
             left
                 ? "the deadline for revisions (--revises \(proposal.id)) is "
                     + WhenText.print(at: discussion.revisableUntilMs) : "no revisions are left",
@@ -42,7 +50,14 @@ struct NextText {
         let opening = earliest.opening(of: proposal).map {
             ["the vote opens \(WhenText.print(opening: $0.time)): \($0.reason)"]
         }
-        return schedule(ofDraft: proposal) + (opening ?? [])
+        let candidacy = proposal.election?.minimumDeposit.map {
+            [
+                "to stand, for a deposit of \(view.chain.text($0)): "
+                    + NextCommand.text(
+                        ["gov", "stand", "\(proposal.id)"], from: [view.names.signer ?? "NAME"])
+            ]
+        }
+        return schedule(ofDraft: proposal) + (opening ?? []) + (candidacy ?? [])
             + ["to comment: " + command(["gov", "comment", "\(proposal.id)", "TEXT"], proposal)]
     }
 
@@ -83,10 +98,19 @@ struct NextText {
             let delay = DurationText.print(proposal.rules.delay.value)
             return [
                 "currently passing; it would execute \(delay) after voting ends"
-            ] + (proposal.options == nil ? [] : [howToVote(proposal)]) + moved(proposal)
+            ] + (proposal.options == nil && proposal.election == nil ? [] : [howToVote(proposal)])
+                + moved(proposal)
         }
         let count = VoteCount(proposal.tally, total: total)
-        let open = count.bars.filter { !$0.isMet }.map(\.name).joined(separator: ", ")
+        let unmet = count.bars.filter { !$0.isMet }.map(\.name)
+        if let election = proposal.election, election.mandate?.met == false {
+            return [
+                "currently failing (\((unmet + ["mandate"]).joined(separator: ", "))); it needs "
+                    + "more votes for at least \(election.threshold ?? 1) of the candidates",
+                howToVote(proposal),
+            ] + moved(proposal)
+        }
+        let open = unmet.joined(separator: ", ")
         let votes = proposal.options == nil ? "Yes votes" : "votes for its best option"
         let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in \(votes)" }
         return [
@@ -106,6 +130,12 @@ struct NextText {
             return "to vote, put the options in your order: "
                 + NextCommand.text(
                     ["gov", "vote", "\(proposal.id)", "--rank=" + order], from: hands)
+        }
+        if proposal.election != nil, voters != [] {
+            // A ready-made list would favour its candidates.
+            return "to vote, list your candidates' numbers with commas: "
+                + NextCommand.text(
+                    ["gov", "vote", "\(proposal.id)", "--for", "NUMBERS"], from: hands)
         }
         return voters == []
             ? "none of your keys has voting power in this vote"
@@ -163,8 +193,11 @@ struct NextText {
         if refund == "none" { return ["the deposit is forfeited"] }
         guard let depositors, !depositors.isEmpty else { return [] }
         let cause =
-            proposal.totalPower == nil && proposal.status == .cancelled
-            ? "the draft was withdrawn" : "the quorum was not met"
+            if proposal.result?.code == "election.too_few_candidates" {
+                "too few candidates stood"
+            } else if proposal.totalPower == nil, proposal.status == .cancelled {
+                "the draft was withdrawn"
+            } else { "the quorum was not met" }
         let isWhole = refund == "all"
         let parts = depositors.prefix(NextText.depositorsShown).map { depositor in
             let amount = isWhole ? depositor.amount : NextText.fourFifths(of: depositor.amount)
@@ -178,6 +211,17 @@ struct NextText {
                 : "80 % of the deposit is refundable, because \(cause): ")
                 + parts.joined(separator: ", ") + (others > 0 ? " and \(others) others" : "")
                 + ", by: "
+                + NextCommand.text(
+                    ["gov", "claim", "\(proposal.id)"], from: own.isEmpty ? ["NAME"] : own)
+        ]
+    }
+
+    private func candidateRefunds(_ proposal: ProposalJSON) -> [String] {
+        let owed = proposal.election?.candidates.filter { $0.deposit > .zero } ?? []
+        guard !owed.isEmpty else { return [] }
+        let own = owed.compactMap { view.names.signer(of: $0.account.text) }
+        return [
+            "candidates can reclaim their deposits: "
                 + NextCommand.text(
                     ["gov", "claim", "\(proposal.id)"], from: own.isEmpty ? ["NAME"] : own)
         ]

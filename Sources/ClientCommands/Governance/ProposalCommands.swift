@@ -13,7 +13,7 @@ extension GovernanceCommand {
             discussion: "Example:\n  althing gov list --status voting")
 
         @Option(
-            help: "draft, deposit, voting, queued, executed, expired, rejected, vetoed, failed …")
+            help: "draft, nominations, deposit, voting, queued, executed, expired, rejected …")
         var status: String?
 
         @Option(help: "The maximum number of results.")
@@ -23,8 +23,7 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let query = status.map { [("status", $0)] } ?? []
-            let list = try await client.list(Routes.proposals, query: query, limit: limit)
+            let list = try await proposals(client)
             let view = ProposalView(
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
@@ -38,6 +37,16 @@ extension GovernanceCommand {
                     view.names.short(proposal.proposer.text),
                 ]
             }
+        }
+
+        private func proposals(_ client: Client) async throws -> [Answered<ProposalJSON>] {
+            guard status == "nominations" else {
+                let query = status.map { [("status", $0)] } ?? []
+                return try await client.list(Routes.proposals, query: query, limit: limit)
+            }
+            let drafts = try await client.list(
+                Routes.proposals, query: [("status", "draft")], limit: 10_000)
+            return Array(drafts.filter { $0.election != nil }.prefix(max(limit, 0)))
         }
     }
 
@@ -190,8 +199,8 @@ struct OwnWeights {
         for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
             let address = chain.text(try chain.address(name, home: home))
             let weight = try await client.get(Routes.weight, proposal.id, address).value
-            let representatives = JSON(sent: weight).values(named: "representative")
-            names = await names.adding(in: representatives.compactMap(\.text), client, chain)
+            let others = ["representative", "candidate"].flatMap(JSON(sent: weight).values(named:))
+            names = await names.adding(in: others.compactMap(\.text), client, chain)
             let text = RepresentationText(chain: chain, names: names)
             lines += text.lines(weight, as: name, labels: proposal.labels)
             if weight.power > .zero, all.contains(name) { voters.append((name, weight)) }

@@ -31,7 +31,9 @@ struct ProposalView {
     func line(_ proposal: ProposalJSON, isFixed: Bool = false) -> String {
         let time = { (time: Timestamp?) in WhenText.print(at: time, isFixed: isFixed) }
         switch proposal.status.value {
-        case .draft: return "draft until \(time(proposal.discussion?.untilMs))"
+        case .draft:
+            return (proposal.election == nil ? "draft" : "nominations")
+                + " until \(time(proposal.discussion?.untilMs))"
         case .deposit: return "deposit, " + deposit(proposal)
         case .voting:
             return "voting until \(time(proposal.endsAtMs))"
@@ -79,7 +81,9 @@ struct ProposalView {
                 ["the winner is " + proposal.label(of: $0)]
                     + self.changes(of: proposal.alone(Int($0)))
             } ?? changes(of: proposal)
-        return changes.isEmpty ? [end] : changes.map { "\(end): \($0)" }
+        let seated = proposal.election?.candidates.filter(\.seated) ?? []
+        let all = seated.map { "seated " + names.long($0.account.text) } + changes
+        return all.isEmpty ? [end] : all.map { "\(end): \($0)" }
     }
 
     /// Why it ended otherwise than by its execution; nil if its state says it all.
@@ -137,7 +141,7 @@ struct ProposalView {
         lines += proposal.archiveLines
         lines += debateLines(proposal)
         lines += Self.bodyLines(proposal.body ?? "") + documents
-        lines += actionLines(proposal)
+        lines += actionLines(proposal) + candidateLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
         if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
@@ -378,7 +382,7 @@ struct ProposalView {
         // A receipt without its archive has no count.
         let hasCount = proposal.tally.ballots.value > 0 || proposal.tally.cast.value == 0
         var lines = hasCount ? ["voters    \(proposal.tally.ballots.value)"] : []
-        lines += rankingLines(proposal, total: total)
+        lines += rankingLines(proposal, total: total) + standingLines(proposal)
         if let tie = proposal.tieExplanation { lines.append("tie       \(printable(tie))") }
         return lines
             + proposal.tally.answers.map {

@@ -15,7 +15,7 @@ struct ProposeCommand: ParsableCommand {
             Parameter.self, Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
             RecallStream.self, CreateAsset.self,
             Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Describe.self,
-            Choice.self, Pause.self,
+            Choice.self, Elect.self, Appoint.self, Pause.self,
             Resume.self, CancelQueued.self, Deploy.self, Call.self, Migrate.self, SetKeeper.self,
             PauseContract.self, ResumeContract.self, Custom.self,
         ])

@@ -86,7 +86,8 @@ extension ProposeCommand {
             discussion: """
                 Write the file by hand, or start from the output of `--dry-run -o json`. `althing \
                 gov kinds` lists the action types and their fields. Amounts include their unit. An \
-                account can be a name, and a recipient can be a @group.
+                account can be a name, and a recipient can be a @group. For an election, a \
+                top-level "nominations" sets the period, like "7d".
 
                 Examples:
                   althing gov propose spend bob 5alt --from alice --dry-run -o json > p.json
@@ -117,7 +118,7 @@ extension ProposeCommand {
             try await proposer.submit(
                 draft.decisions, conditions: draft.conditions, title: title,
                 body: own ? try options.bodyText(isFileBody: false) : draft.body ?? "",
-                deposit: draft.deposit)
+                deposit: draft.deposit, nominations: draft.nominations)
         }
     }
 }
@@ -168,7 +169,9 @@ enum PrintedDraft {
         return others.count == items.count && zip(others, items).allSatisfy { agrees($0, with: $1) }
     }
 
-    static func parse(_ bytes: [UInt8], name: String) throws -> ProposalDraft {
+    static func parse(_ bytes: [UInt8], name: String) throws -> (
+        draft: ProposalDraft, nominations: UInt64?
+    ) {
         let malformed = CommandError(
             "proposal.file", "\(name) is not a proposal's `--dry-run -o json` output",
             exit: .usage)
@@ -176,14 +179,20 @@ enum PrintedDraft {
             let unsigned = json["unsigned"]?.text.flatMap({ [UInt8](hex: $0) }),
             let transaction = try? Transaction(decoding: unsigned)
         else { throw malformed }
-        for case .submitProposal(let draft) in transaction.actions { return draft }
-        for case .community(let action) in transaction.actions where action.submission != nil {
+        var actions = transaction.actions
+        if case .committee(.open(let motion, _)) = actions.first { actions = motion.actions }
+        for case .submitProposal(let draft) in actions { return (draft, nil) }
+        for case .community(.propose(let submission, let period)) in actions
+        where submission.draft.decisions.election != nil && submission.documents.isEmpty {
+            return (submission.draft, period)
+        }
+        for case .community(let action) in actions where action.submission != nil {
             throw CommandError(
                 "proposal.file", "\(name) is the dry run of a draft, revision or ranked proposal",
                 hint: "create the file from an ordinary proposal, without --discuss or --revises",
                 exit: .usage)
         }
-        guard transaction.actions.contains(where: { $0.proposalDraft != nil }) else {
+        guard actions.contains(where: { $0.proposalDraft != nil }) else {
             throw malformed
         }
         throw CommandError(

@@ -15,7 +15,7 @@ extension ProposeCommand {
                   althing gov propose budget bob 120alt --over 365d --expires 395d --from alice
                 """)
 
-        @Argument(help: "The account that spends the budget, usually a multisig.")
+        @Argument(help: "The account that spends the budget, usually a committee.")
         var manager: String
 
         @Argument(help: "The total, like 12000alt.")

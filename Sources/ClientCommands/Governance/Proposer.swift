@@ -1,6 +1,7 @@
 import API
 import Chain
 import CommandSupport
+import Cryptography
 import Foundation
 import Ledger
 import Terminal
@@ -27,10 +28,12 @@ struct Proposer {
     /// - Parameters:
     ///   - title: unless the options name one.
     ///   - body: instead of the one that the options give.
+    ///   - nominations: an election's nomination period, in milliseconds.
     func submit(
         _ decisions: [Decision], choices: [ProposalOption] = [],
         conditions: [ProposalCondition] = [], title: String,
-        body: String? = nil, deposit: String? = nil, effects: [String] = []
+        body: String? = nil, deposit: String? = nil, nominations: UInt64? = nil,
+        effects: [String] = []
     ) async throws {
         let title = options.title ?? title
         try TitleText.check(title)
@@ -61,7 +64,7 @@ struct Proposer {
                 return id
             })
         let results = try await builder.send(
-            [action(for: submission)],
+            [action(for: submission, nominations: nominations)],
             summary: (revised.map { "revise draft \($0.id) to" } ?? "propose")
                 + " `\(printable(title))`, deposit \(builder.chain.text(deposit))"
                 + (revised == nil ? "" : " more"),
@@ -120,10 +123,14 @@ struct Proposer {
     }
 
     /// Proposals that need no version 3 feature keep the older actions, which every chain accepts.
-    private func action(for submission: ProposalSubmission) throws -> Action {
+    private func action(for submission: ProposalSubmission, nominations: UInt64?) throws -> Action {
         if let revised { return .community(.revise(revised.id, submission)) }
         let discussion = try options.discuss.map {
             try DurationHint.parse($0, "--discuss", code: "gov.discussion_length")
+        }
+        if submission.draft.decisions.election != nil {
+            let period = discussion ?? nominations ?? ProposeCommand.Elect.defaultNominations
+            return .community(.propose(submission, discussion: period))
         }
         guard discussion != 0 else {
             throw CommandError(
@@ -171,9 +178,15 @@ struct Proposer {
     {
         let treasury = try await builder.client.get(Routes.treasury)
         let balances = Dictionary(treasury.balances.map { ($0.asset, $0.amount) }) { $1 }
+        var roles: [Address: [Track]] = [:]
+        for case .committee(let decision) in decisions {
+            let address = builder.chain.text(decision.committee)
+            roles[decision.committee] = try await builder.client.find(Routes.committee, address)?
+                .tracks.compactMap(\.value)
+        }
         let plain = RequiredDeposit.of(
             decisions, options: choices, parameters: builder.chain.parameters,
-            treasury: balances[.native] ?? .zero, others: balances)
+            treasury: balances[.native] ?? .zero, others: balances, roles: roles)
         guard !attachments.files.isEmpty else { return plain }
         let more = DocumentQueries.deposit(
             forBytes: attachments.documents.bytes, base: builder.chain.parameters.depositBase,
@@ -243,17 +256,17 @@ enum RequiredDeposit {
     /// - Parameters:
     ///   - treasury: what it has of the native asset.
     ///   - others: what it has of other assets.
+    ///   - roles: the recorded tracks of the committees that the proposal seats.
     static func of(
         _ decisions: [Decision], options: [ProposalOption] = [], parameters: Parameters,
         treasury: Amount,
-        others: [AssetID: Amount] = [:]
+        others: [AssetID: Amount] = [:], roles: [Address: [Track]] = [:]
     ) -> Amount {
         do {
             return try GovernanceQueries.classify(
-                decisions, options: options, parameters: parameters
-            ) { asset in
-                asset == .native ? treasury : others[asset] ?? .zero
-            }.requiredDeposit
+                decisions, options: options, parameters: parameters, roles: { roles[$0] ?? [] },
+                treasury: { $0 == .native ? treasury : others[$0] ?? .zero }
+            ).requiredDeposit
         } catch {
             // The chain refuses it and says why.
             return parameters.depositBase

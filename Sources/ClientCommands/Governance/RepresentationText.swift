@@ -45,14 +45,18 @@ struct RepresentationText {
                 name.padding(to: 10, gap: 2) + "the stake snapshot for this vote has been pruned"
         }
         if let ballot = weight.ballot {
-            let answer = RepresentationText.answer(ballot.weights, ballot.ranks, labels)
+            let answer = answer(ballot, labels)
             return [first, "          voted \(answer) with \(chain.text(ballot.power))"] + excluded
         }
         return [first, "          has not voted"] + excluded
             + (isForgotten ? [] : weight.lent).map { part in
                 "          \(names.short(part.representative.text)) has "
                     + "\(chain.text(part.power)) of it, and "
-                    + (part.votes.map { "voted \(Self.answer($0, part.ranks, labels)) with it" }
+                    + (part.votes.map {
+                        "voted "
+                            + (part.allocation.map(shares) ?? Self.answer($0, part.ranks, labels))
+                            + " with it"
+                    }
                         ?? "has not voted with it")
             }
     }
@@ -74,6 +78,16 @@ struct RepresentationText {
             "a new ballot or petition signature counts only \(chain.text($0)): the other stake is "
                 + "not locked until the deadline"
         }
+    }
+
+    func answer(_ ballot: BallotJSON, _ labels: [String]) -> String {
+        ballot.allocation.map(shares) ?? Self.answer(ballot.weights, ballot.ranks, labels)
+    }
+
+    private func shares(_ allocation: [VoteShareJSON]) -> String {
+        allocation.map {
+            "\(PercentText.print(basisPoints: $0.weight)) for \(names.short($0.candidate.text))"
+        }.joined(separator: ", ")
     }
 
     /// `yes`, `yes 60 %, no 40 %`, or a ranking.

@@ -198,7 +198,7 @@ extension GovernanceCommand {
         private static func lines(
             _ fields: [FieldJSON], indent: String
         ) -> [(name: String, text: String)] {
-            fields.filter { $0.type != .asset }.flatMap { field in
+            fields.filter { $0.type != .asset && !$0.name.isEmpty }.flatMap { field in
                 let choices = field.choices?.map(printable).joined(separator: " | ")
                 let text =
                     field.type.rawValue + (field.type == .amount ? " with unit" : "")

@@ -34,14 +34,15 @@ extension GovernanceCommand {
             let (ballots, voters) = (list.map(\.value), list.map(\.value.voter))
             try check(ballots, against: proposal)
             guard let file = export.csv else {
-                let names = await options.names(in: voters, client, chain)
+                let names = await options.names(in: voters + proposal.candidates, client, chain)
                 return options.output.show(
                     list: list, id: { printable($0.voter) },
                     header: ["voter", "vote", "power", "reason"]
                 ) {
                     [
                         names.short($0.voter.text),
-                        RepresentationText.answer($0.weights, $0.ranks, proposal.labels),
+                        RepresentationText(chain: chain, names: names).answer(
+                            $0.value, proposal.labels),
                         chain.text($0.power), printable($0.reason),
                     ]
                 }
@@ -72,6 +73,7 @@ extension GovernanceCommand {
             // The Yes and No of a ranked tally are those of one option.
             guard Set(ballots.map(\.voter)).count == ballots.count,
                 ballots.count >= tally.ballots.value,
+                ElectionForecast(proposal)?.matches(ballots) ?? true,
                 proposal.options == nil ? sums == expected : sums.reduce(0, +) == tally.cast.value
             else {
                 throw CommandError(
@@ -88,9 +90,13 @@ extension GovernanceCommand {
             _ ballot: BallotJSON, _ proposal: ProposalJSON, _ names: NameBook, _ chain: ChainInfo
         ) -> [String] {
             let answer = RepresentationText.answer(ballot.weights)
+            let shares = ballot.allocation?.map {
+                "\($0.candidate.text)="
+                    + PercentText.print(basisPoints: $0.weight).replacing(" ", with: "")
+            }
             let vote =
                 ballot.ranks.map { Ranking($0).text(labels: proposal.labels) }
-                ?? (answer.contains(",") ? "split" : answer)
+                ?? shares?.joined(separator: ",") ?? (answer.contains(",") ? "split" : answer)
             let amounts = [
                 ballot.power, ballot.own, ballot.received, ballot.amounts.yes, ballot.amounts.no,
                 ballot.amounts.abstain, ballot.amounts.veto,

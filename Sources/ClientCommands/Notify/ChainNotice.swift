@@ -16,6 +16,8 @@ struct ChainNotice: Encodable {
     var title: String?
     var proposal: ProposalID?
     var account: AddressJSON?
+    var committee: AddressJSON?
+    var motion: MotionID?
     var url: String?
 
     /// A zero-width space breaks `@everyone` and URLs, also on servers that only imitate Slack.

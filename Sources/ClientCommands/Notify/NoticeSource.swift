@@ -16,8 +16,22 @@ struct NoticeSource {
     let watched: Set<String>
     let page: String?
 
-    func notice(for event: EventJSON, at place: EventPlaceJSON) async throws -> ChainNotice? {
-        if case .proposalStatusChanged(let id, let status) = event {
+    func notice(for event: EventJSON, at place: EventPlaceJSON, _ known: inout Memberships)
+        async throws -> ChainNotice?
+    {
+        if let moment = try await committeeMoment(for: event, &known) {
+            return notice(for: moment, key: place.cursor.text)
+        } else if case .candidacyEnded(let id, let account, true) = event,
+            watched.contains(account.text)
+        {
+            var notice = notice(
+                "candidateDisplaced", place.cursor.text, "Candidate displaced: proposal \(id)",
+                "A larger deposit displaced \(account.text) from election \(id). Its deposit was "
+                    + "refunded. Standing again takes twice the smallest deposit.",
+                path: "proposals/\(id)")
+            (notice.proposal, notice.account) = (id, account)
+            return notice
+        } else if case .proposalStatusChanged(let id, let status) = event {
             return try await notice(of: id, becoming: status, at: place)
         } else if case .executionFailed(let id, _) = event {
             return try await notice(of: id, becoming: Name(.queued), at: place)
@@ -38,15 +52,16 @@ struct NoticeSource {
         return notice
     }
 
-    /// The extensions and reminders of all open votes.
+    /// The extensions and reminders of all open votes, and the terms that end soon.
     func current(lead: UInt64) async throws -> [ChainNotice] {
         let now = try await client.trusting.get(Routes.status).timeMs
         let open = try await client.list(
             Routes.proposals, query: [("status", "voting")], limit: 10_000)
-        return open.reversed().map(\.value).flatMap { proposal in
-            proposal.moments(at: now, lead: lead).filter { $0.step == nil }
-                .map { notice(for: $0, of: proposal, key: $0.key) }
-        }
+        return try await termReminders(at: now)
+            + open.reversed().map(\.value).flatMap { proposal in
+                proposal.moments(at: now, lead: lead).filter { $0.step == nil }
+                    .map { notice(for: $0, of: proposal, key: $0.key) }
+            }
     }
 
     func gap(after height: Height) -> ChainNotice {
@@ -84,7 +99,8 @@ struct NoticeSource {
     private func openingRemark(on proposal: ProposalJSON, at moment: ProposalMoment) async throws
         -> String?
     {
-        let isDraft = moment.kind == .draftPublished && proposal.status == .draft
+        let isDraft =
+            [.draftPublished, .nominationsOpened].contains(moment.kind) && proposal.status == .draft
         guard isDraft || moment.kind == .voteOpened else { return nil }
         // Without escrows: one that has expired must not hold up later notices.
         let earliest = try await EarliestVote(client, chain, escrows: [], id: proposal.id)
@@ -126,7 +142,7 @@ struct NoticeSource {
         return notice
     }
 
-    private func notice(
+    func notice(
         _ type: String, _ key: String, _ headline: String, _ text: String, path: String
     ) -> ChainNotice {
         ChainNotice(

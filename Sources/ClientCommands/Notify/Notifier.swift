@@ -48,20 +48,34 @@ struct Notifier {
     /// - Returns: whether more events may follow.
     private mutating func postNextPage() async throws -> Bool {
         let (start, page) = (progress.state.cursor, try await nextPage())
+        var known = progress.state.memberships ?? [:]
         for event in page.items {
-            guard let notice = try await notices.notice(for: event.second, at: event.first) else {
+            guard let notice = try await notices.notice(for: event.second, at: event.first, &known)
+            else {
                 continue
             }
             try await post(notice)
-            try progress.update { $0.cursor = event.first.cursor }
+            try progress.update { ($0.cursor, $0.memberships) = (event.first.cursor, known) }
         }
         let hasAdvanced = page.cursor > start
-        if hasAdvanced { try progress.update { $0.cursor = page.cursor } }
+        if hasAdvanced {
+            try progress.update { ($0.cursor, $0.memberships) = (page.cursor, known) }
+        }
         return hasAdvanced && page.next != nil
     }
 
     private mutating func nextPage() async throws -> EventPageJSON {
-        let (cursor, filter) = (progress.state.cursor, [("type", NoticeSource.eventTypes)])
+        do {
+            return try await nextPage(
+                of: NoticeSource.eventTypes + "," + NoticeSource.committeeEventTypes)
+        } catch let error as CommandError where error.code == ProblemKind.badParameter.code {
+            // A node of release 0.3 refuses event types that it does not know.
+            return try await nextPage(of: NoticeSource.eventTypes)
+        }
+    }
+
+    private mutating func nextPage(of types: String) async throws -> EventPageJSON {
+        let (cursor, filter) = (progress.state.cursor, [("type", types)])
         do {
             return try await client.trusting.get(
                 Routes.events, query: filter + [("since", cursor.text)]

@@ -9,9 +9,9 @@ package struct NotifyCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "notify", abstract: "Send notifications to a webhook or by e-mail.",
         discussion: """
-            Reports each proposal from its draft to its execution, jailed validators, and the \
-            recovery or key change of a watched account. It resumes where it stopped, and \
-            delivers each notification at least once.
+            Reports each proposal from its draft to its execution, jailed validators, elected \
+            committees, and a watched account's motions, recovery and key changes. It resumes \
+            where it stopped, and delivers each notification at least once.
 
             Example:
               althing notify --webhook URL --format slack --watch alice --once
@@ -26,7 +26,7 @@ package struct NotifyCommand: AsyncParsableCommand {
     @Option(help: "The payload format (default: slack or discord for their URLs, otherwise json).")
     var format: WebhookFormat?
 
-    @Option(help: "An account whose recovery and key changes to report. Repeatable.")
+    @Option(help: "An account or committee whose motions and key changes to report. Repeatable.")
     var watch: [String] = []
 
     @Option(help: "How long before a vote closes to post a reminder; 0s for none.")

@@ -12,6 +12,8 @@ struct NotifyProgress {
         var cursor: Cursor
         /// The IDs of the latest reminders and extensions.
         var reminded: [String] = []
+        /// Absent in the files of release 0.3.
+        var memberships: NoticeSource.Memberships?
     }
 
     /// Far more than can be current at once.

@@ -98,7 +98,7 @@ extension GovernanceCommand {
                 count: proposal.comments?.count ?? 0, items: comments,
                 reasons: ballots.filter { !$0.reason.isEmpty })
             let authors = comments.map(\.author) + thread.reasons.map(\.voter)
-            let names = await options.names(in: authors, client, chain)
+            let names = await options.names(in: authors + proposal.candidates, client, chain)
             options.output.show(JSON(sent: thread), id: String(comments.count)) {
                 thread.lines(of: proposal, ProposalView(chain, names))
                     + [thread.summary(isLimited: comments.count >= limit)]

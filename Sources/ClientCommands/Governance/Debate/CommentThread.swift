@@ -15,7 +15,8 @@ struct CommentThread: Encodable {
             (thread[0].height, thread.flatMap { lines(of: $0, on: proposal, view) })
         }
         let votes = reasons.map { ballot in
-            let answer = RepresentationText.answer(ballot.weights, ballot.ranks, proposal.labels)
+            let answer = RepresentationText(chain: view.chain, names: view.names).answer(
+                ballot, proposal.labels)
             let heading =
                 "\(view.names.long(ballot.voter.text)) voted \(answer) with "
                 + view.chain.text(ballot.power)

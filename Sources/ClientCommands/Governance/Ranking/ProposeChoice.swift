@@ -7,7 +7,7 @@ extension ProposeCommand {
     struct Choice: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "choice",
-            abstract: "Hold a ranked vote or election; only the winning option executes.",
+            abstract: "Hold a ranked vote; only the winning option executes.",
             discussion: """
                 An option's file is the output of another `gov propose` command with `--dry-run \
                 -o json`, or a file for `gov propose custom`. Its title and body are ignored. \

@@ -1,0 +1,97 @@
+import API
+import Chain
+import CommandSupport
+import Terminal
+
+extension ProposalView {
+    func candidateLines(_ proposal: ProposalJSON) -> [String] {
+        guard let election = proposal.election else { return [] }
+        guard !election.candidates.isEmpty else { return ["candidate none"] }
+        return election.candidates.enumerated().flatMap { index, candidate in
+            let profile = [candidate.profile?.statement, candidate.profile?.link]
+            // A statement of many short lines must not push its rivals off the screen.
+            let words = profile.flatMap { $0?.split(whereSeparator: \.isWhitespace) ?? [] }
+            return [
+                "candidate \(index + 1)  \(names.long(candidate.account.text))"
+                    + (candidate.deposit > .zero
+                        ? ", deposit " + chain.text(candidate.deposit) : "")
+            ] + Self.bodyLines(words.joined(separator: " ")).filter { !$0.isEmpty }
+        }
+    }
+
+    /// Each candidate's votes, and the rules that decide the seats.
+    func standingLines(_ proposal: ProposalJSON) -> [String] {
+        guard let count = ElectionForecast(proposal), let mandate = proposal.election?.mandate
+        else { return [] }
+        let (tally, winners) = (count.tally, count.winners)
+        let ranked = tally.votes.indices.sorted { (tally.votes[$1], $0) < (tally.votes[$0], $1) }
+        let rows = ranked.map { index in
+            let votes = Amount(tally.votes[index])
+            return "votes     " + share(votes, of: proposal.tally.yes).padding(to: 10)
+                + chain.text(votes).padding(to: 22, gap: 2) + candidate(index, in: count)
+        }
+        let minimum = chain.text(Amount(tally.minimumVotes))
+        let held =
+            mandate.votes.map { "at best they hold " + chain.text($0) }
+            ?? "too few candidates have the minimum"
+        var lines =
+            rows + [
+                "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the Yes votes: \(minimum)",
+                "mandate   any \(tally.threshold) of the winners need \(chain.text(mandate.needed)); "
+                    + "\(held), \(mandate.met ? "met" : "not met")",
+            ]
+        if !proposal.isOver {
+            let label = proposal.status == .voting ? "projected " : "winners   "
+            lines.append(label + result(of: count, isCertain: proposal.tally.passing))
+        }
+        if !winners.isEmpty, winners.count < tally.leaders.count {
+            lines.append("vacant    the weakest seats stay empty to meet the mandate")
+        }
+        return lines + tie(in: count).map { "tie       " + $0 }
+    }
+
+    /// The review of an election ballot that each of the voters casts.
+    func ballotLines(_ shares: [VoteShareJSON], by voters: [WeightJSON], on proposal: ProposalJSON)
+        -> [String]
+    {
+        guard let before = ElectionForecast(proposal) else { return [] }
+        let after = voters.reduce(into: before) { $0.cast(shares, by: $1) }
+        let (old, new) = (before.winners, after.winners)
+        var lines = shares.map {
+            "for " + PercentText.print(basisPoints: $0.weight).padding(to: 9)
+                + names.long($0.candidate.text)
+        }
+        lines.append(
+            "projected    \(old == new ? "unchanged" : "with this ballot"): "
+                + result(of: after, isCertain: false))
+        lines += new.filter { !old.contains($0) }.map { "gains a seat " + candidate($0, in: after) }
+        lines += old.filter { !new.contains($0) }.map { "loses a seat " + candidate($0, in: after) }
+        lines += tie(in: after).map { "tie          " + $0 }
+        if !shares.isEmpty, shares.count < after.tally.threshold {
+            lines.append(
+                "WARNING      you back fewer than the \(after.tally.threshold) members who can "
+                    + "approve a motion; if most voters do, a minority can win control")
+        }
+        return lines
+    }
+
+    private func result(of count: ElectionForecast, isCertain: Bool) -> String {
+        guard !count.winners.isEmpty else { return "nobody is seated, for lack of a mandate" }
+        return "\(count.winners.count) of \(count.tally.seats) seats go to "
+            + numbers(count.winners) + (isCertain ? "" : ", if the proposal passes")
+    }
+
+    private func tie(in count: ElectionForecast) -> [String] {
+        count.tied.isEmpty
+            ? [] : ["\(numbers(count.tied)) have equal votes; the earlier nomination wins"]
+    }
+
+    private func numbers(_ indexes: [Int]) -> String {
+        (indexes.count == 1 ? "candidate " : "candidates ")
+            + indexes.map { String($0 + 1) }.joined(separator: ", ")
+    }
+
+    private func candidate(_ index: Int, in count: ElectionForecast) -> String {
+        "candidate \(index + 1), " + names.short(count.candidates[index].text)
+    }
+}

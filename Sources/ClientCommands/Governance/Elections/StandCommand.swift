@@ -1,0 +1,100 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Terminal
+
+extension GovernanceCommand {
+    struct Stand: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "stand",
+            abstract: "Stand in an election, raise your deposit, or withdraw.",
+            discussion: """
+                Voters see your public profile, which --name, --statement and --link update. \
+                Reclaim your deposit with `gov claim` after the election.
+
+                Examples:
+                  althing gov stand 7 --from bob
+                  althing gov stand 7 --name Carol --statement "Open books." --from carol
+                  althing gov stand 7 --deposit 500alt --from bob
+                  althing gov stand 7 --withdraw --from bob
+                """)
+
+        @Argument(help: "The election's proposal number.")
+        var id: UInt64
+
+        @Option(help: "Your total deposit; a larger one is harder to displace (default: minimum).")
+        var deposit: String?
+
+        @Flag(help: "Withdraw your candidacy, and get your deposit back.")
+        var withdraw = false
+
+        @OptionGroup var profile: ProfileEdits
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard !withdraw || deposit == nil && profile.isEmpty else {
+                throw ValidationError("--withdraw cannot change your deposit or profile")
+            }
+        }
+
+        func run() async throws {
+            let builder = try await TransactionBuilder(options)
+            let chain = builder.chain
+            let sender = try builder.address(of: builder.onlySender(orElse: "gov.one_account"))
+            let proposal = try await builder.client.get(Routes.proposal, id).value
+            let election = try proposal.requireElection()
+            let subject = "election \(id): \(printable(proposal.title))"
+            guard !withdraw else {
+                try await builder.send(
+                    [.committee(.withdrawCandidacy(proposal.id))],
+                    summary: "withdraw from " + subject)
+                return
+            }
+            let isCandidate = election.candidates.contains { $0.account.text == sender }
+            if isCandidate, deposit == nil, proposal.status == .draft {
+                throw CommandError(
+                    "election.already_candidate", "you already stand in election \(id)",
+                    hint: "raise your --deposit, or edit your profile with `account describe`",
+                    exit: .refused)
+            }
+            let amount =
+                try deposit.map { try chain.amount($0, "--deposit") }
+                ?? election.minimumDeposit ?? chain.parameters.depositBase
+            let shown = try profile.applied(
+                to: await builder.client.get(Routes.profile, sender).value)
+            try await builder.send(
+                (profile.isEmpty ? [] : [.community(.setProfile(shown))])
+                    + [.committee(.stand(proposal.id, deposit: amount))],
+                summary: (isCandidate ? "raise your deposit in " : "stand in ") + subject,
+                effects: [
+                    "candidacy    a deposit of \(chain.text(amount)) in total",
+                    "at risk      a fifth, if you miss the minimum share of the votes",
+                    "binding      from "
+                        + WhenText.print(at: proposal.discussion?.revisableUntilMs),
+                ]
+                    + (shown.isEmpty
+                        ? ["WARNING      voters see only your address; add --name and --statement"]
+                        : shown.lines),
+                details: { simulation in
+                    for case .candidacyEnded(_, let other, true) in simulation.events {
+                        return ["  displaces    " + builder.names.long(other.text)]
+                    }
+                    return []
+                })
+        }
+    }
+}
+
+extension ProposalJSON {
+    var candidates: [AddressJSON] { election?.candidates.map(\.account) ?? [] }
+
+    func requireElection() throws -> ElectionJSON {
+        guard let election else {
+            throw CommandError(
+                Rejection.committee(.notElection(id)).code, "proposal \(id) is not an election",
+                hint: "check its number with `gov list`", exit: .refused)
+        }
+        return election
+    }
+}
