@@ -17,7 +17,10 @@ let indexer = Package(
                 "CIndexer", .product(name: "AlthingHTTP", package: "Althing"),
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
-            resources: [.embedInCode("schema.sql"), .embedInCode("ingest.sql")],
+            resources: [
+                .embedInCode("schema.sql"), .embedInCode("schema2.sql"), .embedInCode("ingest.sql"),
+                .embedInCode("committees.sql"),
+            ],
             swiftSettings: [
                 .treatAllWarnings(as: .error), .enableUpcomingFeature("ExistentialAny"),
                 .enableUpcomingFeature("NonisolatedNonsendingByDefault"),

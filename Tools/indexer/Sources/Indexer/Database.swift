@@ -30,19 +30,22 @@ final class Database {
         return conninfo[..<at].filter { $0 == "/" || $0 == "@" } == "//"
     }
 
-    /// Does nothing if already connected. Creates the tables if necessary.
+    /// Does nothing if already connected. Creates or upgrades the tables if necessary.
     func connect() throws(IndexerError) {
         guard PQstatus(connection) != CONNECTION_OK else { return }
         try logIn()
-        try run(script: PackageResources.ingest_sql)
+        try run(script: PackageResources.ingest_sql + PackageResources.committees_sql)
         guard try query("SELECT pg_temp.take_lock()") == ["t"] else {
             let message = "Another althing-indexer is writing to this database."
             disconnect()
             throw hasHeldLock ? .outage(message) : .fatal("\(message) Stop it first.")
         }
         hasHeldLock = true
-        if try query("SELECT pg_temp.has_schema()") == ["f"] {
-            try run(script: PackageResources.schema_sql)
+        let version = try query("SELECT pg_temp.schema_version()").first.flatMap { Int($0) } ?? 0
+        let migrations = [PackageResources.schema_sql, PackageResources.schema2_sql]
+        for script in migrations.dropFirst(version) {
+            if version > 0 { log("Upgrading the schema, which reads all stored transactions.") }
+            try run(script: script)
         }
     }
 

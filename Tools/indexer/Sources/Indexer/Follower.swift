@@ -110,11 +110,26 @@ struct Follower {
             try await node.list("gov/proposals") {
                 try database.query("SELECT pg_temp.sweep($1)", $0)
             }
+            try await sweepCommittees()
             nextSweep = .now + .seconds(300)
         }
         while let id = try database.query("SELECT proposal FROM indexer_queue LIMIT 1").first {
             try await database.transaction { try await copyProposal(id) }
             outageStart = nil
+        }
+    }
+
+    /// No event announces the committees of the genesis, or anything older than the index.
+    private func sweepCommittees() async throws {
+        // A node of release 0.3 lacks the route.
+        guard try await node.find("committees?limit=1") != nil else { return }
+        var unknown: [String] = []
+        try await node.list("committees") {
+            unknown += try database.query("SELECT pg_temp.sweep_committees($1)", $0)
+        }
+        for id in unknown {
+            guard let motion = try await node.find("motions/\(id)") else { continue }
+            try database.query("SELECT pg_temp.put_motion($1)", motion.text)
         }
     }
 

@@ -14,6 +14,14 @@ struct NodeClient {
     }
 
     func get(_ path: String) async throws -> Response {
+        guard let response = try await find(path) else {
+            throw failure(of: path, status: 404, Data())
+        }
+        return response
+    }
+
+    /// Nil if the node lacks the record or the route.
+    func find(_ path: String) async throws -> Response? {
         var (head, body) = try await request(path)
         // Retrying here keeps the caller's position in a long list.
         for _ in 0..<Self.rateLimitRetriesMax where head.status == 429 {
@@ -21,6 +29,7 @@ struct NodeClient {
             try await Task.sleep(for: .seconds(min(max(seconds, 1), 60)))
             (head, body) = try await request(path)
         }
+        guard head.status != 404 else { return nil }
         guard head.status == 200 else { throw failure(of: path, status: head.status, body) }
         Self.replaceNulEscapes(in: &body)
         return Response(path: path, body: body)

@@ -20,18 +20,22 @@ EXCEPTION WHEN lock_not_available THEN
     RETURN false;
 END $$;
 
-CREATE FUNCTION pg_temp.has_schema() RETURNS boolean LANGUAGE plpgsql AS $$
+-- 0 without tables.
+CREATE FUNCTION pg_temp.schema_version() RETURNS integer LANGUAGE plpgsql AS $$
 BEGIN
     IF getdatabaseencoding() <> 'UTF8' THEN
         RAISE 'The database cannot store all text. Create it with ENCODING ''UTF8''.';
     END IF;
     IF to_regclass(quote_ident(current_schema()) || '.indexer') IS NULL THEN
-        RETURN false;
+        RETURN 0;
     END IF;
-    IF EXISTS (SELECT FROM indexer WHERE schema_version <> 1) THEN
+    IF EXISTS (SELECT FROM indexer WHERE schema_version > 2) THEN
         RAISE 'The database has a newer schema. Upgrade althing-indexer.';
     END IF;
-    RETURN true;
+    -- The table has no row before the first block.
+    RETURN (SELECT column_default::integer FROM information_schema.columns
+        WHERE (table_schema, table_name, column_name)
+            = (current_schema(), 'indexer', 'schema_version'));
 END $$;
 
 CREATE FUNCTION pg_temp.refuse_fork(height bigint) RETURNS void LANGUAGE plpgsql AS $$
@@ -129,6 +133,16 @@ BEGIN
             || jsonb_path_query_array(item, '$.transactions[*].events[*] ? (@.proposal > 0)')
     ) WITH ORDINALITY AS events (event, n)
     ORDER BY event ->> 'type' = 'powerTakenBack', n DESC;
+
+    PERFORM pg_temp.add_committee_events(at_height, tx ->> 'hash', tx -> 'actions', tx -> 'events')
+    FROM jsonb_array_elements(jsonb_build_object('events', item -> 'events')
+        || jsonb_path_query_array(item, '$.transactions[*] ? (exists(@.events[*].committee))')
+    ) AS tx;
+
+    -- No event names the election when a candidate reclaims a deposit.
+    INSERT INTO indexer_queue (proposal)
+    SELECT proposal FROM movements WHERE height = at_height AND kind = 'refund' AND proposal > 0
+    ON CONFLICT DO NOTHING;
 END $$;
 
 -- Events carry each ballot's power, so that survives even if the node has dropped the ballot.
@@ -147,7 +161,7 @@ BEGIN
         FROM jsonb_populate_record(NULL::ballots, event -> 'power')
         ON CONFLICT (proposal, voter) DO UPDATE
         SET height = at_height, yes = excluded.yes, no = excluded.no, abstain = excluded.abstain,
-            veto = excluded.veto, ranks = NULL, reason = NULL
+            veto = excluded.veto, ranks = NULL, allocation = NULL, reason = NULL
         WHERE at_height > coalesce(ballots.height, 0);
     ELSIF event ->> 'type' = 'powerTakenBack' THEN
         INSERT INTO ballots (proposal, voter, yes, no, abstain, veto)
@@ -201,20 +215,24 @@ BEGIN
             SELECT yes, no, abstain, veto FROM jsonb_populate_record(NULL::ballots, p -> 'tally'))
     WHERE id = number;
 
+    PERFORM pg_temp.put_candidates(number, p -> 'election');
+
     -- A page holds 100 ballots.
     RETURN is_new OR p ? 'archive' OR ceil((p #>> '{tally,ballots}')::numeric / 100)
         < (SELECT count(*) FROM indexer_queue WHERE proposal = number AND voter <> '');
 END $$;
 
 CREATE FUNCTION pg_temp.put_ballots(id bigint, items jsonb) RETURNS void LANGUAGE sql AS $$
-    INSERT INTO ballots (proposal, voter, height, yes, no, abstain, veto, own_power, ranks, reason)
-    SELECT id, voter, height, yes, no, abstain, veto, own, ranks, reason
+    INSERT INTO ballots
+        (proposal, voter, height, yes, no, abstain, veto, own_power, ranks, reason, allocation)
+    SELECT id, voter, height, yes, no, abstain, veto, own, ranks, reason, allocation
     FROM jsonb_to_recordset(nullif(items, '[null]'))
-            AS b (voter text, height bigint, amounts jsonb, own numeric, ranks int[], reason text),
+            AS b (voter text, height bigint, amounts jsonb, own numeric, ranks int[], reason text,
+                allocation jsonb),
         jsonb_to_record(amounts) AS a (yes numeric, no numeric, abstain numeric, veto numeric)
     ON CONFLICT (proposal, voter) DO UPDATE
     SET height = excluded.height, yes = excluded.yes, no = excluded.no, abstain = excluded.abstain,
         veto = excluded.veto, own_power = excluded.own_power, ranks = excluded.ranks,
-        reason = excluded.reason
+        reason = excluded.reason, allocation = excluded.allocation
     WHERE excluded.height >= coalesce(ballots.height, 0) AND excluded.power <= ballots.power;
 $$;

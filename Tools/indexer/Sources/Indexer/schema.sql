@@ -1,5 +1,6 @@
 -- Documented in Sources/API/API.docc/Indexer.md. Unsigned 64-bit values overflow bigint, so they
 -- are numeric. Hashes and addresses use the "C" collation, which makes their indexes cheaper.
+-- This is version 1, which schema2.sql extends.
 
 CREATE TABLE indexer (
     schema_version integer PRIMARY KEY DEFAULT 1,
