@@ -33,7 +33,7 @@ struct NextText {
             return [
                 "nominations end at \(WhenText.print(at: discussion.untilMs))" + funding,
                 "it expires unless at least \(threshold) stand, which costs a fifth of its deposit",
-                "candidates can withdraw or be displaced until "
+                "no candidate can withdraw or be displaced after "
                     + WhenText.print(at: discussion.revisableUntilMs),
             ]
         }

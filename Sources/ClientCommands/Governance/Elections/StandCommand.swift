@@ -69,9 +69,11 @@ extension GovernanceCommand {
                 summary: (isCandidate ? "raise your deposit in " : "stand in ") + subject,
                 effects: [
                     "candidacy    a deposit of \(chain.text(amount)) in total",
-                    "at risk      a fifth, if you miss the minimum share of the votes",
+                    "at risk      a fifth, if you miss the minimum share of the votes, or if the "
+                        + "election fails with all \(CandidateList.countMax) places taken",
                     "binding      from "
-                        + WhenText.print(at: proposal.discussion?.revisableUntilMs),
+                        + WhenText.print(at: proposal.discussion?.revisableUntilMs)
+                        + ", and while all places are taken",
                 ]
                     + (shown.isEmpty
                         ? ["WARNING      voters see only your address; add --name and --statement"]
