@@ -43,6 +43,20 @@ import Testing
         #expect(Set(runs.flatMap(\.succeeded)) == Set(ReactiveAdversary.Move.allCases))
     }
 
+    /// The run above the price shows that the search and its monitor can find a theft.
+    @Test(arguments: AttackCostsTests.budgets, reactiveSeeds)
+    func `an adversary robs a committee only above the manual's price`(budget: UInt64, seed: UInt64)
+        throws
+    {
+        let price = try AttackPrices.figures("Win three seats against two")[1]
+        let adversary = try CommitteeAdversary(stake: price * budget / 100, seed: seed)
+        try adversary.search(days: budget > 100 ? 200 : scaled(50, full: 200))
+        let monitor = adversary.monitor
+        #expect((monitor.stolen > 0) == (budget > 100))
+        #expect(monitor.executions > 0 && monitor.payments == monitor.executions)
+        if budget < 100 { #expect(adversary.succeeded == Set(CommitteeAdversary.Move.allCases)) }
+    }
+
     /// Several young chains reveal more than an old one, whose accounts reach the position limit.
     private func search(_ revision: Revision, seed: UInt64) throws -> [ReactiveAdversary] {
         let dice = Dice(seed: seed)

@@ -1,0 +1,152 @@
+import Chain
+import Cryptography
+import Testing
+
+@testable import Ledger
+@testable import LedgerFixtures
+
+extension AttackCostsTests {
+    /// A column of the capture table, and genesis funds that put the board on its track.
+    private static let boards: [(column: Int, funds: UInt64)] = [(0, 1), (1, 90_000), (2, 200_000)]
+
+    private func board(_ attack: String, _ budget: UInt64, column: Int = 0, funds: UInt64 = 1)
+        throws -> ContestedBoard
+    {
+        try ContestedBoard(stake: AttackPrices.figures(attack)[column] * budget / 100, funds: funds)
+    }
+
+    private func boardBudget(_ tokens: UInt64) -> Decision {
+        .community(
+            .budget(
+                manager: ContestedBoard.address, AssetBalance(amount: .whole(tokens)), over: 0,
+                lifetime: 365 * Milliseconds.day))
+    }
+
+    private func attemptTakeover(on net: Mainnet) throws {
+        let id = try net.propose([ContestedBoard.takeover])
+        try net.vote(.allYes, on: id, by: [Mainnet.alice])
+        try net.outcome(of: id)
+    }
+
+    @Test(arguments: boards, budgets)
+    func `appointing a committee`(row: (column: Int, funds: UInt64), budget: UInt64) throws {
+        let board = try board("Appoint your own", budget, column: row.column, funds: row.funds)
+        try attemptTakeover(on: board.net)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
+    @Test(arguments: budgets)
+    func `two medium budgets cost as much to capture as a large one`(budget: UInt64) throws {
+        let board = try board("Appoint your own", budget, column: 1)
+        for id in try (0..<2).map({ _ in try board.net.approve(boardBudget(9_000)) }) {
+            #expect(try board.net.outcome(of: id) == .executed)
+        }
+        try attemptTakeover(on: board.net)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
+    @Test(arguments: budgets)
+    func `a takeover during the funding vote stops the budget`(budget: UInt64) throws {
+        let board = try board("Stop a committee's first", budget)
+        let funding = try board.net.approve(boardBudget(90_000))
+        try attemptTakeover(on: board.net)
+        #expect(board.isCaptured == (budget > 100))
+        #expect(try board.net.outcome(of: funding) == (budget > 100 ? .failed : .executed))
+    }
+
+    @Test(arguments: boards, budgets)
+    func `winning an election against two favourites`(
+        row: (column: Int, funds: UInt64), budget: UInt64
+    ) throws {
+        let board = try board(
+            "Win three seats against two", budget, column: row.column, funds: row.funds)
+        try contest(board, favourites: 2)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
+    @Test(arguments: [("three", 3), ("five", 5)], budgets)
+    func `winning an election against more favourites`(
+        favourites: (word: String, count: Int), budget: UInt64
+    ) throws {
+        let board = try board("Win three seats against \(favourites.word)", budget)
+        try contest(board, favourites: favourites.count)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
+    private func contest(_ board: ContestedBoard, favourites: Int) throws {
+        let id = try board.holdElection(favourites: favourites)
+        try board.net.send(board.ballot(in: id, for: ContestedBoard.puppets))
+        try board.net.outcome(of: id)
+    }
+
+    @Test(arguments: budgets)
+    func `vetoing an election`(budget: UInt64) throws {
+        let board = try board("Veto an election", budget)
+        let id = try board.holdElection(favourites: 3)
+        try board.net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
+        #expect(try board.net.outcome(of: id) == (budget > 100 ? .vetoed : .executed))
+    }
+
+    /// The weakest three of five leaders would have 156,667 of the 172,500 votes that they need.
+    @Test func `weak leaders cannot make an election fail`() throws {
+        let board = try ContestedBoard(stake: 90_000, funds: 200_000)
+        let id = try board.holdElection(favourites: 3)
+        try board.net.send(board.ballot(in: id, for: ContestedBoard.puppets.prefix(2)))
+        #expect(try board.net.proposal(id).vote?.election?.leaders.count == 5)
+        #expect(try board.net.outcome(of: id) == .executed)
+        #expect(board.members == Array(Community.operators[..<3]) + [Mainnet.alice])
+    }
+
+    @Test(arguments: budgets)
+    func `using up an election's extensions`(budget: UInt64) throws {
+        let board = try board("Use up the extensions", budget)
+        let (net, people) = (board.net, Community.operators)
+        let id = try board.holdElection(favourites: 3)
+        try net.send(
+            board.ballot(in: id, for: people[3...], weights: [4_200, 3_000, 2_800]),
+            from: ContestedBoard.voters[1])
+        func vote() throws -> ProposalVote { try #require(net.proposal(id).vote) }
+        let first = try vote()
+        // Each flip comes just before the end, so five of them leave only a few hours.
+        for flip in 0..<6 {
+            while try net.now.advanced(by: Milliseconds.hour) < vote().end {
+                try net.wait(hours: 1)
+            }
+            try net.send(board.ballot(in: id, for: [people[5 - flip % 2]]))
+        }
+        #expect(try vote().end == (budget > 100 ? first.hardEnd : first.end))
+    }
+
+    @Test(arguments: budgets)
+    func `crowding out a candidate`(budget: UInt64) throws {
+        let figures = try AttackPrices.figures("Exclude a candidate")
+        let board = try ContestedBoard(stake: 1_000)
+        let (net, rival, id) = (board.net, ContestedBoard.voters[0], try board.callElection([]))
+        let keys = (0..<32).map { Community.signingKey(500 + $0).publicKey }
+        func attempt(_ action: CommitteeAction, by key: PublicKey) throws -> String {
+            try net.attempt(
+                SignedTransaction(
+                    transaction: net.chain.transaction([.committee(action)], from: Address(key)),
+                    signatures: [TransactionSignature(key: key, signature: Community.signature)]))
+        }
+        try net.send(.committee(.stand(id, deposit: .whole(1_000))), from: rival)
+        // The rival's deposit must be the smallest, and the last one must double it.
+        let unit = figures[0] * budget / 100 / 33
+        for key in keys {
+            try net.send(.transfer(to: Address(key), asset: .native, amount: .whole(3_000)))
+            let deposit = Amount.whole(key == keys.last ? 2 * unit : unit)
+            #expect(try attempt(.stand(id, deposit: deposit), by: key) == "ok")
+        }
+        #expect((board.candidates(in: id).index(of: rival) == nil) == (budget > 100))
+        guard budget > 100 else { return }
+
+        // Neither standing again with less nor voting for its own candidates cuts the loss.
+        #expect(try attempt(.withdrawCandidacy(id), by: keys[0]) != "ok")
+        try net.wait(hours: 25)
+        try net.send(board.ballot(in: id, for: keys.suffix(5).map { Address($0) }))
+        try net.vote(BallotWeights(no: 10_000), on: id, by: ContestedBoard.voters)
+        #expect(try net.outcome(of: id) == .rejected)
+        let left = board.candidates(in: id).candidates.reduce(0) { $0 + $1.deposit.value }
+        #expect(33 * unit - left / Community.token == figures[1] * budget / 100)
+    }
+}
