@@ -133,6 +133,24 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         #expect(!names.isEmpty)
     }
 
+    @Test func `an election has a nomination period, and an appointment has members`() throws {
+        let election = try read(
+            """
+            {"nominations": "3d", "actions": [
+              {"type": "election", "name": "board", "seats": 5, "threshold": 3, "term": "1y"}]}
+            """)
+        let plan = ElectionPlan(name: "board", seats: 5, threshold: 3, term: 365 * Milliseconds.day)
+        #expect(election.decisions == [.committee(.elect(plan))])
+        #expect(election.nominations == 3 * Milliseconds.day)
+
+        let actions = """
+            "actions": [{"type": "appoint", "name": "a", "members": ["\(bob)"], "threshold": 1}]
+            """
+        let appointment = Appointment(name: "a", roster: Roster([address(2)], threshold: 1))
+        #expect(try read("{\(actions)}").decisions == [.committee(.appoint(appointment))])
+        #expect(throws: CommandError.self) { try read(#"{"nominations": "3d", \#(actions)}"#) }
+    }
+
     @Test func `decisions about contracts are read by the fields of their kinds`() throws {
         let hash = String(repeating: "01", count: 32)
         let draft = try read(

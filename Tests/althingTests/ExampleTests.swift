@@ -10,7 +10,7 @@ import Testing
     /// seconds could end between two steps.
     private static let queues = [
         ["decisions.txt", "devnet.txt", "recovery.txt", "dao.txt"],
-        ["stake.txt", "contracts.txt", "genesis.txt", "accounts.txt"],
+        ["stake.txt", "contracts.txt", "genesis.txt", "accounts.txt", "elections.txt"],
     ]
     private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.

@@ -32,7 +32,8 @@ enum Sample {
 
     private static let plainProposal = """
         {"options": null, "optionDryRuns": null, "slates": null, "winner": null, "discussion": null,
-         "comments": null, "revisions": null, "tally": {"ranked": null, "tie": null}}
+         "comments": null, "revisions": null, "election": null,
+         "tally": {"ranked": null, "tie": null}}
         """
 
     private static func json(_ type: any Codable.Type, _ changes: JSON) throws -> JSON {

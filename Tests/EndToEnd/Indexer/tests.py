@@ -21,7 +21,8 @@ from harness.steps import play
 HOSTILE = "'); DROP TABLE blocks; -- $$ $1 %s \\u0000 \\\\\" þing 🗳 \\"
 U64_MAX = 2**64 - 1
 OPTIONS = ("yes", "no", "abstain", "veto")
-POLL, RANKED, SPEND = 1, 2, 3
+POLL, RANKED, SPEND, ELECTION = 1, 2, 3, 4
+COMMITTEE_TABLES = ("committees", "committee_members", "motions", "motion_votes", "candidates")
 
 net = Devnet("indexer")
 API = net.node
@@ -102,7 +103,7 @@ def check_governance(database: Database) -> None:
     for number in (proposal["id"] for proposal in proposals):
         expected = [
             {"proposal": number, "power": int(ballot["power"]), "own_power": int(ballot["own"])}
-            | {key: ballot.get(key) for key in ("voter", "height", "ranks", "reason")}
+            | {key: ballot.get(key) for key in ("voter", "height", "ranks", "allocation", "reason")}
             | {key: int(ballot["amounts"][key]) for key in OPTIONS}
             for ballot in net.items(f"gov/proposals/{number}/votes")
         ]
@@ -125,7 +126,8 @@ def check_everything(database: Database) -> None:
 
 def governance(database: Database) -> list[dict]:
     proposals = database.rows("SELECT to_jsonb(p) - 'archive' FROM proposals p ORDER BY id")
-    return proposals + database.rows("TABLE ballots ORDER BY proposal, voter")
+    candidates = database.rows("TABLE candidates ORDER BY proposal, number")
+    return proposals + candidates + database.rows("TABLE ballots ORDER BY proposal, voter")
 
 
 def follows_a_live_chain(f: Fixture) -> None:
@@ -318,6 +320,100 @@ def refuses_inconsistent_history(f: Fixture) -> None:
     check_blocks(f.database)
 
 
+def tables(database: Database, *names: str) -> list[list[dict]]:
+    return [database.rows(f"TABLE {name} ORDER BY 1, 2, {name}") for name in names]
+
+
+def attributes_motions_to_their_committee(f: Fixture) -> None:
+    net.output("committee create crew --members alice,bob,carol --threshold 2 --from alice")
+    net.output("send crew 2000alt --from alice")
+    for command in (
+        "send frank 9alt",
+        "stake delegate validator1 1000.000007alt",
+        "gov propose election board --seats 3 --term 30d --nominations 10m",
+    ):
+        motion = net.output(f"{command} -q --as crew --from alice --memo", HOSTILE)
+        net.output(f"committee approve {motion} --from bob")
+    for name in ("dave", "erin", "frank", "ivan", "judy"):
+        net.output(f"gov stand {ELECTION} --from {name}")
+    f.database.index(API)
+    net.output(f"gov stand {ELECTION} --withdraw --from dave")
+    net.output("devnet warp 10m")
+    net.output(f"gov watch {ELECTION} --until voting")
+    net.output(f"gov vote {ELECTION} --for 4=20%,1=40%,2=40% --as crew --from alice")
+    for vote in ("reject", "approve"):
+        net.output(f"committee {vote} 4 --from carol")
+    f.database.index(API)
+
+    crew, frank = net.address("crew"), net.address("frank")
+    for query in (
+        f"SELECT sender FROM movements JOIN motions ON tx = ended_tx WHERE recipient = '{frank}'",
+        f"SELECT proposer FROM proposals WHERE id = {ELECTION}",
+        f"SELECT voter FROM ballots WHERE proposal = {ELECTION}",
+    ):
+        equal(f.database.execute(query), crew)
+    equal(
+        f.database.execute("SELECT title, actions -> 0 ->> 'amount' FROM motions WHERE id = 1"),
+        f"{HOSTILE}|9000000",
+    )
+    equal(f.database.execute("SELECT count(*), every(approves) FROM motion_votes"), "8|t")
+
+
+def follows_elections_and_members(f: Fixture) -> None:
+    net.output(f"gov vote {ELECTION} --for 1,2,3 --from validator1,alice")
+    f.database.index(API)
+    net.output(f"gov vote {ELECTION} no --from bob")
+    net.output("send frank 1alt --as crew --from alice")
+    net.output("committee resign crew --from carol")
+    net.output("send frank 2alt --as crew --from alice")
+    net.output("devnet warp 11m")
+    net.output(f"gov watch {ELECTION}")
+    f.database.index(API)
+    net.output(f"gov claim {ELECTION} --from judy")
+    f.database.index(API)
+
+    check_everything(f.database)
+    listed = net.get(f"gov/proposals/{ELECTION}")["election"]["candidates"]
+    equal(
+        f.database.rows(
+            "SELECT candidate account, deposit::text, votes::text, seated FROM candidates "
+            "ORDER BY number"
+        ),
+        [{key: each[key] for key in each.keys() - {"profile"}} for each in listed],
+    )
+    recount = f.database.rows("SELECT candidate, sum(votes)::text FROM allocations GROUP BY 1")
+    equal({r["candidate"]: r["sum"] for r in recount}, {c["account"]: c["votes"] for c in listed})
+    equal(
+        {tuple(row.values()) for row in f.database.rows("TABLE committee_members")},
+        {(c["address"], m["account"]) for c in net.items("committees") for m in c["members"]},
+    )
+    statuses = f.database.execute("SELECT status FROM motions ORDER BY id").split()
+    equal(statuses, ["executed"] * 4 + ["voided", "open"])
+
+
+def upgrades_the_first_schema(f: Fixture) -> None:
+    """The old index has already passed the committees' blocks, and its owner has added a view."""
+    schema = (REPOSITORY / "Tools/indexer/Sources/Indexer/schema.sql").read_text()
+    f.database.execute("CREATE SCHEMA old")
+    old = Database(f"{f.database.conninfo} options=-csearch_path=old")
+    old.execute(f"{schema} CREATE VIEW own AS TABLE ballots")
+    for table in ("indexer", "blocks", "transactions", "movements", "proposals", "ballots"):
+        columns = old.execute(
+            "SELECT string_agg(column_name, ',') FROM information_schema.columns "
+            f"WHERE (table_schema, table_name) = ('old', '{table}') "
+            "AND column_name NOT IN ('power', 'schema_version')"
+        )
+        old.execute(f"INSERT INTO {table} ({columns}) SELECT {columns} FROM public.{table}")
+    before = tables(old, "own")
+    old.execute("CREATE TABLE motions ()")
+    contains(old.index(API, status=1), '"motions" already exists')
+    old.execute("DROP TABLE motions")
+    contains(old.index(API), "Upgrading")
+    assert "Upgrading" not in old.index(API)
+    added = (*COMMITTEE_TABLES, "allocations")
+    equal(tables(old, "own", *added), before + tables(f.database, *added))
+
+
 def refuses_a_second_instance(f: Fixture) -> None:
     with f.database.indexer(API) as indexer:
         indexer.wait_for_log("Indexed block")
@@ -345,9 +441,9 @@ def explains_bad_settings_without_the_password(f: Fixture) -> None:
     assert "Quote" in log and PASSWORD not in log, log
     latin = f.cluster.create_database("ENCODING 'LATIN1' TEMPLATE template0")
     contains(latin.index(API, status=1), "UTF8")
-    f.database.execute("UPDATE indexer SET schema_version = 2")
+    f.database.execute("UPDATE indexer SET schema_version = 3")
     contains(f.database.index(API, status=1), "newer schema")
-    f.database.execute("UPDATE indexer SET schema_version = 1")
+    f.database.execute("UPDATE indexer SET schema_version = 2")
 
 
 def matches_the_manual(f: Fixture) -> None:
@@ -419,6 +515,13 @@ def starts_on_a_pruned_node(f: Fixture) -> None:
     equal(database.execute("SELECT count(*) FROM transactions"), "1")
     check_balances(database)
     equal(governance(database), governance(f.database))
+    # As with the committees of a genesis, no event in this index announces them.
+    for query in (
+        "TABLE committees ORDER BY 1",
+        "TABLE committee_members ORDER BY 1, 2",
+        "SELECT m, member FROM motions m JOIN motion_votes ON motion = id WHERE status = 'open'",
+    ):
+        equal(database.rows(query), f.database.rows(query))
 
 
 TESTS = (
@@ -430,6 +533,9 @@ TESTS = (
     connects_like_the_cli,
     outlasts_an_idle_transaction_timeout,
     refuses_inconsistent_history,
+    attributes_motions_to_their_committee,
+    follows_elections_and_members,
+    upgrades_the_first_schema,
     refuses_a_second_instance,
     explains_bad_settings_without_the_password,
     matches_the_manual,
@@ -444,6 +550,8 @@ PARAMETERS = (
     "consensus.epochLength=20",
     "gov.textPeriod=10m",
     "gov.spendSmallPeriod=10m",
+    "gov.peoplePeriod=10m",
+    "gov.peopleDelay=1s",
 )
 
 if __name__ == "__main__":

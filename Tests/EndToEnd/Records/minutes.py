@@ -19,6 +19,8 @@ def launch(net: DAO) -> None:
         "gov.textConfirm=1d",
         "gov.spendSmallPeriod=4d",
         "gov.spendSmallDelay=1d",
+        "gov.peoplePeriod=1h",
+        "gov.peopleDelay=1s",
     )
     for account, name in PROFILES.items():
         net.run(f"account describe --from {account} --name", name)

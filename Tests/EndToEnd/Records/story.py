@@ -5,6 +5,7 @@ restored from a backup. Validator 4 is jailed, and later exceeds its archive bud
 """
 
 import archive
+import committees
 import community
 import feeds
 import integrators
@@ -69,6 +70,9 @@ MEMBER_CHAPTERS = (
     mail.deliver_at_least_once,
     mail.protect_the_password,
     mail.refuse_bad_input,
+    committees.report_motions_to_active_members,
+    committees.report_an_election_and_its_term,
+    committees.resume_with_an_older_node_and_progress_file,
 )
 
 if __name__ == "__main__":
