@@ -128,13 +128,7 @@ struct BlockRun {
             sequenceWindow: Ledger.sequenceWindow, isUnsigned: signed.signatures.isEmpty, in: state)
         try Pauses.check(signed.transaction, rules: rules)
         let receipt = try perform(signed, admission)
-        let proposals = receipt.events.compactMap { event -> ProposalView? in
-            if case .community(.revised(let revision)) = event, revision.number > 1 {
-                return GovernanceQueries.view(of: revision.content.id, in: state)
-            }
-            guard case .governance(.submitted(let id, _)) = event else { return nil }
-            return GovernanceQueries.view(of: id, in: state)
-        }
+        let proposals = GovernanceQueries.submitted(by: receipt.events, in: state)
         return Simulation(receipt: receipt, failure: failure, proposals: proposals)
     }
 

@@ -31,6 +31,12 @@ public enum GasSchedule {
     static let membership: UInt64 = 15_000
     /// For reading the rights of a member who has voted on a motion.
     static let motionVote: UInt64 = 5_000
+    /// For each byte of a motion's content that is encoded and hashed, or read and decoded.
+    static let motionByte: UInt64 = 40
+    /// For finding the winners before and after any ballot in an election.
+    static let electionBallot: UInt64 = 60_000
+    /// For an appointment or election, executed or tried.
+    static let seating: UInt64 = 100_000
 
     /// For each record of the past that a vote, a petition or a claim reads: a search. In RocksDB
     /// it takes 2.0 µs where its block is hot, and 4.8 µs where it is only cached (measured, a
@@ -116,7 +122,8 @@ public enum GasSchedule {
         case .open(let content, _): 120_000 + 2_000 * UInt64(content.actions.count)
         case .approve: 30_000
         case .resign, .reject, .execute, .withdraw: 60_000
-        case .stand, .withdrawCandidacy, .castAllocation: 40_000
+        case .stand, .withdrawCandidacy: 40_000
+        case .castAllocation: 20_000
         }
     }
 

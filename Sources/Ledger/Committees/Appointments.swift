@@ -20,8 +20,10 @@ enum Appointments {
         for appointment in genesis.committees {
             let address = appointment.committee
             seat(appointment, at: genesis.time, height: .genesis, in: &state)
-            let held = state.balance(of: address).advanced(
-                by: Staking.bonded(of: address, in: state).value)
+            // Stake from a vesting stream already counts as part of that stream.
+            let stake = genesis.vesting.filter { $0.plan.recipient == address }
+                .reduce(Staking.bonded(of: address, in: state)) { $0.lowered(by: $1.staked.value) }
+            let held = state.balance(of: address).advanced(by: stake.value)
             try CommitteeRoles.add([], to: address, holding: held, in: &state)
         }
     }
@@ -31,7 +33,8 @@ extension CommitteeDecision: DecisionRules {
     /// `Tracks` adds the tracks of the committee's roles.
     func need() -> DecisionNeed { DecisionNeed(group: .people, track: .people) }
 
-    var gas: UInt64 { 100_000 }
+    /// `perform` charges the work, so that a proposer pays for the dry run too.
+    var gas: UInt64 { 0 }
 
     func check(_ context: DecisionContext, in state: State) throws(Rejection) {
         switch self {
@@ -67,6 +70,7 @@ extension CommitteeDecision: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
+        try state.work(GasSchedule.seating)
         switch self {
         case .appoint(let appointment):
             try Committees.check(appointment.roster, for: committee, in: state)

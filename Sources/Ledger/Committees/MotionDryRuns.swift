@@ -10,6 +10,8 @@ public struct MotionDryRun: Hashable, Sendable {
     public let failure: Rejection?
     /// Empty after a failure.
     public let events: [Event]
+    /// The proposals that it would submit or revise.
+    public let proposals: [ProposalView]
 }
 
 // These skip the approvals and nothing else.
@@ -75,8 +77,9 @@ extension Ledger {
             failure = error
         }
         try state.checkInvariants()
+        let events = failure == nil ? state.events : []
         return MotionDryRun(
             gasUsed: min(state.spentGas - start, limit), failure: failure,
-            events: failure == nil ? state.events : [])
+            events: events, proposals: GovernanceQueries.submitted(by: events, in: state))
     }
 }

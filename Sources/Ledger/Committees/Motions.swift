@@ -23,6 +23,7 @@ enum Motions {
             content, id: id, author: author, openedHeight: block.height,
             expiry: block.now.advanced(by: lifetime),
             deposit: context.rules.parameters.deposit(for: content))
+        try state.work(GasSchedule.motionByte * UInt64(motion.contentBytes))
         motion.votes = [vote(of: author, approves: true, in: state)]
         committee.queue.append(Committee.QueueEntry(id, author: UInt8(seat)))
         Committees.store(committee, at: address, in: &state)
@@ -95,7 +96,7 @@ enum Motions {
     static func carryOut(_ motion: Motion, _ context: ActionContext, in state: inout State)
         throws(Rejection)
     {
-        try state.work(GasSchedule.transactionByte * UInt64(motion.contentBytes))
+        try state.work(GasSchedule.motionByte * UInt64(motion.contentBytes))
         guard let content: MotionContent = state.read(.committees(.motionContent(motion.id))) else {
             return state.violate("open motion \(motion.id) has content")
         }

@@ -21,7 +21,7 @@ enum Nominations {
             }
             list.candidates[index].deposit = deposit
         } else {
-            guard list.nextDisplaced == nil || !isLocked else {
+            guard !list.isFull || !isLocked else {
                 throw .committee(.candidatesLocked(id))
             }
             let minimum = list.minimumDeposit(base: context.rules.parameters.depositBase)
@@ -40,8 +40,11 @@ enum Nominations {
     static func withdraw(from id: ProposalID, _ context: ActionContext, _ state: inout State)
         throws(Rejection)
     {
-        guard try !isLocked(id, context, in: state) else { throw .committee(.candidatesLocked(id)) }
         var list = list(of: id, in: state)
+        // Otherwise the deposits that displace a rival could be taken back in the same block.
+        guard try !isLocked(id, context, in: state), !list.isFull else {
+            throw .committee(.candidatesLocked(id))
+        }
         guard let index = list.index(of: context.sender) else {
             throw .committee(.notCandidate(context.sender))
         }
@@ -50,16 +53,16 @@ enum Nominations {
     }
 
     /// Records the result, and takes a fifth from the candidates below the minimum share. If nobody
-    /// is seated, only a full list pays: crowding out all rivals must not be free.
+    /// is seated, everyone on a full list pays: crowding out all rivals must not be free.
     static func settle(_ proposal: Proposal, seating winners: [Int], in state: inout State) {
         guard let tally = proposal.vote?.election else { return }
         var list = list(of: proposal.id, in: state)
-        guard !winners.isEmpty || list.candidates.count == CandidateList.countMax else { return }
+        guard !winners.isEmpty || list.isFull else { return }
         let minimum = tally.minimumVotes
         var forfeited = Amount.zero
         for (index, votes) in zip(list.candidates.indices, tally.votes) {
             let deposit = list.candidates[index].deposit
-            let loss = votes < minimum ? deposit.value / 5 : 0
+            let loss = winners.isEmpty || votes < minimum ? deposit.value / 5 : 0
             forfeited = forfeited.advanced(by: loss)
             list.candidates[index].deposit = deposit.lowered(by: loss)
             list.candidates[index].wasSeated = winners.contains(index)

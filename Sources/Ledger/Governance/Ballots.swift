@@ -28,6 +28,8 @@ extension Governance {
             throw .committee(.allocationRequired(old.id))
         }
 
+        if old.isElection { try state.work(GasSchedule.electionBallot) }
+
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
         var own: UInt64

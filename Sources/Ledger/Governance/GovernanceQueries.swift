@@ -161,6 +161,17 @@ public enum GovernanceQueries {
         }
     }
 
+    /// The proposals that a dry run with these events has submitted or revised.
+    static func submitted(by events: [Event], in state: State) -> [ProposalView] {
+        events.compactMap { event -> ProposalView? in
+            if case .community(.revised(let revision)) = event, revision.number > 1 {
+                return view(of: revision.content.id, in: state)
+            }
+            guard case .governance(.submitted(let id, _)) = event else { return nil }
+            return view(of: id, in: state)
+        }
+    }
+
     static func view(of id: ProposalID, in state: State) -> ProposalView? {
         guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
         let content: ProposalContent? =
