@@ -71,6 +71,9 @@ static const struct PageFile files[] = {
     {"js/client/draft.js", (const unsigned char[]){
 #embed "www/js/client/draft.js" suffix(, 0)
     }},
+    {"js/client/election.js", (const unsigned char[]){
+#embed "www/js/client/election.js" suffix(, 0)
+    }},
     {"js/client/export.js", (const unsigned char[]){
 #embed "www/js/client/export.js" suffix(, 0)
     }},
@@ -236,6 +239,9 @@ static const struct PageFile files[] = {
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
     }},
+    {"js/components/candidates.js", (const unsigned char[]){
+#embed "www/js/components/candidates.js" suffix(, 0)
+    }},
     {"js/components/cash-flow.js", (const unsigned char[]){
 #embed "www/js/components/cash-flow.js" suffix(, 0)
     }},
@@ -266,6 +272,9 @@ static const struct PageFile files[] = {
     {"js/components/earlier-lists.js", (const unsigned char[]){
 #embed "www/js/components/earlier-lists.js" suffix(, 0)
     }},
+    {"js/components/election-ballot.js", (const unsigned char[]){
+#embed "www/js/components/election-ballot.js" suffix(, 0)
+    }},
     {"js/components/file-picker.js", (const unsigned char[]){
 #embed "www/js/components/file-picker.js" suffix(, 0)
     }},
@@ -286,6 +295,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/markdown.js", (const unsigned char[]){
 #embed "www/js/components/markdown.js" suffix(, 0)
+    }},
+    {"js/components/nomination.js", (const unsigned char[]){
+#embed "www/js/components/nomination.js" suffix(, 0)
     }},
     {"js/components/options.js", (const unsigned char[]){
 #embed "www/js/components/options.js" suffix(, 0)

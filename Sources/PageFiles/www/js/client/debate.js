@@ -21,8 +21,11 @@ export const defaultAllowance = () =>
   (hasCommunity(chain) ? commentCharge(20 * 1_024) : 0n);
 
 /** @param {Fields} proposal */
-export const isRevisable = ({ status, discussion, revisions }) =>
-  status === 'draft' && chainNow() < discussion.revisableUntilMs && revisions.count < REVISIONS_MAX;
+export const isRevisable = ({ status, discussion, revisions, election }) =>
+  status === 'draft' &&
+  !election &&
+  chainNow() < discussion.revisableUntilMs &&
+  revisions.count < REVISIONS_MAX;
 
 /**
  * What a proposer must add to reach the full deposit, or its minimum of a fifth.

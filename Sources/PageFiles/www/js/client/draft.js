@@ -11,9 +11,19 @@ import { asTyped } from './format.js';
  * @property {(name: string) => {unit: string}} entry
  */
 
-const DURATIONS = ['duration', 'over', 'cliff', 'expires', 'after'];
+const DURATIONS = ['duration', 'over', 'cliff', 'expires', 'after', 'term'];
 /** Forms read these as strings, but a file needs JSON numbers. */
-const INTEGERS = ['height', 'proposal', 'stream', 'escrow', 'decimals', 'firstEpoch', 'lastEpoch'];
+const INTEGERS = [
+  'height',
+  'proposal',
+  'stream',
+  'escrow',
+  'decimals',
+  'firstEpoch',
+  'lastEpoch',
+  'seats',
+  'threshold',
+];
 
 /**
  * @param {Fields} draft
@@ -32,7 +42,7 @@ export async function proposalFile({ title, body, actions, conditions }, lookup)
     const unit = asset == null ? ownUnit : await lookup.unitOf(asset);
     if (schedule) Object.assign(fields, streamFields(schedule));
     for (const [key, part] of Object.entries(fields)) {
-      if (Array.isArray(part))
+      if (Array.isArray(part) && key !== 'members')
         fields[key] = await Promise.all(part.map((item) => convert(item, unit)));
       else if (key === 'amount' || key === 'depositMax') fields[key] = asTyped(part, unit);
       else if (INTEGERS.includes(key) && Number.isSafeInteger(Number(part)))

@@ -95,27 +95,43 @@ export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecond
 
 /**
  * Counts an election as the ledger does (“Counting” in the committees manual).
- * @param {Record<string, any>} election with `seats`, `threshold` and its candidates' `votes`
- * @returns {{minimum: bigint, leaders: string[], tied: string[], mandate: bigint | null}}
+ * @param {Record<string, any>} proposal
+ * @returns {Record<'leaders' | 'winners' | 'tied', string[]> &
+ *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
  */
-export function countElection({ seats, threshold, candidates }) {
-  const all = [...candidates].map(({ account, votes }) => ({ account, votes: BigInt(votes) }));
-  /** @param {{votes: bigint}[]} some */
-  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
-  const minimum = divideUp(total(all), 4n * BigInt(seats)) || 1n;
+export function countElection({
+  election: { seats, threshold, candidates },
+  rules: { minYes },
+  totalPower,
+}) {
   // The sort is stable, so a tie goes to the earlier nomination.
-  const ranked = all
-    .filter(({ votes }) => votes >= minimum)
+  const ranked = [...candidates]
+    .map(({ account, votes }) => ({ account, votes: BigInt(votes) }))
     .sort((one, other) => Number(other.votes - one.votes));
-  const leaders = ranked.slice(0, seats);
-  const tied = ranked.filter(
-    ({ votes }) => votes === ranked[seats]?.votes && votes === ranked[seats - 1].votes,
+  /** @param {typeof ranked} some */
+  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
+  /** @param {typeof ranked} some */
+  const accounts = (some) => some.map(({ account }) => account);
+  const yes = total(ranked);
+  const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
+  const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
+  const assured = leaders.filter(({ votes }) => votes * BigInt(seats + 1) > yes).length;
+  const lineups = leaders
+    .map((_, index) => leaders.slice(0, index + 1))
+    .slice(Math.max(threshold, assured) - 1);
+  const needed = divideUp(
+    BigInt(totalPower ?? 0) * BigInt(minYes.numerator),
+    BigInt(minYes.denominator),
   );
+  const winners = lineups.findLast((lineup) => total(lineup.slice(-threshold)) >= needed);
+  const last = (winners ?? leaders).at(-1);
+  const equal = ranked.filter(({ votes }) => votes === last?.votes);
   return {
     minimum,
-    leaders: leaders.map(({ account }) => account),
-    tied: tied.map(({ account }) => account),
-    mandate: leaders.length < threshold ? null : total(leaders.slice(-threshold)),
+    leaders: accounts(leaders),
+    winners: accounts(winners ?? []),
+    tied: equal.at(-1) === last ? [] : accounts(equal),
+    mandate: lineups.length ? total((winners ?? lineups[0]).slice(-threshold)) : null,
   };
 }
 
@@ -194,16 +210,17 @@ export const canCastBallot = ({ power, ballot, lent }) =>
  * What withdrawing a proposal costs its proposer now.
  * @param {{parameter: (name: string) => unknown}} chain
  * @param {{status: string, deposit: {missing: string}, history?: Step[],
- *   revisions?: object}} proposal
+ *   revisions?: object, election?: object}} proposal
  */
-export function withdrawalCost(chain, { status, deposit, history, revisions }) {
+export function withdrawalCost(chain, { status, deposit, history, revisions, election }) {
   const fifth = 'A fifth of your deposit goes to the treasury';
   if (status === 'draft') return `${fifth}. You can claim the rest.`;
   if (status === 'deposit' && deposit.missing === '0') {
     const now = revisions
       ? `${fifth}, because it began as a draft.`
       : 'You can claim your deposit.';
-    return `${now} Once the vote opens, withdrawing costs your whole deposit.`;
+    const later = election ? 'you cannot withdraw it' : 'withdrawing costs your whole deposit';
+    return `${now} Once the vote opens, ${later}.`;
   }
   return protocolVersion(chain) >= 4 && history?.at(-1)?.code === 'gov.deposit_rose'
     ? 'You can claim your whole deposit, because the required amount rose after it was met.'

@@ -1,6 +1,7 @@
 // Finds what awaits an account: claims, milestones, and key changes of the accounts that it guards.
 
 import { rightsOf } from './authority.js';
+import { candidateRefund } from './governance.js';
 import { labelOf, loadLabels } from './labels.js';
 import { get, list } from './node.js';
 import { accounts, isMine } from './session.js';
@@ -65,7 +66,7 @@ export const dueMilestones = (reviewer, streams) =>
 export async function claimsOf(address, recent, streams) {
   const events = (await recent)
     .flatMap((item) => item.events)
-    .filter(({ account, proposer }) => (account ?? proposer) === address);
+    .filter(({ account, proposer, candidate }) => (account ?? proposer ?? candidate) === address);
   /** @param {string[]} types */
   const proposals = (...types) =>
     new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
@@ -86,6 +87,15 @@ export async function claimsOf(address, recent, streams) {
     if ((await list(`gov/proposals/${id}/deposits`)).some(({ account }) => account === address)) {
       claims.push({ text: `Proposal ${id}`, path: `do/claim-deposit?id=${id}` });
     }
+  }
+  for (const id of proposals('nominated')) {
+    const amount = candidateRefund(await get(`gov/proposals/${id}`), address);
+    if (amount)
+      claims.push({
+        text: `Candidate deposit in election ${id}`,
+        path: `do/claim-deposit?id=${id}`,
+        amount: `${amount}`,
+      });
   }
   return claims;
 }

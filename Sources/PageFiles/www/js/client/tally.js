@@ -2,7 +2,7 @@
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
 import { capital, percent, ratioPercent } from './format.js';
-import { countVote, expectsSecondCall } from './governance.js';
+import { countElection, countVote, expectsSecondCall } from './governance.js';
 import { chain } from './session.js';
 
 export const answers = ['yes', 'no', 'abstain', 'veto'];
@@ -32,8 +32,10 @@ function tallyWith({ tally }, weight, answer) {
 /**
  * The four lines: what each is about, where it stands as a part of 1, what it needs, whether that
  * is reached, and what is missing. With `isReduced`, the two lines of a second call instead.
+ * An election adds its mandate.
  */
-function linesOf({ totalPower, rules }, votes, isReduced) {
+function linesOf(proposal, votes, isReduced) {
+  const { totalPower, rules, election } = proposal;
   const total = BigInt(totalPower ?? 0);
   const voiced = votes.yes + votes.no + votes.veto;
   const line = (id, name, value, whole, ratio = rules[id]) => {
@@ -59,6 +61,10 @@ function linesOf({ totalPower, rules }, votes, isReduced) {
         : line('support', 'Approval', votes.yes, voiced, { numerator: 4, denominator: 5 }),
     ];
   }
+  const mandateLine = ({ mandate }) => ({
+    ...line('mandate', 'Mandate', mandate ?? 0n, total, rules.minYes),
+    ...mandate === null && { isMet: false, state: 'Too few candidates have the minimum share' },
+  });
   return [
     line('quorum', 'Quorum', voiced + votes.abstain, total),
     line('approve', 'Approval', votes.yes, voiced),
@@ -68,6 +74,7 @@ function linesOf({ totalPower, rules }, votes, isReduced) {
       share: percent(votes.veto, voiced), of: 'non-abstaining votes',
       threshold: 'at most a third allowed', state: 'Exceeded',
     },
+    ...election?.seats ? [mandateLine(countElection(proposal))] : [],
   ];
 }
 
@@ -92,6 +99,7 @@ export function verdict(proposal, weight, given) {
     support: 'Not passing: approval is too low.',
     minYes: 'Not passing yet: too little stake has voted Yes.',
     veto: 'Not passing: more than a third voted Veto.',
+    mandate: 'Not passing yet: the leading candidates have no mandate.',
   };
   const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
     : facts[failing?.id] ?? 'Currently passing.';

@@ -20,9 +20,14 @@ import { prefill } from './prefill.js';
 /** @typedef {{original?: Fields, texts?: Record<string, string>} | null} Entry */
 /** @typedef {{options: (Entry[] | null)[], conditions: Entry[]}} Outline one option: Yes/No */
 
-/** @type {(data: Fields) => Fields[]} */
+/**
+ * An election must be its proposal's only action.
+ * @type {(data: Fields) => Fields[]}
+ */
 const actionTypes = ({ all }) =>
-  all.filter((/** @type {Fields} */ kind) => kind.action && isDraftable(kind));
+  all.filter(
+    (/** @type {Fields} */ kind) => kind.action && kind.kind !== 'election' && isDraftable(kind),
+  );
 
 /** @param {unknown[]} entries */
 const countOf = (entries) => entries.filter(Boolean).length;

@@ -113,7 +113,8 @@ export function read(fields, typed, path, assets, parentUnit = chain) {
   if (values.kind === 'relativeLinear') values.startAfterMs = 0;
   // A contract takes its payments in the order of their assets.
   if (values.depositMax) values.payments?.sort((one, other) => one.asset - other.asset);
-  return values;
+  // An item in a list of plain values has one unnamed field.
+  return values[''] ?? values;
 }
 
 /** A handler of a form that shows each mistake at its field. */

@@ -251,8 +251,12 @@ export function rankingText(ranks, options) {
 }
 
 /** @param {Record<string, any>} ballot with its proposal's `options`, if it is a ranking */
-export const answered = ({ weights, ranks, options }) => (ranks ? bold(rankingText(ranks, options))
-  : html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`);
+export function answered({ weights, ranks, options, allocation }) {
+  if (ranks) return bold(rankingText(ranks, options));
+  return allocation?.map(({ candidate, weight }, index) =>
+    [index > 0 && ', ', bold(`${weight / 100}%`), ' for ', who(candidate)])
+    ?? html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;
+}
 
 /**
  * User text in a frame of its own, with its line breaks.

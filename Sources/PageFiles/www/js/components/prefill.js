@@ -42,7 +42,7 @@ export function prefill(fields, values, path, form, parentDecimals = chain.decim
     if (type === 'list') {
       form.counts[place] = value.length;
       for (const [index, item] of value.entries())
-        prefill(parts, item, `${place}.${index}`, form, decimals);
+        prefill(parts, parts[0].name ? item : { '': item }, `${place}.${index}`, form, decimals);
     } else if (type === 'object') prefill(parts, value, place, form, decimals);
     else if (type === 'parameterValue') form.typed[place] = parameterInput(values);
     else if (value == null || (!required && value === fallback)) form.typed[place] = '';

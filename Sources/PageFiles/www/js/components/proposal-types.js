@@ -13,6 +13,10 @@ const GROUPS = {
     choice: ['Ranked proposal', 'Offer 2 to 8 options. Only the winner executes.'],
     describe: ['Community profile', 'Replace the community’s name, statement and link.'],
   },
+  Committees: {
+    election: ['Election', 'Fill a committee’s seats from candidates who nominate themselves.'],
+    appoint: ['Appointment', 'Name a committee’s members in a Yes/No vote.'],
+  },
   Treasury: {
     spend: ['Treasury payment', 'Pay one or more recipients.'],
     stream: ['Payment stream', 'Fund a revocable payment that vests over time.'],
@@ -53,11 +57,21 @@ const CONDITIONS = {
   executed: 'Another proposal has executed',
 };
 
+const COMMITTEE_NAME = [
+  'Committee name',
+  'A new name creates a committee. An existing name replaces its members.',
+];
+
 /**
  * Labels and hints, by field name or `parent.name`.
  * @type {Record<string, string[]>}
  */
 const FIELDS = {
+  'election.name': COMMITTEE_NAME,
+  'appoint.name': COMMITTEE_NAME,
+  'election.threshold': ['Required approvals', 'For each motion. More than half of the seats.'],
+  'appoint.threshold': ['Required approvals', 'For each motion.'],
+  'members.': ['Member'],
   'param.name': ['Parameter'],
   'schedule.amount': ['Total amount'],
   'budget.over': [
@@ -88,7 +102,8 @@ const FIELDS = {
   label: ['Milestone name'],
   lastEpoch: ['Last epoch', 'The window can span up to 1,000 epochs.'],
   link: ['Link', 'Optional. Starts with https.'],
-  manager: ['Manager', 'Usually a multisig. It needs its own tokens for fees.'],
+  manager: ['Manager', 'Usually a committee. A multisig needs its own tokens for fees.'],
+  members: ['Members'],
   method: ['Method'],
   milestones: ['Milestones, in order'],
   mintAuthority: ['Mint authority'],
@@ -99,11 +114,16 @@ const FIELDS = {
   recipient: ['Recipient'],
   reviewer: ['Reviewer', 'Approves the milestones. Cannot be the recipient.'],
   schedule: ['Vesting'],
+  seats: ['Seats', 'From 1 to 16.'],
   start: ['Start date'],
   statement: ['Statement', 'Shown on the home page and in invitations.'],
   stream: ['Stream number'],
   supply: ['Initial supply'],
   symbol: ['Symbol', '2 to 12 letters or digits, starting with a letter.'],
+  term: [
+    'Term',
+    'For example, 12 months. Afterwards it cannot act until it is seated again. Empty means no limit.',
+  ],
   time: ['Date'],
   tranches: ['Tranches, earliest first'],
   value: ['New value'],

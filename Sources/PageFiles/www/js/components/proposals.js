@@ -22,7 +22,7 @@ import { sure } from './verification.js';
 export const phases = {
   voting: { name: 'Voting', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
-  draft: { name: 'Draft', icon: 'ring', past: 'Submitted as a draft' },
+  draft: { name: 'Draft', filter: 'Draft or nominating', icon: 'ring', past: 'Submitted as a draft' },
   deposit: { name: 'Deposit period', filter: 'Awaiting deposit or vote', icon: 'ring',
     past: 'Submitted', remark: 'Voting requires a full deposit.' },
   queued: { name: 'Queued', icon: 'clock', past: 'Passed' },
@@ -50,6 +50,9 @@ export function phaseOf(proposal, status = proposal.status) {
   const phase = phases[status];
   if (status === 'executed' && isPoll(proposal)) {
     return { ...phase, name: 'Passed', past: 'The result became final' };
+  }
+  if (status === 'draft' && proposal.election) {
+    return { ...phase, name: 'Nominations open', past: 'Nominations opened' };
   }
   const isFunded = status === 'deposit' && proposal.deposit.missing === '0';
   return isFunded ? { ...phase, name: 'Awaiting vote', remark: '' } : phase;
@@ -117,9 +120,10 @@ export const exclusionText = ({ ownExcluded, receivedExcluded, cappedPower }) =>
  * @returns {string | undefined}
  */
 export const depositLoss = ({ deposit: { refund }, status, totalPower }) => ({
-  fourFifths: status === 'cancelled' && !totalPower
-    ? 'The draft was withdrawn, so a fifth of its deposit went to the treasury.'
-    : 'The quorum was not met, so a fifth of each deposit went to the treasury.',
+  fourFifths: (!totalPower && {
+    cancelled: 'The draft was withdrawn, so a fifth of its deposit went to the treasury.',
+    expired: 'A fifth of the proposal’s deposit went to the treasury.',
+  }[status]) || 'The quorum was not met, so a fifth of each deposit went to the treasury.',
   none: 'The deposits were burned because of heavy opposition.',
 })[refund];
 
@@ -173,20 +177,25 @@ export function secondCallNotice(proposal) {
 }
 
 /** What the reader's own stake does in a vote. */
-function mine({ mine: weight, options }) {
+function mine({ mine: weight, options, election }) {
   if (!weight || !me) return '';
   const text = (weights, ranks) =>
-    (ranks ? sure(null, rankingText(ranks, options)) : answerText(weights));
+    (ranks ? sure(null, rankingText(ranks, options))
+      : election && weights.yes ? 'for candidates' : answerText(weights));
   const [voter, has] = accounts.length > 1 ? [bdi(me.name), 'has'] : ['You', 'have'];
   if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
   if (!canCastBallot(weight)) return [voter, ` ${has} no eligible stake`];
   const cast = weight.lent.filter(({ votes }) => votes);
   return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
-    [who(representative), ' voted ', text(votes, ranks)])), ' for you']
+    [who(representative), ' voted ', text(votes, ranks)])),
+  election ? ' on your behalf' : ' for you']
     : [voter, ` ${has} not voted`];
 }
 
-function remark({ status, etaMs, failure, deposit, tally, discussion, result }) {
+function remark({ status, etaMs, failure, deposit, tally, discussion, result, election }) {
+  if (status === 'draft' && election) {
+    return `${election.candidates.length} standing, ${left(discussion.untilMs)}`;
+  }
   if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
     : `Executes in ${duration(Math.max(0, etaMs - chainNow()))}${

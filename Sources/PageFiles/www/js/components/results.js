@@ -66,6 +66,7 @@ export function results(proposal, { votes, lines }, explanation) {
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
+  const mandate = thresholds.at(-1)?.id === 'mandate' && others.pop();
   const shares = [...SIDES, 'abstain'].map(
     (option) => html`<div class="${option}"><dt>${capital(option)}
       ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
@@ -79,6 +80,7 @@ export function results(proposal, { votes, lines }, explanation) {
     voteBar(votes, thresholds),
     html`<dl class="shares">${shares}</dl>`,
     quorum,
+    mandate,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
   ];
 }

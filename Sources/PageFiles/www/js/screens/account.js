@@ -214,9 +214,10 @@ function past({ history, kind, rewards }, address) {
 }
 
 export const ballots = (title, { items }, frame = section) => items.length > 0 && frame('votes', title,
-  listed('voices', items, (vote) => html`${vote.ranks ? bold('Ranked') : answered(vote)}
+  listed('voices', items, (vote) => html`${vote.ranks ? bold('Ranked')
+    : vote.allocation ? bold('For candidates') : answered(vote)}
     <div>${titled({ ...vote, id: vote.proposal })}
-      ${vote.ranks && paragraph(answered(vote))}${vote.reason
+      ${(vote.ranks || vote.allocation) && paragraph(answered(vote))}${vote.reason
       && small(userText(vote.reason))}</div>
     <span>${chain.staked(vote.power)}</span>`));
 

@@ -1,14 +1,14 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-import { argumentBytes, contentHash } from '../client/actions.js';
+import { argumentBytes, candidatesHash, contentHash } from '../client/actions.js';
 import { addressBytes } from '../client/address.js';
 import { held } from '../client/attachments.js';
 import { learnKeys } from '../client/authority.js';
 import { utf8 } from '../client/bytes.js';
 import { commentCharge } from '../client/debate.js';
 import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/format.js';
-import { eligibleVotes, withdrawalCost } from '../client/governance.js';
+import { candidateRefund, eligibleVotes, withdrawalCost } from '../client/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
@@ -271,7 +271,7 @@ function caveat(all) {
     lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
 }
 
-/** What the reviews of a ballot and of a ranking share. */
+/** What the reviews of all ballots share. */
 async function voting(proposal, id, { isInFavour, rows = [], fields }) {
   const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
@@ -334,6 +334,25 @@ export const rank = about('castRanking', async (proposal, { id, ranks: text = ''
   };
 });
 
+export const elect = about('castAllocation', async (proposal, { id, shares: text = '' }) => {
+  const { allocationProblem, candidateIdentity, sharesArgument, spreadWarning } =
+    await import('../client/election.js');
+  const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
+    ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
+  const problem = allocationProblem(proposal, shares);
+  if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
+  const rows = shares.map(({ candidate, weight }) =>
+    [`${weight / 100}%`, inFull(candidate), candidateIdentity(proposal, candidate).warning]);
+  const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
+  const warning = spreadWarning(proposal.election, shares);
+  return {
+    ...await voting(proposal, id, { isInFavour: true, rows, fields }),
+    title: 'Confirm your candidates',
+    warning: warning && caution('care', 'Consider backing more candidates.', warning),
+    command: `gov vote ${id} ${sharesArgument(shares)}`,
+  };
+});
+
 export function comment() {
   const { formKey, ...fields } = draftOf('comment');
   const { proposal: id, replyTo, text } = fields;
@@ -367,7 +386,8 @@ export const deposit = about('addDeposit', async ({
 
 const claimDeposit = about('claimDeposit', (proposal) => ({
   title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${proposal.id}`,
-  warning: depositLoss(proposal) && caution('care', depositLoss(proposal)),
+  warning: !candidateRefund(proposal, me.address) && depositLoss(proposal)
+    && caution('care', depositLoss(proposal)),
 }));
 
 export const cancel = about('cancelProposal', (proposal) => ({

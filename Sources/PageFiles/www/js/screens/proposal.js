@@ -6,8 +6,8 @@ import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/format.js';
-import { canCastBallot, eligibleVotes, expectsSecondCall, hasPart, isReopenable, outflowWaitEnd,
-  withdrawalCost } from '../client/governance.js';
+import { canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart, isLive,
+  isReopenable, outflowWaitEnd, withdrawalCost } from '../client/governance.js';
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/proposals.js';
 import { isRanked, slatesIn } from '../client/ranking.js';
@@ -40,7 +40,14 @@ import { archiveNotice, archived, sure } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
 
-const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
+/** Other proposals never load these modules. */
+async function loadElection(proposal) {
+  const [{ candidateList }, { electionBallot }, { loadOwnProfile, nominationPanel }] =
+    await Promise.all([import('../components/candidates.js'),
+      import('../components/election-ballot.js'), import('../components/nomination.js')]);
+  return { electionViews: { candidateList, electionBallot, nominationPanel },
+    ownProfile: await loadOwnProfile(proposal) };
+}
 
 /**
  * Reuses a long ballot list for a while, unless the vote ends or the user's own ballot changes.
@@ -72,6 +79,7 @@ export function load({ id, recall, state }) {
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
     Object.assign(data, await state.thread.load(data.proposal));
+    if (data.proposal.election) Object.assign(data, await loadElection(data.proposal));
     data.slates = data.proposal.isReceipt ? [] : await Promise.all(
       data.proposal.slates?.map(({ account }) => rightsOf(account)) ?? []);
     data.canReopen = isReopenable(data.proposal);
@@ -169,6 +177,13 @@ function next(proposal, canReopen) {
   const executesAtMs = Math.max(closesAtMs + timelockMs, outflowWaitEnd(proposal) ?? 0);
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
+  if (status === 'draft' && proposal.election) {
+    const { revisableUntilMs: lockedAtMs, untilMs } = proposal.discussion;
+    return [now('Nominations', 'Anyone can stand or comment.'),
+      ...(chainNow() < lockedAtMs
+        ? [later(lockedAtMs, 'Candidates can no longer withdraw or be displaced')] : []),
+      later(untilMs, 'Nominations end', 'Voting requires enough candidates and a full deposit.')];
+  }
   switch (status) {
     case 'draft': return [now('Discussion', 'Anyone can comment.'),
       ...(isRevisable(proposal)
@@ -183,8 +198,8 @@ function next(proposal, canReopen) {
       ...(isExtended ? [later(endsAtMs, 'Second call begins',
         'If turnout is still too low. Otherwise the vote ends here.')] : []),
       later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
-        : rules.confirm > 0 && `A change of outcome within ${duration(rules.confirm)} of the end
-          extends the vote.`),
+        : rules.confirm > 0 && `A change of outcome${proposal.election ? ' or winners' : ''} within
+          ${duration(rules.confirm)} of the end extends the vote.`),
       later(executesAtMs, actions.length
         ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
@@ -204,7 +219,8 @@ function when({ proposal, canReopen }) {
         'The payment must wait for the treasury’s outflow limit.'];
     }
     if (status === 'deposit' && all[index - 1]?.status === 'draft') {
-      return ['past', instant(timeMs), 'Discussion ended', remark];
+      return ['past', instant(timeMs),
+        proposal.election ? 'Nominations ended' : 'Discussion ended', remark];
     }
     if (code === 'gov.second_call') {
       return ['past', instant(timeMs), 'Second call began',
@@ -219,8 +235,9 @@ function when({ proposal, canReopen }) {
 function voice(vote, { options }, muted) {
   const { voter, reason, power } = vote;
   const choice = sure(vote, answered({ ...vote, options }));
-  return html`<span>${who(voter)} <br>${!vote.ranks && choice}</span>
-    <div>${vote.ranks && paragraph(choice)}
+  const isLong = Boolean(vote.ranks || vote.allocation);
+  return html`<span>${who(voter)} <br>${!isLong && choice}</span>
+    <div>${isLong && paragraph(choice)}
       ${!reason ? soft('No reason given')
     : muted.has(voter) ? soft('Muted') : paragraph(userText(reason))}</div>
     <span>${sure(vote, chain.staked(power))}</span>`;
@@ -254,7 +271,16 @@ function waits({ deposit, depositUntilMs }, delay) {
 }
 
 function story(proposal, canReopen, delay) {
-  const { status, etaMs, failure, result } = proposal;
+  const { status, etaMs, failure, result, election } = proposal;
+  if (status === 'draft' && election) {
+    return [`Candidates can stand until ${date(proposal.discussion.untilMs)}.`,
+      `The election expires unless at least ${election.threshold} stand.
+      ${depositText(proposal.deposit)}`];
+  }
+  if (status === 'executed' && election) return ['The winners were seated.'];
+  if (status === 'rejected' && election) {
+    return ['Nobody was seated. Any sitting members stay.', depositLoss(proposal)];
+  }
   switch (status) {
     case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
@@ -289,7 +315,7 @@ function requirement(proposal, { failing, isReduced }) {
 function outcome({ data: { proposal, weight, canReopen, opening }, state }) {
   const { status, totalPower, tally: { ranked } } = proposal;
   const isVoting = status === 'voting';
-  const answer = isVoting && !ranked && state.answer;
+  const answer = isVoting && !ranked && !proposal.election && state.answer;
   const result = verdict(proposal, weight, answer);
   const voters = voterCount(proposal);
   const explanation = isVoting && requirement(proposal, result);
@@ -334,8 +360,8 @@ function castBy(account, reported, { votes, proposal: { options } }) {
 }
 
 const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weight.lent,
-  ({ representative, power, votes, ranks }) => html`<span><b>${who(representative)}</b>
-    ${votes ? html`voted ${castBy(representative, { weights: votes, ranks }, data)}`
+  ({ representative, power, votes, ranks, allocation }) => html`<span><b>${who(representative)}</b>
+    ${votes ? html`voted ${castBy(representative, { weights: votes, ranks, allocation }, data)}`
     : 'has not voted'} with your ${chain.staked(power)}</span>`),
 small('Your own vote overrides your representatives.')];
 
@@ -369,7 +395,10 @@ function deeds({ proposal, ownDeposit, canReopen }) {
     `Signed by ${chain.has(petitions[kind].power)} of the required
     ${chain.lacks(petitions[kind].needed)}.`, { kind }];
   const isOwnDraft = status === 'draft' && proposer === me?.address;
+  const ownRefund = candidateRefund(proposal, me?.address);
   return [
+    ownRefund > 0n && ['Claim candidate deposit', 'do/claim-deposit',
+      `You get ${chain.exact(ownRefund)} back.`],
     isOwnDraft && isRevisable(proposal) && ['Revise draft', 'propose/revise',
       `Until ${date(proposal.discussion.revisableUntilMs)}. Revisions left:
       ${REVISIONS_MAX - proposal.revisions.count}.`],
@@ -382,24 +411,27 @@ function deeds({ proposal, ownDeposit, canReopen }) {
       'do/claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(proposal) ?? ''}`],
     status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'do/cancel',
       withdrawalCost(chain, proposal)],
-    isOwnDraft && ['Withdraw draft', 'do/cancel', withdrawalCost(chain, proposal)],
+    isOwnDraft && [proposal.election ? 'Cancel the election' : 'Withdraw draft', 'do/cancel',
+      withdrawalCost(chain, proposal)],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
     ${link(asked(path, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
 }
 
-function stand(page) {
+function actionPanel(page) {
   const { data, id } = page;
   if (data.proposal.status === 'voting') {
-    return [bystander(data) ?? [ownVote(data),
-      isRanked(data.proposal) ? rankingForm(page, remarks) : ballotForm(page)],
-    data.proposal.proposer === me?.address
+    const form = data.electionViews?.electionBallot
+      ?? (isRanked(data.proposal) ? rankingForm : ballotForm);
+    return [bystander(data) ?? [ownVote(data), form(page, remarks)],
+      data.proposal.proposer === me?.address && !data.proposal.election
       && !data.proposal.tally.secondCall?.started
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
   }
   const all = deeds(data);
   if (data.proposal.status === 'draft') {
-    all.unshift(html`<a class="button" href="#discussion">Join the discussion</a>`);
+    all.unshift(data.electionViews?.nominationPanel(page)
+      ?? html`<a class="button" href="#discussion">Join the discussion</a>`);
   }
   const idle = data.proposal.status === 'deposit' ? 'Come back when the vote opens.'
     : 'Voting is closed.';
@@ -418,11 +450,11 @@ export function view(page) {
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${effect(data)}${data.upgrades?.map(upgradePreview)}
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}
-      ${outcome(page)}
+      ${outcome(page)}${data.electionViews?.candidateList(proposal)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
         ${chain.staked(weight.power)}</a></p>`}</div>
-    <aside class="panel ${proposal.tally.ranked ? '' : 'stick'}" id="ballot"
-      aria-label="Actions">${stand(page)}</aside>
-    <div class="main">${when(data)}${revisionHistory(page)}${discussion(page)}${ballots(page)}
-    </div></div>`;
+    <aside class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}" id="ballot"
+      aria-label="Actions">${actionPanel(page)}</aside>
+    <div class="main">${when(data)}${!proposal.election && revisionHistory(page)}
+      ${discussion(page)}${ballots(page)}</div></div>`;
 }

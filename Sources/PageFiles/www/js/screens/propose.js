@@ -6,7 +6,7 @@ import { depositTopUp, isDraftable, isRevisable } from '../client/debate.js';
 import { duration, grouped } from '../client/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import { provenProposal } from '../client/proposals.js';
-import { hasCommunity, protocolVersion } from '../client/protocol.js';
+import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
 import { chain, isMine } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
@@ -17,6 +17,7 @@ import { Mistake, handOver, inputs, read, readScalar, reading } from '../compone
 import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
   trouble } from '../components/parts.js';
+import { prefill } from '../components/prefill.js';
 import { conditionType, proposalTypes } from '../components/proposal-types.js';
 import { spendActions, spendImport } from '../components/spend-import.js';
 
@@ -34,10 +35,25 @@ async function revisableDraft(id) {
   }
   if (isRevisable(draft)) return draft;
   throw pageProblem('not_revisable', `Proposal ${id} cannot be revised.`,
-    'A draft allows 8 revisions, except in the last fifth of its discussion.');
+    draft.election ? 'Candidates stand in an election as it was proposed.'
+      : 'A draft allows 8 revisions, except in the last fifth of its discussion.');
+}
+
+const seatsCommittee = (kind) => kind === 'election' || kind === 'appoint';
+
+/** Starts from the sitting committee. */
+function committeeForm({ fields }, { name, members, threshold }) {
+  const [typed, counts] = [{}, {}];
+  const seats = Array.from({ length: Math.max(members.length, threshold) },
+    (_, index) => members[index]?.account);
+  prefill(fields, { name, threshold, members: seats, seats: seats.length }, '0',
+    { typed, counts, assets: [] });
+  return { typed, counts };
 }
 
 async function initialForm({ id, query }, data) {
+  const sitting = data.committees.find(({ name }) => name === query.get('name'));
+  if (sitting) return committeeForm(data.all.find(({ kind }) => kind === id), sitting);
   if (data.draft) return revisionForm(data.draft, data);
   if (id === 'choice') return emptyChoice();
   const typed = id === 'describe' ? await currentProfile() : { '0.name': query.get('name') };
@@ -50,6 +66,8 @@ export async function load(page) {
   Object.assign(chain, now);
   const data = { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items),
+    committees: seatsCommittee(page.id) && hasCommittees(chain)
+      ? await list('committees', { elected: true }) : [],
     draft: page.id === 'revise' ? await revisableDraft(page.query.get('id')) : null };
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
@@ -76,11 +94,27 @@ function conditionsFrom(typed, { kinds, assets }) {
   return kind ? [{ type: name, ...read(kind.fields, typed, `c.${name}`, assets) }] : [];
 }
 
-function discussionFrom(typed) {
+/** An election's discussion is its nomination period, which is required. */
+function discussionFrom(typed, isElection) {
   const length = readScalar({ type: 'duration', fallback: 0 }, typed, 'discuss');
-  const shortest = chain.kind === 'dev' && chain.rules !== 'mainnet' ? 1_000 : 3_600_000;
-  if (!length || (length >= shortest && length <= 14 * 86_400_000)) return length;
-  throw new Mistake('discuss', `Enter ${duration(shortest)} to 14 days, or leave this empty.`);
+  const shortest = chain.kind === 'dev' && chain.rules !== 'mainnet' ? 1_000
+    : isElection ? 86_400_000 : 3_600_000;
+  if (length ? length >= shortest && length <= 14 * 86_400_000 : !isElection) return length;
+  throw new Mistake('discuss',
+    `Enter ${duration(shortest)} to 14 days${isElection ? '' : ', or leave this empty'}.`);
+}
+
+/** Reports at the field what the review's dry run would reject. */
+function checkSeating({ name, members = [], seats = members.length, threshold }) {
+  if (!/^[a-z][a-z\d-]*$/.test(name)) {
+    throw new Mistake('0.name', 'Use lowercase letters, digits and hyphens. Start with a letter.');
+  }
+  const repeated = members.findIndex((each, index) => members.indexOf(each) < index);
+  if (repeated >= 0) throw new Mistake(`0.members.${repeated}.`, 'This member is listed twice.');
+  const lowest = members.length ? 1 : Math.floor(seats / 2) + 1;
+  if (Number(threshold) < lowest || Number(threshold) > seats) {
+    throw new Mistake('0.threshold', `Enter a value from ${lowest} to ${seats}.`);
+  }
 }
 
 const simpleContent = ({ data, state }, kind, typed) => ({
@@ -91,19 +125,24 @@ const simpleContent = ({ data, state }, kind, typed) => ({
 
 const review = (page, kind) => reading((typed) => {
   const { data, data: { draft }, state: { outline, documents } } = page;
+  if (seatsCommittee(kind.kind)) checkSeating(read(kind.fields, typed, '0', []));
   handOver('propose', {
     ...draft ? { kind: `revise?id=${draft.id}`, proposal: draft.id, sender: draft.proposer }
       : { kind: kind.kind },
     ...outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed),
     title: typed.get('title').trim(), documents,
     body: typed.get('body') === draft?.body ? draft.body : typed.get('body').trim(),
-    discuss: discussionFrom(typed), isMinimumDeposit: typed.get('deposit') === 'minimum',
+    discuss: discussionFrom(typed, kind.kind === 'election'),
+    isMinimumDeposit: typed.get('deposit') === 'minimum',
     canLowerDeposit: typed.get('deposit') === 'full',
   });
 });
 
-const draftFields = ({ data, state: { typed } }) => [
-  !data.draft && field({ name: 'discuss', label: 'Discussion period', value: typed.discuss,
+const draftFields = ({ id, data, state: { typed } }) => [
+  id === 'election' && field({ name: 'discuss', label: 'Nomination period', required: true,
+    value: typed.discuss ?? '7d', hint: 'Up to 14d. Voting opens afterwards.' }),
+  id !== 'election' && !data.draft && field({ name: 'discuss', label: 'Discussion period',
+    value: typed.discuss,
     hint: 'Optional, such as 5d, up to 14d. The proposal starts as a draft that you can revise.' }),
   select('deposit', data.draft ? 'Top up the deposit to' : 'Initial deposit',
     [['full', 'The full amount'], ['minimum', 'The minimum (a fifth)']], typed.deposit),
@@ -115,12 +154,16 @@ const draftFields = ({ data, state: { typed } }) => [
  * The deposit, as far as the form can tell. The review's dry run determines the final track.
  * @type {(page: Record<string, any>, kind: Record<string, any>) => object}
  */
-function depositCost({ data: { kinds, draft }, state: { typed, documents } }, kind) {
+function depositCost({ data: { kinds, draft, committees }, state: { typed, documents } }, kind) {
   if (draft) return { payer: draft.proposer, text: 'any top-up that the revised deposit needs' };
   const parameter = chain.entry(typed['0.name']) ?? chain.parameters[0];
   const track = { text: 'text', param: parameter.track }[kind.kind] ?? kind.track;
-  const full = kinds.tracks.filter((each) => !track || each.track === track)
-    .map(({ deposit }) => BigInt(deposit)).reduce((least, each) => (each < least ? each : least));
+  // A vote on a committee's members takes the strictest track that has funded it.
+  const roles = committees.find(({ name }) => name === typed['0.name']?.trim())?.tracks ?? [];
+  const tracks = seatsCommittee(kind.kind) ? ['people', ...roles] : track && [track];
+  const full = kinds.tracks.filter((each) => !tracks || tracks.includes(each.track))
+    .map(({ deposit }) => BigInt(deposit)).sort((one, other) => Number(one - other))
+    .at(tracks ? -1 : 0);
   const isMinimum = typed.deposit === 'minimum';
   const amount = depositTopUp(full, 0n, isMinimum);
   const bound = kind.kind === 'text' && !documents.length ? '' : 'at least ';
@@ -179,7 +222,7 @@ export function view(page) {
   // Some fields decide which others there are.
   const change = ({ target }) => {
     state.typed[target.name] = target.value;
-    if (target instanceof HTMLSelectElement) page.redraw();
+    if (target instanceof HTMLSelectElement || seatsCommittee(id)) page.redraw();
   };
   const edit = ({ target }) => page.set({ body: target.value });
   const submit = (typed, element) => {

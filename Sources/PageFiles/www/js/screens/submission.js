@@ -63,6 +63,9 @@ const thresholdText = ({ quorum, approve, minYes }) =>
 
 /** @type {(track: string, actions: Fields[]) => string} */
 function trackReason(track, actions) {
+  if (actions.some(({ type }) => type === 'electCommittee' || type === 'appointCommittee')) {
+    return ', tightened by every track that gave the committee funds or a role';
+  }
   if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
     return ': with fewer validator seats, less stake can halt or control the chain';
   }
@@ -103,7 +106,15 @@ function votingRows(proposal) {
 }
 
 /** @param {Fields} proposal */
-function editingRow({ discussion, revisions }) {
+function editingRow({ discussion, revisions, election }) {
+  if (election) {
+    return [
+      'Not editable',
+      'You cannot revise an election, or cancel it once its vote has opened.',
+      `You lose a fifth of the deposit if you cancel it during the nominations, or if fewer than
+      ${election.threshold} candidates stand.`,
+    ];
+  }
   if (!discussion) {
     return [
       'Not editable',
@@ -216,7 +227,11 @@ export async function propose() {
         `They are uploaded once the proposal is final. If others must sign too, upload them
         yourself on the proposal’s page.`,
       ],
-      discuss && ['Discussion', bold(exactDuration(discuss)), 'Voting can open only afterwards.'],
+      discuss && [
+        proposal.election ? 'Nominations' : 'Discussion',
+        bold(exactDuration(discuss)),
+        'Voting can open only afterwards.',
+      ],
       delay && ['Delayed start', delay],
       ...votingRows(proposal),
       [id ? 'Deposit top-up' : 'Deposit', [bold(chain.exact(deposit)), share], refund],

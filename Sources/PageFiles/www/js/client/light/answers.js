@@ -7,7 +7,7 @@ import { addressBytes, addressText, electedAddress } from '../address.js';
 import { Reader, fromHex, isEqual, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
-import { countElection, countVote, hasPart, petitionThreshold } from '../governance.js';
+import { countVote, hasPart, petitionThreshold } from '../governance.js';
 import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, short, whoText } from '../session.js';
 import { answers } from '../tally.js';
@@ -342,13 +342,12 @@ const candidatesOf = async (id, state) => await state.read(`050087${key(id)}`, (
     deposit: String(reader.u64()), seated: Boolean(reader.u8()) }))) ?? [];
 
 /**
- * Verifies an election's plan, candidates, profiles and count. A receipt proves who stood and who
- * was seated, but not each candidate's votes.
+ * Verifies an election's plan, candidates, profiles and votes. A receipt proves who stood and who
+ * was seated, but not their votes. Clients compute the winners with `countElection`.
  */
 async function election({ id, actions, body, election: said }, signed, state) {
   same(`proposal ${id} is an election:`, Boolean(said), Boolean(signed.isElection));
   if (!said) return;
-  const subject = `election ${id}`;
   const { name, seats, threshold, term } = actions[0] ?? {};
   const candidates = await candidatesOf(id, state);
   for (const [index, each] of candidates.entries()) {
@@ -358,12 +357,9 @@ async function election({ id, actions, body, election: said }, signed, state) {
       : await state.read(`050076${digits(each.account)}`, struct(publicProfile).read)
         ?? { name: '', statement: '', link: '' };
   }
-  sameFields(subject, said, { name, seats, threshold, term, candidates,
+  sameFields(`election ${id}`, said, { name, seats, threshold, term, candidates,
     committee: name && await electedAddress(name, chain.prefix),
     candidatesHash: await candidatesHash(candidates) });
-  if (!seats) return;
-  const { leaders, tied } = countElection(said);
-  sameFields(subject, said, { leaders, tied });
 }
 
 /**
