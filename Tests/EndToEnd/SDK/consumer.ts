@@ -59,6 +59,16 @@ const signed = await external.sign(transaction, { feePayer: wallet });
 expect<API.Transaction>(await client.broadcast(signed));
 await wallet.submit(transaction.actions, { feePayer: external, onSigned: expect<string> });
 
+const motion = await client.motion(
+  await wallet.openMotion({ committee: text, title, actions: [call] }),
+);
+expect<string[]>(motion.approvals);
+expect<number>((await client.committee(motion.committee)).threshold);
+await wallet.approveMotion(motion.id, { execute: false });
+await wallet.elect(1, (await client.election(1)).count?.winners ?? { [text]: 10_000 });
+
+// @ts-expect-error: an unverified field
+motion.duplicates;
 // @ts-expect-error: a proven field
 proposal.unverified.title;
 // @ts-expect-error: only a proposal can spend

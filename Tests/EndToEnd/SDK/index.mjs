@@ -4,4 +4,5 @@
 import './sdk.test.mjs';
 import './reads.test.mjs';
 import './signing.test.mjs';
+import './committees.test.mjs';
 import './payments.test.mjs';

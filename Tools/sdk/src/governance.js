@@ -34,6 +34,20 @@ export function rankedBallot({ layer }, proposal, ranks) {
   return { type: 'castRanking', ranks: layer.compacted(ranks) };
 }
 
+/** @type {(verifier: Verifier, proposal: any, choice: SDK.Allocation) => object} */
+export function electionBallot(verifier, proposal, choice) {
+  const { layer } = verifier;
+  const shares = Array.isArray(choice)
+    ? layer.sharesFrom(choice.map((each) => [verifier.address(each), 1]))
+    : Object.entries(choice ?? {}).map(([each, weight]) => ({
+        candidate: verifier.address(each),
+        weight,
+      }));
+  const problem = layer.allocationProblem(proposal, shares);
+  ensure(!problem, `${problem}`);
+  return { type: 'castAllocation', candidatesHash: proposal.election.candidatesHash, shares };
+}
+
 /** @type {(verifier: Verifier, id: SDK.Integer, contentHash?: string) => Promise<any>} */
 export async function reviewedProposal(verifier, id, contentHash) {
   const proposal = await readProposal(verifier, id);
@@ -85,11 +99,4 @@ export async function proposalAction(account, draft, buildOptions) {
       ? { type: 'propose', ...content, documents: [], options, discuss }
       : { type: 'submitProposal', ...content };
   return { ...action, deposit: deposit ?? (await requiredDeposit(account, action, buildOptions)) };
-}
-
-/** @param {any} receipt */
-export function submittedProposal({ events }) {
-  const id = [...events].find(({ type }) => type === 'proposalSubmitted')?.proposal;
-  ensure(Number.isSafeInteger(id), 'The receipt names no proposal.', 'node.bad_response');
-  return id;
 }

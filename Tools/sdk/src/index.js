@@ -5,7 +5,14 @@ import { openContract } from './contracts.js';
 import { checkOptions, ensure, parsed, unsigned } from './errors.js';
 import { followEvents } from './events.js';
 import { createLayer } from './layer.js';
-import { readAccount, readProposal, readStake } from './reads.js';
+import {
+  readAccount,
+  readCommittee,
+  readElection,
+  readMotion,
+  readProposal,
+  readStake,
+} from './reads.js';
 import { simulate } from './transactions.js';
 import { Verifier } from './verifier.js';
 import { openWallet } from './wallet.js';
@@ -70,6 +77,9 @@ function createClient(verifier, base) {
     },
     stake: (address, ...rest) => readStake(verifier, address, readOptions(rest)),
     proposal: (id, ...rest) => readProposal(verifier, id, readOptions(rest)),
+    election: (id, ...rest) => readElection(verifier, id, readOptions(rest)),
+    committee: (address, ...rest) => readCommittee(verifier, address, readOptions(rest)),
+    motion: (id, ...rest) => readMotion(verifier, id, readOptions(rest)),
     contract: (address, options) => openContract(verifier, address, options),
     get,
     async *list(route, ...[parameters]) {

@@ -24,7 +24,12 @@ import {
   utf8,
 } from '../../../Sources/PageFiles/www/js/client/bytes.js';
 import { decoded, encoded } from '../../../Sources/PageFiles/www/js/client/codec.js';
+import {
+  allocationProblem,
+  sharesFrom,
+} from '../../../Sources/PageFiles/www/js/client/election.js';
 import { inUnits } from '../../../Sources/PageFiles/www/js/client/format.js';
+import { countElection } from '../../../Sources/PageFiles/www/js/client/governance.js';
 import { keyFrom, sign } from '../../../Sources/PageFiles/www/js/client/keys.js';
 import {
   Lie,
@@ -38,6 +43,11 @@ import {
   readHeader,
 } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
 import { fromGenesis, persistable } from '../../../Sources/PageFiles/www/js/client/light/chain.js';
+import {
+  checkCommittee,
+  checkMotion,
+  provenActions,
+} from '../../../Sources/PageFiles/www/js/client/light/committees.js';
 import {
   readIdentity,
   readParameters,
@@ -109,7 +119,10 @@ export const createLayer = (_storage) => ({
   utf8,
   decoded,
   encoded,
+  allocationProblem,
+  sharesFrom,
   inUnits,
+  countElection,
   keyFrom,
   sign,
   Lie,
@@ -121,6 +134,9 @@ export const createLayer = (_storage) => ({
   readHeader,
   fromGenesis,
   persistable,
+  checkCommittee,
+  checkMotion,
+  provenActions,
   readIdentity,
   readParameters,
   checkAccount,

@@ -21,6 +21,7 @@ const MODULES = {
   6: 'stream',
   7: 'contract',
   9: 'invitation',
+  10: 'committee',
 };
 
 /** @param {SDK.ReadOptions} [options] */
@@ -117,4 +118,55 @@ export async function readProposal(verifier, number, options) {
     };
   }
   return verifier.read(`gov/proposals/${id}`, { id }, compare, heightQuery(options));
+}
+
+/** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
+export async function readElection(verifier, id, options) {
+  const proposal = await readProposal(verifier, id, options);
+  const { election, isReceipt, verifiedAt } = proposal;
+  ensure(election, `Proposal ${id} is not an election.`);
+  const { committee = null, candidatesHash } = election;
+  // A receipt proves who was seated, but not their votes.
+  const candidates = [...election.candidates].map((each) => ({
+    ...each,
+    votes: isReceipt ? null : each.votes,
+  }));
+  const count = isReceipt ? null : verifier.layer.countElection(proposal);
+  return { committee, candidates, candidatesHash, count, verifiedAt };
+}
+
+/** @param {number | null} milliseconds */
+const optionalTime = (milliseconds) => (milliseconds == null ? null : timeText(milliseconds));
+
+/** @type {(verifier: Verifier, address: string, options?: SDK.ReadOptions) => Promise<any>} */
+export async function readCommittee(verifier, text, options) {
+  const address = verifier.address(text);
+  /** @type {(committee: any, state: any, header: any) => Promise<object>} */
+  async function compare(committee, state, header) {
+    await verifier.layer.checkCommittee(committee, state, header);
+    return { termEnd: optionalTime(committee.termEndMs) };
+  }
+  return verifier.read(`committees/${address}`, { address }, compare, heightQuery(options));
+}
+
+/** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
+export async function readMotion(verifier, number, options) {
+  const { layer } = verifier;
+  const id = String(unsigned('The motion ID', number));
+  /** @type {(motion: any, state: any, header: any) => Promise<object>} */
+  async function compare(motion, state, header) {
+    await layer.checkMotion(motion, state, header);
+    return {
+      actions: apiForm(verifier, await layer.provenActions(motion, state)),
+      expires: timeText(motion.expiresMs),
+      endedAt: optionalTime(motion.endedAtMs),
+    };
+  }
+  const { duplicates = [], ...motion } = await verifier.read(
+    `motions/${id}`,
+    { id },
+    compare,
+    heightQuery(options),
+  );
+  return { ...motion, unverified: { duplicates } };
 }

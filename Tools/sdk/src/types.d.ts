@@ -49,6 +49,42 @@ export type VerifiedProposal = Verified<
   }
 >;
 
+export type VerifiedMotion = Verified<
+  Omit<API.Motion, 'actions' | 'duplicates'> & {
+    /** Undefined once the motion has ended. */
+    actions: Extract<API.Action, { type: Action['type'] }>[] | undefined;
+    /** Other open or recently executed motions that make the same payments. */
+    unverified: { duplicates: number[] };
+  }
+>;
+
+export interface Election {
+  /** Null if the proposal is pruned and the node has no archive of it. */
+  committee: string | null;
+  /** In the order of nomination. */
+  candidates: {
+    account: string;
+    profile: { name: string; statement: string; link: string };
+    deposit: string;
+    /** Null once the proposal is pruned. */
+    votes: string | null;
+    seated: boolean;
+  }[];
+  candidatesHash: string;
+  /** Null once the proposal is pruned. */
+  count: {
+    /** The votes that a leader needs. */
+    minimum: bigint;
+    leaders: string[];
+    /** The leaders who are seated if the vote meets its track's thresholds. */
+    winners: string[];
+    /** Candidates who are tied for the last seat. The earlier nomination wins. */
+    tied: string[];
+    /** The votes of the weakest winners who could approve a motion, or the best achievable. */
+    mandate: bigint | null;
+  } | null;
+}
+
 export interface Stake {
   bonded: bigint;
   unbonding: bigint;
@@ -88,6 +124,15 @@ export interface Client {
   /** Verifies the text, actions, status and vote totals. */
   proposal(id: Integer, options?: ReadOptions): Promise<VerifiedProposal>;
   proposal(id: Integer): Promise<VerifiedProposal>;
+  /** Verifies a proposal's candidates, and counts their votes. */
+  election(proposal: Integer, options?: ReadOptions): Promise<Verified<Election>>;
+  election(proposal: Integer): Promise<Verified<Election>>;
+  /** Verifies the members, threshold, term and the complete queue. */
+  committee(address: string, options?: ReadOptions): Promise<Verified<API.Committee>>;
+  committee(address: string): Promise<Verified<API.Committee>>;
+  /** Verifies the actions, status and valid votes. */
+  motion(id: Integer, options?: ReadOptions): Promise<VerifiedMotion>;
+  motion(id: Integer): Promise<VerifiedMotion>;
   /** Verifies a contract's code hash and admin, and loads its method descriptions. */
   contract(address: string, options?: ContractOptions): Promise<Contract>;
 
@@ -236,6 +281,8 @@ export interface VoteOptions extends SubmitOptions {
 export type VoteOption = 'yes' | 'no' | 'abstain' | 'veto';
 /** One option, or weights that add up to 10,000. */
 export type Choice = VoteOption | Partial<Record<VoteOption, number>>;
+/** Candidates' addresses for an even split, or weights by address that add up to 10,000. */
+export type Allocation = readonly string[] | Record<string, number>;
 
 type KeyManagement =
   | 'setAuthority'
@@ -262,7 +309,9 @@ type GovernanceOnly =
   | 'budget'
   | 'grant'
   | 'vesting'
-  | 'describe';
+  | 'describe'
+  | 'appointCommittee'
+  | 'electCommittee';
 
 /** An account's action in the API's JSON form. Key management is not supported. */
 export type Action = Exclude<API.WrittenAction, { type: KeyManagement | GovernanceOnly }>;
@@ -280,7 +329,7 @@ export interface ProposalDraft {
   conditions?: readonly API.WrittenCondition[];
   /** Makes the vote ranked. Each option owns the next `actionCount` actions. */
   options?: readonly API.WrittenOption[] | undefined;
-  /** Starts the proposal as a draft, to be discussed for this many milliseconds. */
+  /** A draft's discussion period or an election's nomination period, in milliseconds. */
   discuss?: Integer;
   /** In base units. Default: the full deposit that the proposal's track requires. */
   deposit?: Integer;
@@ -334,7 +383,28 @@ export type Contract = Verified<{
   ): API.Action_CallContract;
 }>;
 
-export interface Wallet extends FeePayer {
+export interface MotionDraft {
+  committee: string;
+  title: string;
+  actions: readonly Action[];
+  /** The lifetime in milliseconds. Default: 14 days. */
+  expires?: Integer;
+}
+
+/** Votes and executions commit to the motion's verified content, which never changes. */
+export interface MotionMethods {
+  /** Opens and approves a motion, and returns its **unverified** ID. Never executes it. */
+  openMotion(draft: MotionDraft, options?: SubmitOptions): Promise<number>;
+  /** The last approval also executes if the dry run succeeds, unless `execute` is false. */
+  approveMotion(
+    id: Integer,
+    options?: SubmitOptions & { execute?: boolean },
+  ): Promise<API.Transaction>;
+  rejectMotion(id: Integer, options?: SubmitOptions): Promise<API.Transaction>;
+  executeMotion(id: Integer, options?: SubmitOptions): Promise<API.Transaction>;
+}
+
+export interface Wallet extends FeePayer, MotionMethods {
   readonly publicKey: string;
 
   /** Chooses the sequence and expiry, and estimates gas and fee with a dry run. Signs nothing. */
@@ -359,6 +429,8 @@ export interface Wallet extends FeePayer {
   vote(proposal: Integer, choice: Choice, options?: VoteOptions): Promise<API.Transaction>;
   /** Casts a ranked ballot: one rank for each option, then one for None. 1 is best. */
   rank(proposal: Integer, ranks: number[], options?: VoteOptions): Promise<API.Transaction>;
+  /** Votes for candidates in an election. Use `vote` for No, Abstain and Veto. */
+  elect(proposal: Integer, candidates: Allocation, options?: VoteOptions): Promise<API.Transaction>;
   /** Submits a proposal and returns its ID. */
   propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;
   /** Calls a contract's method. */

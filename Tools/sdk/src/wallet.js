@@ -5,12 +5,13 @@ import { broadcast, checkedTimeout } from './broadcast.js';
 import { apiForm } from './display.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
+  electionBallot,
   proposalAction,
   rankedBallot,
   reviewedProposal,
-  submittedProposal,
   weightedBallot,
 } from './governance.js';
+import { readMotion } from './reads.js';
 import { openKey } from './signers.js';
 import { build, sign, sponsor } from './transactions.js';
 
@@ -20,6 +21,7 @@ import { build, sign, sponsor } from './transactions.js';
 
 const BUILD_OPTIONS = ['memo', 'feePayer', 'sequence', 'validUntil'];
 const SUBMIT_OPTIONS = [...BUILD_OPTIONS, 'maxFee', 'timeoutMs', 'onSigned'];
+const MOTION_LIFETIME_MS = 14 * 86_400_000;
 
 /**
  * @type {(context: Context, account: Account, actions: unknown, options?: SDK.SubmitOptions) =>
@@ -45,6 +47,62 @@ async function submit(context, account, given, options = {}) {
   return result.finally(() => {
     if (queues.get(account.address) === result) queues.delete(account.address);
   });
+}
+
+/** @type {(receipt: any, eventType: string, field: string) => number} */
+function createdID(receipt, eventType, field) {
+  try {
+    const id = [...receipt.events].find(({ type }) => type === eventType)?.[field];
+    ensure(Number.isSafeInteger(id), `The receipt names no ${field}.`, 'node.bad_response');
+    return id;
+  } catch (error) {
+    throw Object.assign(fromNode(error), { hash: receipt.hash, receipt });
+  }
+}
+
+/** @type {(context: Context, account: Account) => SDK.MotionMethods} */
+function motionMethods(context, account) {
+  /** @type {(types: string[], motion: any, options: SDK.SubmitOptions) => Promise<any>} */
+  function act(types, { id, contentHash, title }, options) {
+    const actions = types.map((type) => ({ type, motion: id, contentHash }));
+    // Statements show the memo beside the motion's payments.
+    const memo = types.includes('executeMotion') ? title : '';
+    return submit(context, account, actions, { memo, ...options });
+  }
+
+  /** @type {(id: SDK.Integer, options: object, more?: string[]) => Promise<any>} */
+  function load(id, options, more = []) {
+    checkOptions(options, [...more, ...SUBMIT_OPTIONS]);
+    return readMotion(context.verifier, id);
+  }
+
+  return {
+    async openMotion(draft, options) {
+      checkOptions(draft, ['committee', 'title', 'actions', 'expires']);
+      const action = { ...draft, type: 'openMotion', expires: draft.expires ?? MOTION_LIFETIME_MS };
+      return createdID(await submit(context, account, [action], options), 'motionOpened', 'motion');
+    },
+    async approveMotion(id, options = {}) {
+      const motion = await load(id, options, ['execute']);
+      const { execute = true, ...rest } = options;
+      const isLast = new Set([...motion.approvals, account.address]).size >= motion.threshold;
+      const executes = execute && isLast && (await wouldSucceed(account, motion));
+      return act(executes ? ['approveMotion', 'executeMotion'] : ['approveMotion'], motion, rest);
+    },
+    rejectMotion: async (id, options = {}) =>
+      act(['rejectMotion'], await load(id, options), options),
+    executeMotion: async (id, options = {}) =>
+      act(['executeMotion'], await load(id, options), options),
+  };
+}
+
+/** @type {(account: Account, motion: {id: number, status: string}) => Promise<boolean>} */
+async function wouldSucceed({ verifier, address }, { id, status }) {
+  if (status !== 'open') return false;
+  const dryRun = await verifier.layer
+    .get(`motions/${id}/dry-run`, { executor: address })
+    .catch(rethrow);
+  return dryRun?.code === 'ok';
 }
 
 /**
@@ -109,16 +167,18 @@ export async function openWallet(context, source, walletOptions) {
     vote: (id, choice, options = {}) => cast(id, options, () => weightedBallot(choice)),
     rank: (id, ranks, options = {}) =>
       cast(id, options, (proposal) => rankedBallot(verifier, proposal, ranks)),
+    elect: (id, choice, options = {}) =>
+      cast(id, options, (proposal) => electionBallot(verifier, proposal, choice)),
     async propose(draft, options = {}) {
       checkOptions(options, SUBMIT_OPTIONS);
       const action = await proposalAction(account, draft, options).catch(rethrow);
-      const receipt = await submit(context, account, [action], options);
-      try {
-        return submittedProposal(receipt);
-      } catch (error) {
-        throw Object.assign(fromNode(error), { hash: receipt.hash, receipt });
-      }
+      return createdID(
+        await submit(context, account, [action], options),
+        'proposalSubmitted',
+        'proposal',
+      );
     },
+    ...motionMethods(context, account),
     async call(contract, method, values = [], options = {}) {
       checkOptions(options, ['payments', 'depositMax', ...SUBMIT_OPTIONS]);
       ensure(typeof contract?.action === 'function', 'Pass a contract from client.contract.');
