@@ -1,5 +1,6 @@
 // Writes a proposal's ballots as CSV, byte for byte as `althing gov votes --csv` does.
 
+import { sharesText } from './election.js';
 import { amountCell, csvFile, plainCell, textCell } from './export.js';
 import { rankGroups } from './ranking.js';
 import { chain } from './session.js';
@@ -10,7 +11,8 @@ import { answers } from './tally.js';
 const HEADER = 'voter,name,vote,power,own,delegated,yes,no,abstain,veto,height,reason';
 
 /** @type {(ballot: Fields, options?: {label: string}[]) => string} */
-function voteText({ weights, ranks }, options) {
+function voteText({ weights, ranks, allocation }, options) {
+  if (allocation) return sharesText(allocation);
   if (!ranks) {
     const given = answers.filter((answer) => weights[answer]);
     return given.length === 1 ? given[0] : 'split';

@@ -116,8 +116,8 @@ export function minimumDeposit({ candidates }) {
 }
 
 /**
- * The arguments of `althing gov vote`.
+ * As in `althing gov vote --for`.
  * @param {Share[]} shares
  */
-export const sharesArgument = (shares) =>
-  `--for ${shares.map(({ candidate, weight }) => `${candidate}=${weight / 100}%`)}`;
+export const sharesText = (shares) =>
+  shares.map(({ candidate, weight }) => `${candidate}=${weight / 100}%`).join();

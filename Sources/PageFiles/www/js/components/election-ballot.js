@@ -3,8 +3,8 @@
 
 import {
   allocationProblem,
-  sharesArgument,
   sharesFrom,
+  sharesText,
   spreadWarning,
   withBallot,
 } from '../client/election.js';
@@ -161,7 +161,7 @@ export function electionBallot(page, remarks) {
   );
   const outlook =
     isFor && problem ? paragraph(problem) : preview(data, answer, isFor ? shares : []);
-  const argument = problem ? '--for CANDIDATES' : sharesArgument(shares);
+  const argument = `--for ${problem ? 'CANDIDATES' : sharesText(shares)}`;
   return html`<form class="stack" novalidate @submit="${submit}">${costNotice(page)}
       <fieldset class="answers"><legend class="hear">Your vote</legend>${choices}</fieldset>
       ${isFor && candidateChoices(page, shares)}

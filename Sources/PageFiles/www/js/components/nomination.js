@@ -28,9 +28,11 @@ const PROFILE = [
   },
 ].map((each) => ({ ...each, type: 'text', fallback: '' }));
 
-const REFUND = `Claim your deposit once the election has ended. With less than the minimum share of
-  the votes, you lose a fifth if anyone is seated, or if an election with ${CANDIDATES_MAX}
-  candidates is rejected or vetoed.`;
+const REFUND = `Claim it back after the election. You lose a fifth if others are seated and you miss
+  the minimum share, or if an election with ${CANDIDATES_MAX} candidates is rejected or vetoed.`;
+
+/** @param {Fields} proposal */
+const isFull = ({ election }) => election.candidates.length >= CANDIDATES_MAX;
 
 /** @param {Fields} proposal */
 const formKey = ({ contentHash }) => `candidacy.${contentHash}.${me.address}`;
@@ -55,14 +57,15 @@ function candidacy(proposal, typed, minimum) {
     throw new Mistake('stand.deposit', `Enter at least ${chain.exact(minimum)}.`);
   const withdrawal = areCandidatesLocked(proposal)
     ? 'You can no longer withdraw.'
-    : `You can withdraw with a full refund until ${date(proposal.discussion.revisableUntilMs)}.`;
+    : `You can withdraw with a full refund until ${date(proposal.discussion.revisableUntilMs)},
+      unless all ${CANDIDATES_MAX} places are taken.`;
   return {
     actions: [{ type: 'stand', proposal: proposal.id, deposit }],
     after: [
       ['Refund', REFUND],
       ['Withdrawal', withdrawal],
     ],
-    command: [`gov stand ${proposal.id} --deposit ${chain.typed(deposit)}`],
+    command: `gov stand ${proposal.id} --deposit ${chain.typed(deposit)}`,
   };
 }
 
@@ -83,7 +86,7 @@ function standForm(page) {
     const deed = candidacy(proposal, typed, minimum);
     if (name !== ownProfile.name || statement !== ownProfile.statement) {
       deed.actions.push({ type: 'setProfile', name, statement, link: ownProfile.link });
-      deed.command.push(`account describe --name ${quoted(name)} --statement ${quoted(statement)}`);
+      deed.command += ` --name ${quoted(name)} --statement ${quoted(statement)}`;
     }
     sessionStorage.setItem(formKey(proposal), JSON.stringify(Object.fromEntries(typed)));
     review(proposal, {
@@ -140,7 +143,9 @@ function ownCandidacy(page, deposit) {
               'plain',
             ),
           ),
-          button('Withdraw candidacy', withdraw),
+          isFull(proposal)
+            ? small('You cannot withdraw while all places are taken.')
+            : button('Withdraw candidacy', withdraw),
         ],
   ];
 }
@@ -152,10 +157,10 @@ export function nominationPanel(page) {
   if (me.member) return paragraph('A committee cannot stand. Switch to your own account.');
   const own = candidacyOf(proposal, me.address);
   if (own) return ownCandidacy(page, BigInt(own.deposit));
-  const isFull = proposal.election.candidates.length >= CANDIDATES_MAX;
   const taken = `All ${CANDIDATES_MAX} places are taken.`;
-  if (isFull && areCandidatesLocked(proposal)) return paragraph(`${taken} The list is final.`);
+  if (isFull(proposal) && areCandidatesLocked(proposal))
+    return paragraph(`${taken} The list is final.`);
   return html`<h3>Stand for election</h3>
-    ${isFull && small(`${taken} You would displace the candidate with the smallest deposit.`)}
+    ${isFull(proposal) && small(`${taken} You would displace the candidate with the smallest deposit.`)}
     ${standForm(page)}`;
 }

@@ -335,7 +335,7 @@ export const rank = about('castRanking', async (proposal, { id, ranks: text = ''
 });
 
 export const elect = about('castAllocation', async (proposal, { id, shares: text = '' }) => {
-  const { allocationProblem, candidateIdentity, sharesArgument, spreadWarning } =
+  const { allocationProblem, candidateIdentity, sharesText, spreadWarning } =
     await import('../client/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
@@ -349,7 +349,7 @@ export const elect = about('castAllocation', async (proposal, { id, shares: text
     ...await voting(proposal, id, { isInFavour: true, rows, fields }),
     title: 'Confirm your candidates',
     warning: warning && caution('care', 'Consider backing more candidates.', warning),
-    command: `gov vote ${id} ${sharesArgument(shares)}`,
+    command: `gov vote ${id} --for ${sharesText(shares)}`,
   };
 });
 
