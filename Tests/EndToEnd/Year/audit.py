@@ -3,6 +3,7 @@
 import json
 
 import web
+from board import CANDIDATES
 from community import Community, native_balance
 from elections import BIDS, SLATES
 from harness import postgres
@@ -23,7 +24,7 @@ def reconcile_the_supply(net: Community) -> None:
     supply = int(net.get(f"supply?at={height}")["items"][0]["supply"])
     genesis = json.loads((net.directory / home(ARCHIVE) / "genesis.json").read_text())
     accounts = {account["address"] for account in genesis["accounts"]} | set(MODULES.values())
-    accounts |= {*net.member_addresses(), *map(net.address, ("crew", *BIDS, *SLATES))}
+    accounts |= {*net.member_addresses(), *map(net.address, ("crew", *BIDS, *SLATES, *CANDIDATES))}
     equal(sum(native_balance(net.get(f"accounts/{a}?at={height}")) for a in accounts), supply)
     issued = sum(minted(event) for event in net.events() if event["height"] <= height)
     equal(net.initial_supply + issued, supply)

@@ -1,5 +1,6 @@
 """The state that the chapters share."""
 
+from contextlib import ExitStack
 from dataclasses import dataclass
 
 from harness.api import Json
@@ -31,6 +32,12 @@ class Community(DAO):
         self.web_member = ""  # The address of the member whose key is in the browser.
         self.comments: list[tuple[str, str, int | None]] = []  # Author, text and parent.
         self.debate_hashes: Json = {}
+        self.phones: dict[str, Browser] = {}  # By owner.
+        self.devices = ExitStack()
+
+    def close(self) -> None:
+        with self.devices:
+            super().close()
 
     def day(self) -> float:
         return (self.get("status")["timeMs"] - self.get("chain")["genesisTimeMs"]) / DAY_MS

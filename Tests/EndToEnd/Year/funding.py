@@ -3,6 +3,7 @@
 import signal
 from urllib.parse import urlsplit
 
+import board
 from community import Community
 from elections import COMMITTEE_BUDGET, COMMITTEE_EXPENSE
 from harness.dao import ALT, PRUNED
@@ -96,6 +97,7 @@ def settle_the_community_funds(net: Community) -> None:
         {
             net.stream("committee"): (COMMITTEE_BUDGET - COMMITTEE_EXPENSE) * ALT,
             net.stream("budget"): (9_000 - net.payrolls * STAFF * WAGE) * ALT,
+            net.stream("board budget"): board.UNSPENT * ALT,
             net.stream("grant"): 1_500 * ALT,
         },
     )

@@ -14,11 +14,20 @@ from harness.expect import equal
 STATEMENT = "I vote for open accounts."
 
 
+def invitations(net: Community) -> list[Json]:
+    with open(net.directory / "genesis-invitations.csv", encoding="utf-8-sig") as file:
+        return list(csv.DictReader(file))
+
+
+def admit_only_the_web_member(net: Community) -> None:
+    net.web_member = web.accept_invitation(net, invitations(net)[0]["link"])
+    net.warp_to(14.25)  # The opening delay.
+
+
 def accept_the_invitations(net: Community) -> None:
     net.run(f"account describe --name Grace --statement '{STATEMENT}' --from grace")
     grace = net.address("grace")
-    with open(net.directory / "genesis-invitations.csv", encoding="utf-8-sig") as file:
-        *rows, in_browser, _ = csv.DictReader(file)  # The last invitation expires.
+    *rows, in_browser, _ = invitations(net)  # The last invitation expires.
 
     def accept(number: int, row: Json) -> Member:
         member = net.new_member(row["Name"])

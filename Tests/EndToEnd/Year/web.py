@@ -20,9 +20,11 @@ return Boolean(button);
 
 
 @contextmanager
-def visit(net: Community, route: str, node: int = PRUNED) -> Iterator[Browser]:
+def visit(
+    net: Community, route: str, node: int = PRUNED, device: Browser | None = None
+) -> Iterator[Browser]:
     """Leaves the app afterwards, so that it does not follow every block of a warp."""
-    browser = net.browser
+    browser = device or net.browser
     browser.allowed = {net.hosts[node]}
     browser.look(360, "light")
     browser.open(route if "://" in route else f"{net.apis[node]}/#/{route}")
@@ -103,6 +105,16 @@ def vote_yes(net: Community, proposal: int) -> None:
         browser.fill("Yes", " ")
         browser.press("Review vote")
         sign(browser, "Yes", "Vote recorded")
+
+
+def elect(net: Community, proposal: int, names: list[str], *texts: str) -> None:
+    with visit(net, f"proposals/{proposal}") as browser:
+        see(browser, "Projected winner", *texts)
+        for name in names:
+            browser.fill(f"“{name}”", " ")
+        see(browser, "the election would pass")
+        browser.press("Review vote")
+        sign(browser, "Confirm your candidates", "Vote recorded")
 
 
 def delegate_votes(net: Community, name: str, statement: str, voted_on: str) -> None:

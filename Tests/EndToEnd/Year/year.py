@@ -2,12 +2,13 @@
 
 The chapters share one chain and run in the order of CHAPTERS. Validator 1 is the archive node,
 validator 2 prunes and serves the CLI and the web app, validator 3 crashes, and validator 4 is
-slashed. One member uses a browser, and the others use the CLI.
+slashed. One member and three of the board use browsers, and the others use the CLI.
 """
 
 import argparse
 
 import audit
+import board
 import debate
 import elections
 import founding
@@ -22,7 +23,7 @@ from harness.dao import NODES
 from harness.expect import equal
 from harness.steps import play
 
-DAYS_MIN = 116  # The debated proposal ends by day 25 and is retained for 90 days.
+DAYS_MIN = 125  # The board's chapters start on day 91 and take 32 days.
 
 
 def finish_the_year(net: Community) -> None:
@@ -69,6 +70,7 @@ CHAPTERS = (
     funding.fund_the_community,
     funding.run_the_payroll,
     governance.retain_a_proposal,
+    *board.CHAPTERS,
     finish_the_year,
     debate.read_the_receipt,
     founding.claim_vested_tokens,
@@ -80,16 +82,20 @@ CHAPTERS = (
     audit.read_the_charter_on_a_new_node,
     audit.check_the_databases,
 )
+BOARD_ONLY = (founding.launch, membership.admit_only_the_web_member, *board.CHAPTERS)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="Tests/EndToEnd/Year/check", description=__doc__)
     parser.add_argument("--days", type=int, default=365, help="chain days to run (default: 365)")
+    parser.add_argument(
+        "--board", action="store_true", help="run only the elected board's chapters"
+    )
     arguments = parser.parse_args()
     if arguments.days < DAYS_MIN:
-        parser.error(f"--days must be at least {DAYS_MIN} to cover proposal retention")
+        parser.error(f"--days must be at least {DAYS_MIN} to cover every chapter")
     with Browser() as browser, Community(arguments.days, browser) as net:
-        play(CHAPTERS, net)
+        play(BOARD_ONLY if arguments.board else CHAPTERS, net)
 
 
 if __name__ == "__main__":

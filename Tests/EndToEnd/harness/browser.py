@@ -1,4 +1,4 @@
-"""A browser that is driven by the keyboard alone, and tells what went wrong in it."""
+"""A browser that is driven by keyboard or touch, and tells what went wrong in it."""
 
 import base64
 import json
@@ -39,6 +39,15 @@ const next = matches.find((each) =>
   start.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING) ?? matches[0];
 if (!matches.includes(start)) stops[stops.indexOf(next) - 1]?.focus();
 return Boolean(next);
+"""
+# Scrolls to the first match, and returns its centre.
+REACH = NAME_OF + """
+const [name, controls] = arguments;
+const match = [...document.querySelectorAll(controls)]
+  .find((each) => !each.disabled && each.checkVisibility() && nameOf(each).startsWith(name));
+match?.scrollIntoView({ block: 'center' });
+const box = match?.getClientRects()[0];
+return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 """
 TOO_WIDE = """
 const width = document.documentElement.clientWidth;
@@ -184,6 +193,13 @@ class Browser:
     def press(self, name):
         self.focus(name, "a, button, summary")
         self.type(Keys.ENTER)
+
+    def tap(self, name):
+        point = wait_for(lambda: f"No “{name}”:\n{self.text()}",
+                         lambda: self.run(REACH, name, CONTROLS))
+        for kind, points in (("touchStart", [point]), ("touchEnd", [])):
+            self.driver.execute_cdp_cmd(
+                "Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})
 
     def fill(self, name, text):
         self.focus(name, "input, textarea, select")
