@@ -12,6 +12,8 @@ import StateTree
 actor KeyIndex {
     /// May also hold former signers until the next rebuild.
     private var accounts: [AccountKey: Set<Address>] = [:]
+    /// The listed keys, by the address that each derives.
+    private var firstKeys: [Address: AccountKey] = [:]
     private var height: Height?
 
     /// The accounts that may list the key, ascending.
@@ -21,17 +23,25 @@ actor KeyIndex {
         for key: AccountKey, at head: Height, over state: any StateReader & Sendable,
         _ feed: FinalityFeed
     ) -> [Address] {
-        if height.map({ $0 < head }) ?? true {
-            update(to: head, over: state, feed)
-            height = head
-        }
+        update(to: head, over: state, feed)
         WorkMeter.charge(accounts[key]?.count ?? 0, .scannedItem)
         return accounts[key]?.sorted() ?? []
     }
 
+    /// An account's original key, if any account lists it. The account's own record forgets it.
+    func firstKey(
+        of account: Address, at head: Height, over state: any StateReader & Sendable,
+        _ feed: FinalityFeed
+    ) -> AccountKey? {
+        update(to: head, over: state, feed)
+        return firstKeys[account]
+    }
+
     private func update(to head: Height, over state: some StateReader, _ feed: FinalityFeed) {
+        guard height.map({ $0 < head }) ?? true else { return }
+        defer { self.height = head }
         guard let height, let blocks = feed.recent(height.advanced(by: 1)...head) else {
-            accounts = [:]
+            (accounts, firstKeys) = ([:], [:])
             return Queries.forEachRights(over: state, add)
         }
         for block in blocks {
@@ -45,6 +55,7 @@ actor KeyIndex {
     private func add(_ account: Address, _ rights: Rights) {
         for signer in rights.signerSets.flatMap(\.keys) {
             accounts[signer.key, default: []].insert(account)
+            if let key = signer.key.ed25519 { firstKeys[Address(key)] = signer.key }
         }
     }
 }

@@ -6,8 +6,8 @@ import Metering
 import StateTree
 import Synchronization
 
-/// Everything of a state that has a name for people: the treasury, validators, proposals, assets,
-/// parameters.
+/// Everything of a state that has a name for people: the treasury, elected committees, validators,
+/// proposals, assets, parameters.
 struct NameIndex: Sendable {
     struct Entry: Sendable {
         let found: FoundJSON
@@ -53,11 +53,17 @@ struct NameIndex: Sendable {
         }.map { id, title in
             Entry(FoundJSON(type: "proposal", id: id.description, title: title), called: title)
         }
+        // Anybody can give a self-governed committee any name, so only its address finds it.
+        let committees = CommitteeQueries.committees(
+            .elected, limit: CommitteeQueries.limitMax, over: state
+        )
+        .map { Entry(FoundJSON($0, chain), called: $0.committee.name) }
         let address = ModuleID.treasury.address.text(prefix: chain.addressPrefix)
         let treasury = FoundJSON(type: "account", id: address, title: "Treasury")
         // The treasury stands first, because anybody can give its name to something else.
         entries =
-            [Entry(treasury, called: "treasury")] + validators + proposals + assets + parameters
+            [Entry(treasury, called: "treasury")] + committees + validators + proposals + assets
+            + parameters
         WorkMeter.charge(entries.count, .item)
     }
 

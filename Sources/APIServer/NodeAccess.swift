@@ -47,6 +47,8 @@ public struct NodeAccess: Sendable {
     public var departure: @Sendable (Digest) async -> Refusal? = { _ in nil }
     /// What stands against a transaction in the mempool, signed or not; nil if it would be taken.
     public var objection: @Sendable (SignedTransaction) async -> Refusal? = { _ in nil }
+    /// Why the node currently executes nothing, not even a dry run.
+    package var refusal: @Sendable () -> Refusal? = { nil }
     public var onViolation = BrokenInvariant.trap
     /// The documents of proposals.
     public var documents = DocumentAccess()

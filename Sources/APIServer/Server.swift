@@ -201,6 +201,7 @@ struct Handlers: Sendable {
         addDocumentRoutes(to: &table)
         addHoldingRoutes(to: &table)
         addCommunityRoutes(to: &table)
+        addCommitteeRoutes(to: &table)
         addContractRoutes(to: &table)
         addRepresentationRoutes(to: &table)
         addGasRoute(to: &table)

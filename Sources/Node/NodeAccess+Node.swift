@@ -165,6 +165,7 @@ extension NodeAccess {
                     onViolation: parts.violations.record)
             })
         onViolation = parts.violations.record
+        refusal = { parts.refusal }
         documents = parts.documents.access
         connect(parts.blocks) { parts.view.current.snapshot.forOthers() }
         connect(parts.documents.shelf)

@@ -15,7 +15,7 @@ public enum Sentences {
 
     /// Each code of `Rejection.reason`, and of the steps of proposals, has an entry. Those for
     /// steps are half sentences, since they follow a status.
-    public static let ofLedger = SentenceTable(ofAccounts + ofCommunity + ofTheRest)
+    public static let ofLedger = SentenceTable(ofAccounts + ofCommunity + ofCommittees + ofTheRest)
 
     private static let ofTheRest = """
         tx.oversized
@@ -59,7 +59,7 @@ public enum Sentences {
             - Check the genesis hash. P-256 requires a low s, and a passkey user verification.
         tx.module_cannot_sign
             The account {account} is a module account and has no keys.
-            - Use a proposal.
+            - Use a proposal or, for a committee, a motion.
         tx.action_not_allowed
             The action {action} is for proposals, not for transactions.
             - Put it into a proposal.

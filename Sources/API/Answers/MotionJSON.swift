@@ -94,14 +94,15 @@ public struct MotionFactsJSON: Codable, Sendable {
 public typealias MotionDryRunJSON = Joined<MotionFactsJSON, SimulationJSON>
 
 extension SimulationJSON {
-    /// - Parameter run: nil if it broke an invariant.
-    package init(_ run: MotionDryRun?, _ chain: ChainDescription, _ dates: DeadlineDates) {
-        let failure = run == nil ? BrokenInvariant.refusal.reason : run?.failure?.reason
+    /// - Parameter run: nil if the node could not run the motion.
+    package init(
+        _ run: MotionDryRun?, failure: Reason?, _ chain: ChainDescription, _ dates: DeadlineDates
+    ) {
         let reason = failure.map { ReasonJSON($0, chain, dates) }
         code = reason?.code ?? "ok"
         (gasUsed, fee) = (Digits(run?.gasUsed ?? 0), .zero)
         events = (run?.events ?? []).map { EventJSON($0, chain, dates) }
-        proposals = []
+        proposals = (run?.proposals ?? []).map { ProposalJSON($0, chain, dates, hasBody: false) }
         (error, hint, facts) = (reason?.message, reason?.hint, reason?.facts)
     }
 }

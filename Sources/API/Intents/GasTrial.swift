@@ -70,13 +70,18 @@ public struct GasTrial: Sendable {
             GasSchedule.signature
             + UInt64(TransactionSignature.encodedByteCount) * GasSchedule.transactionByte
         let gas = used.addingClamping(count * signature)
-        let hasContract = actions.contains { if case .contract = $0 { true } else { false } }
-        return gas.addingClamping(gas / 4).addingClamping(hasContract ? spareForContracts : 0)
+        let varies = actions.contains { action in
+            if case .committee = action { return true }
+            if case .contract = action { return true }
+            return false
+        }
+        return gas.addingClamping(gas / 4).addingClamping(varies ? spare : 0)
     }
 
     /// What others do meanwhile can lead a contract another way. This is twice what a new entry
-    /// changes: itself, the contract's usage, and two balances for the deposit.
-    private static let spareForContracts = 8 * GasSchedule.Contract.changedRecord
+    /// changes: itself, the contract's usage, and two balances for the deposit. It also covers
+    /// the votes that other members add to a motion.
+    private static let spare = 8 * GasSchedule.Contract.changedRecord
 }
 
 extension UInt64 {

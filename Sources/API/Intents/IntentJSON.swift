@@ -35,7 +35,11 @@ public struct IntentJSON: Codable, Sendable {
 /// As many actions as one transaction may have.
 public struct ActionList: SelfDescribing, Codable, Sendable {
     public static func schema(in book: SchemaBook) -> AnyJSON {
-        let action = book.schema(ofWritten: ActionJSON.self, omissible: Set(AnyJSON.usual.keys))
+        let specific = AnyJSON.defaults.flatMap { type, fields in
+            fields.keys.map { "\(type).\($0)" }
+        }
+        let action = book.schema(
+            ofWritten: ActionJSON.self, omissible: Set(specific + AnyJSON.usual.keys))
         return [
             "type": "array", "items": action, "minItems": 1,
             "maxItems": .number(Decimal(Limits.transactionActionsMax)),
@@ -197,6 +201,12 @@ extension AnyJSON {
         "payments": [], "arguments": "",
     ]
 
+    /// The same by action type. Content hashes have no default: they say what the signer reviewed.
+    fileprivate static let defaults: [String: [String: AnyJSON]] = [
+        "openMotion": ["expires": .number(Decimal(Motion.defaultLifetime))],
+        "appointCommittee": ["term": 0], "electCommittee": ["term": 0],
+    ]
+
     private static let estimates = [
         (offset: "startAfterMs", names: ["start", "startMs", "cliff", "cliffMs", "end", "endMs"]),
         (offset: "afterMs", names: ["time", "timeMs"]), (offset: "tranches", names: ["amount"]),
@@ -206,7 +216,9 @@ extension AnyJSON {
     var completed: AnyJSON {
         switch self {
         case .object(let fields):
-            .object(AnyJSON.usual.merging(fields.mapValues(\.completed)) { $1 })
+            .object(
+                AnyJSON.usual.merging(AnyJSON.defaults[fields["type"]?.plain ?? ""] ?? [:]) { $1 }
+                    .merging(fields.mapValues(\.completed)) { $1 })
         case .list(let items): .list(items.map(\.completed))
         case .null, .boolean, .number, .text: self
         }

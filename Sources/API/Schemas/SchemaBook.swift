@@ -4,7 +4,8 @@
 public final class SchemaBook {
     /// The schemas that have names, to which others refer.
     private(set) var components: [String: AnyJSON] = [:]
-    /// While the book describes a request: the fields that a client may leave out.
+    /// While the book describes a request: the fields that a client may leave out, as `field`
+    /// or `type.field`.
     fileprivate var omissible: Set<String>?
 
     var describesRequest: Bool { omissible != nil }
@@ -117,7 +118,9 @@ final class FieldReader: Decoder {
         guard let book else { return }
         properties[name] = book.schema(of: type)
         let isRequired =
-            book.omissible.map { !isOptional && !$0.contains(name) }
+            book.omissible.map {
+                !isOptional && $0.isDisjoint(with: [name, "\(form ?? "").\(name)"])
+            }
             ?? (!isOptional || type is any AlwaysSent.Type)
         if isRequired { required.append(name) }
     }

@@ -58,10 +58,12 @@ extension Handlers {
 extension Action {
     fileprivate var mayRunContracts: Bool {
         switch self {
-        case .contract, .submitProposal, .proposeWithDocuments, .executeProposal: true
+        case .contract, .submitProposal, .proposeWithDocuments, .executeProposal,
+            .committee(.execute):
+            true
         case .community(let action): action.submission != nil
         case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
-            .claimStream, .representation, .signPetition, .token, .account, .misplaced:
+            .claimStream, .representation, .signPetition, .token, .account, .committee, .misplaced:
             false
         }
     }

@@ -22,6 +22,9 @@ extension Handlers {
         table.answer(Routes.keyAccounts) { request, context in
             try await keyAccounts(request.query, context)
         }
+        table.answer(Routes.formerKeys) { request, context in
+            try await formerKeys(of: address(in: context), request.query)
+        }
         table.answer(Routes.treasury) { _, _ in
             let state = await node.state()
             return TreasuryJSON(

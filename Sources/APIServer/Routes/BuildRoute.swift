@@ -11,20 +11,26 @@ import Texts
 extension Handlers {
     func addBuildRoute(to table: inout RouteTable) {
         table.answer(Routes.build) { request, context in
-            let body = try await request.collectBody(
-                limit: TransactionIntent.bytesMax, within: bodyTime, context)
-            WorkMeter.charge(body.readableBytes, .parsedJSONByte)
-            do throws(IntentProblem) {
-                let intent = try TransactionIntent(reading: Array(buffer: body), node.chain)
-                return await build(intent)
-            } catch {
-                throw Problem(
-                    .malformedIntent,
-                    error.place.isEmpty ? error.detail : "\(error.place): \(error.detail)",
-                    hint: "Actions have the same format as in /v1/txs. See the manual for an "
-                        + "example.",
-                    details: ["place": error.place])
-            }
+            await build(try await readIntent(request, context, TransactionIntent.init))
+        }
+    }
+
+    func readIntent<Intent>(
+        _ request: Request, _ context: APIContext,
+        _ read: ([UInt8], ChainDescription) throws(IntentProblem) -> Intent
+    ) async throws -> Intent {
+        let body = try await request.collectBody(
+            limit: TransactionIntent.bytesMax, within: bodyTime, context)
+        WorkMeter.charge(body.readableBytes, .parsedJSONByte)
+        do throws(IntentProblem) {
+            return try read(Array(buffer: body), node.chain)
+        } catch {
+            throw Problem(
+                .malformedIntent,
+                error.place.isEmpty ? error.detail : "\(error.place): \(error.detail)",
+                hint: "Actions have the same format as in /v1/txs. See the manual for an "
+                    + "example.",
+                details: ["place": error.place])
         }
     }
 
@@ -85,7 +91,10 @@ extension Handlers {
         })
         sentences.symbol = { Queries.asset($0, over: state)?.symbol }
         sentences.prefix = node.chain.addressPrefix
-        let actions = transaction.actions.map { ActionJSON($0, node.chain) }.ofContracts
+        let motions = ReviewedMotion.all(in: transaction.actions, over: state).map(\.content)
+        for content in motions { sentences.add(content, node.chain) }
+        let actions = (transaction.actions + motions.flatMap(\.actions))
+            .map { ActionJSON($0, node.chain) }.ofContracts
         for case .callContract(let contract, _, _, _, _, _) in actions {
             let address = try? Address(text: contract.text, prefix: node.chain.addressPrefix)
             sentences.presentCode[contract] = address.flatMap {

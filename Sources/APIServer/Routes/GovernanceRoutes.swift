@@ -16,8 +16,15 @@ extension Handlers {
         table.answer(Routes.openingDelay) { request, _ in try await openingDelay(request) }
         table.answer(Routes.proposals) { request, _ in try await proposals(request) }
         table.answer(Routes.proposal) { _, context in
-            let view = try proposal(context, over: await node.state())
-            return ProposalJSON(view, node.chain, await dates(), hasBody: true)
+            let state = await node.state()
+            let view = try proposal(context, over: state)
+            var json = ProposalJSON(view, node.chain, await dates(), hasBody: true)
+            json.election?.minimumDeposit = view.minimumCandidateDeposit(over: state)
+            for (index, candidate) in (view.candidates?.candidates ?? []).enumerated() {
+                json.election?.candidates[index].profile = PublicProfileJSON(
+                    Queries.profile(of: candidate.account, over: state))
+            }
+            return json
         }
         table.answer(Routes.votes) { request, context in
             try await ballots(request, context)
@@ -151,9 +158,11 @@ extension Handlers {
         }
         let dates = await dates()
         let items = found.map { view in
-            ProposalJSON(
+            var json = ProposalJSON(
                 node.archive.restore(view), node.chain, dates, hasBody: false,
                 mine: voter.flatMap { weight(of: $0, on: view.proposal.id, over: state) })
+            json.election?.minimumDeposit = view.minimumCandidateDeposit(over: state)
+            return json
         }
         return Page(items: items, next: next?.description)
     }
@@ -180,7 +189,8 @@ extension Handlers {
         let size = try query.pageSize()
         let after = try address("cursor", in: query)
         let state = await node.state()
-        let id = try proposal(context, over: state).proposal.id
+        let view = try proposal(context, over: state)
+        let id = view.proposal.id
         let (found, next) = readPage(of: size, after: after, by: \.voter) {
             // Ballots move from the state to the archive in the order of their addresses.
             let archived = node.archive.ballots(id, $0, $1)
@@ -190,7 +200,16 @@ extension Handlers {
                     over: state)
         }
         return Page(
-            items: found.map { BallotJSON($0.voter, $0.ballot, node.chain) },
+            items: found.map {
+                BallotJSON($0.voter, $0.ballot, among: view.candidates, node.chain)
+            },
             next: next?.text(prefix: node.chain.addressPrefix))
+    }
+}
+
+extension ProposalView {
+    fileprivate func minimumCandidateDeposit(over state: some StateReader) -> Amount? {
+        guard let candidates, proposal.status == .draft else { return nil }
+        return candidates.minimumDeposit(base: Queries.parameters(over: state).depositBase)
     }
 }

@@ -45,6 +45,10 @@ extension Handlers {
         if let name = Self.moduleNames[account] {
             return LabelJSON(address, kind: "module", name: name)
         }
+        if let committee = CommitteeQueries.committee(account, over: reader)?.committee {
+            let kind = committee.isElected ? "electedCommittee" : "committee"
+            return LabelJSON(address, kind: kind, name: committee.name)
+        }
         let name = Queries.profile(of: account, over: reader).name
         guard name.isEmpty else { return LabelJSON(address, kind: "profile", name: name) }
         if let validator = Queries.validator(operator: account, over: reader) {

@@ -28,9 +28,14 @@ extension Handlers {
     {
         let view = GovernanceQueries.weight(
             of: account, on: id, over: state, archived: node.archive.ballot)
-        return view.map {
-            var weight = WeightJSON($0, node.chain)
-            weight.cappedPower = GovernanceQueries.cappedPower($0, on: id, over: state)
+        return view.map { view in
+            // Read only in elections, because the proofs of earlier releases lack the list.
+            let isAllocated = (view.parts.map(\.ballot) + [view.ballot]).contains {
+                $0?.allocation != nil
+            }
+            let candidates = isAllocated ? CommitteeQueries.candidates(of: id, over: state) : nil
+            var weight = WeightJSON(view, among: candidates, node.chain)
+            weight.cappedPower = GovernanceQueries.cappedPower(view, on: id, over: state)
             return weight
         }
     }

@@ -46,6 +46,9 @@ extension Handlers {
         if Queries.contract(account, over: state) != nil {
             found.append(FoundJSON(type: "contract", id: id, title: "Contract"))
         }
+        if let view = CommitteeQueries.committee(account, over: state) {
+            found.append(FoundJSON(view, node.chain))
+        }
         return found + [FoundJSON(type: "account", id: id, title: "Account")]
     }
 
@@ -59,6 +62,9 @@ extension Handlers {
         if number > 0, ProposalID(number) <= GovernanceQueries.lastProposal(over: state) {
             let title = node.archive.title(of: ProposalID(number), over: state)
             found.append(FoundJSON(type: "proposal", id: id, title: title ?? "Proposal \(id)"))
+        }
+        if State(over: state).contains(.committees(.motion(MotionID(number)))) {
+            found.append(FoundJSON(type: "motion", id: id, title: "Motion \(id)"))
         }
         if Epoch(number) <= Queries.epoch(over: state) {
             found.append(FoundJSON(type: "epoch", id: id, title: "Epoch \(id)"))
@@ -88,5 +94,13 @@ extension Handlers {
         guard let record = Queries.validator(key: key, over: state) else { return [] }
         let id = record.operatorAddress.text(prefix: node.chain.addressPrefix)
         return [FoundJSON(type: "validator", id: id, title: record.moniker)]
+    }
+}
+
+extension FoundJSON {
+    init(_ view: CommitteeView, _ chain: ChainDescription) {
+        self.init(
+            type: "committee", id: chain.text(view.address).text,
+            title: view.committee.name + (view.committee.isElected ? "" : " (self-declared)"))
     }
 }

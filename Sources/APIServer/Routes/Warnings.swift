@@ -11,14 +11,30 @@ extension Handlers {
     /// Nil where there is nothing.
     func warnings(about transaction: Transaction, _ answer: SimulationAnswer) async -> [String]? {
         let state = await node.state()
-        let early = await earlyVote(among: answer.simulation?.proposals ?? [], over: state)
+        let ofActions = await warnings(
+            about: transaction.actions,
+            motions: ReviewedMotion.all(in: transaction.actions, over: state),
+            proposals: answer.simulation?.proposals ?? [])
         let all =
             changes(passedOverBy: transaction, await dates(), over: state)
-            + contracts(paidBy: transaction, over: state)
-            + accountsWithoutFees(in: transaction, over: state)
-            + rankedConditions(in: transaction, over: state)
-            + longDiscussions(in: transaction, over: state) + early
+            + committees(frozenBy: transaction, over: state) + ofActions
         return all.isEmpty ? nil : all
+    }
+
+    /// A motion's actions get the same warnings as a transaction's own.
+    func warnings(about own: [Action], motions: [ReviewedMotion], proposals: [ProposalView]) async
+        -> [String]
+    {
+        let state = await node.state()
+        let actions = own + motions.flatMap(\.content.actions)
+        let paid = recipients(in: actions)
+        return [
+            motions.flatMap { $0.warnings(over: state) }, unanimousCommittees(in: actions),
+            contracts(among: paid, over: state), frozenCommittees(among: paid, over: state),
+            accountsWithoutFees(in: actions, over: state),
+            rankedConditions(in: actions, over: state), longDiscussions(in: actions, over: state),
+            await earlyVote(among: proposals, over: state),
+        ].flatMap(\.self)
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.
@@ -52,10 +68,10 @@ extension Handlers {
         return []
     }
 
-    private func rankedConditions(in transaction: Transaction, over state: some StateReader)
+    private func rankedConditions(in actions: [Action], over state: some StateReader)
         -> [String]
     {
-        transaction.actions.compactMap(\.proposalDraft).flatMap(\.conditions).compactMap {
+        actions.compactMap(\.proposalDraft).flatMap(\.conditions).compactMap {
             guard case .executed(let id) = $0,
                 GovernanceQueries.proposal(id, over: state)?.content?.options.isEmpty == false
             else { return nil }
@@ -63,10 +79,10 @@ extension Handlers {
         }
     }
 
-    private func longDiscussions(in transaction: Transaction, over state: some StateReader)
+    private func longDiscussions(in actions: [Action], over state: some StateReader)
         -> [String]
     {
-        transaction.actions.compactMap {
+        actions.compactMap {
             guard case .community(.propose(_, let discussion)) = $0,
                 discussion > Queries.parameters(over: state).warmUp
             else { return nil }
@@ -76,11 +92,11 @@ extension Handlers {
     }
 
     /// Funds in a stream cannot pay the fee of the transaction that uses them.
-    private func accountsWithoutFees(in transaction: Transaction, over state: some StateReader)
+    private func accountsWithoutFees(in actions: [Action], over state: some StateReader)
         -> [String]
     {
         var users: Set<Address> = []
-        let decisions = transaction.actions.compactMap(\.proposalDraft).flatMap(\.decisions)
+        let decisions = actions.compactMap(\.proposalDraft).flatMap(\.decisions)
         for case .community(let decision) in decisions {
             switch decision {
             case .budget(let manager, _, _, _), .grant(_, let manager, _, _): users.insert(manager)
@@ -88,32 +104,36 @@ extension Handlers {
             case .describe: break
             }
         }
+        // A committee's members pay its fees.
+        users = users.filter { CommitteeQueries.committee($0, over: state) == nil }
         return users.sorted().filter { Queries.balance(of: $0, over: state) == .zero }.map {
             "\($0.text(prefix: node.chain.addressPrefix)) has no tokens for fees. It will need "
                 + "a small balance or a fee payer to use the stream."
         }
     }
 
-    /// Names each contract that a transaction, or what it proposes, would pay without a call.
-    private func contracts(
-        paidBy transaction: Transaction, over state: some StateReader
-    ) -> [String] {
+    /// Whom the actions, or what they propose, would pay without a contract call.
+    private func recipients(in actions: [Action]) -> [Address] {
         var paid: Set<Address> = []
-        for case .transfer(let recipient, _, _) in transaction.actions { paid.insert(recipient) }
-        for case .token(.mint(_, _, let recipient)) in transaction.actions {
+        for case .transfer(let recipient, _, _) in actions { paid.insert(recipient) }
+        for case .token(.mint(_, _, let recipient)) in actions {
             paid.insert(recipient)
         }
-        for case .community(.payFromStream(_, let recipient, _, _)) in transaction.actions {
+        for case .community(.payFromStream(_, let recipient, _, _)) in actions {
             paid.insert(recipient)
         }
-        for draft in transaction.actions.compactMap(\.proposalDraft) {
+        for draft in actions.compactMap(\.proposalDraft) {
             for case .mint(let mint) in draft.decisions { paid.insert(mint.recipient) }
             for case .stream(let stream) in draft.decisions { paid.insert(stream.recipient) }
             for case .spend(let spend) in draft.decisions {
                 paid.formUnion(spend.payments.map(\.recipient))
             }
         }
-        return paid.sorted().filter { Queries.contract($0, over: state) != nil }.map {
+        return paid.sorted()
+    }
+
+    private func contracts(among recipients: [Address], over state: some StateReader) -> [String] {
+        recipients.filter { Queries.contract($0, over: state) != nil }.map {
             "\($0.text(prefix: node.chain.addressPrefix)) is a smart contract. Tokens sent to a "
                 + "contract directly are usually lost: attach the payment to a call instead."
         }

@@ -29,13 +29,15 @@ struct ArchiveAudit<Disk: Tables> {
     /// Set when a trusted peer has ballots. If they do not fit, the record is fetched again.
     var hasTrustedBallots = false
     private let archive: GovernanceArchive<Disk>
+    /// The receipt with its candidates, which a fetched election must match too.
+    private let election: ProposalView?
     private var parts: [ArchivePart]
     private var progress = Progress()
     private var record: ArchivedProposal?
     private var id: ProposalID { proposal.id }
 
-    init(_ proposal: Proposal, in archive: GovernanceArchive<Disk>) {
-        (self.proposal, self.archive) = (proposal, archive)
+    init(_ proposal: Proposal, election: ProposalView?, in archive: GovernanceArchive<Disk>) {
+        (self.proposal, self.election, self.archive) = (proposal, election, archive)
         let stored = proposal.isReceipt ? archive.inventory(of: proposal.id) : nil
         inventory = stored ?? ArchiveInventory(proposal)
         record = archive.proposal(proposal.id).flatMap { $0.matches(proposal) ? $0 : nil }
@@ -186,7 +188,9 @@ struct ArchiveAudit<Disk: Tables> {
     }
 
     private mutating func acceptRecord(_ bytes: [UInt8]) -> Bool {
-        guard var fetched = try? ArchivedProposal(decoding: bytes), fetched.matches(proposal) else {
+        guard var fetched = try? ArchivedProposal(decoding: bytes), fetched.matches(proposal),
+            election.map({ fetched.restoring($0) != nil }) ?? true
+        else {
             return false
         }
         fetched.status = ArchiveStatus(unverified: [.timeline, .effects])

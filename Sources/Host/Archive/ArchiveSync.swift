@@ -169,7 +169,9 @@ public struct ArchiveSync<Disk: Tables> {
                 let proposal: Proposal = State(over: state).read(.proposal(cursor)),
                 proposal.isReceipt || !followed.contains(cursor)
             else { continue }
-            return ArchiveAudit(proposal, in: archive)
+            let election =
+                proposal.isElection ? GovernanceQueries.proposal(cursor, over: state) : nil
+            return ArchiveAudit(proposal, election: election, in: archive)
         }
         return nil
     }

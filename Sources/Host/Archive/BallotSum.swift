@@ -12,17 +12,21 @@ struct BallotSum {
     private var power: UInt128 = 0
     private var tally = BallotAmounts.zero
     private var matrix: PairwiseMatrix?
+    private var election: ElectionTally?
 
     init(of vote: ProposalVote) {
         self.vote = vote
         matrix = vote.ranked.map { PairwiseMatrix(size: $0.matrix.size) }
+        election = vote.election.map {
+            ElectionTally(seats: $0.seats, threshold: $0.threshold, votes: $0.votes.map { _ in 0 })
+        }
     }
 
     var isFinished: Bool { count == vote.ballots }
 
     /// A ranked vote's yes and no are those of one option, so its matrix is compared instead.
     var addsUp: Bool {
-        guard let matrix else { return tally == vote.tally }
+        guard let matrix else { return tally == vote.tally && election == vote.election }
         return matrix == vote.ranked?.matrix && tally.abstain == vote.tally.abstain
             && tally.veto == vote.tally.veto
     }
@@ -33,7 +37,8 @@ struct BallotSum {
         power += own
         guard !isFinished, power <= vote.totalPower, ballot.amounts.cast <= own,
             last?.bytes.lexicographicallyPrecedes(voter.bytes) ?? true,
-            ballot.ranking.map({ $0.ranks.count == matrix?.size }) ?? true
+            ballot.ranking.map({ $0.ranks.count == matrix?.size }) ?? true,
+            hasValidAllocation(ballot)
         else { return false }
         (last, count) = (voter, count + 1)
         // The total power bounds every sum.
@@ -41,6 +46,14 @@ struct BallotSum {
             tally[keyPath: option] += ballot.amounts[keyPath: option]
         }
         if let ranking = ballot.ranking { matrix?.add(ballot.power, along: ranking) }
+        if let allocation = ballot.allocation { election?.add(ballot.power, by: allocation) }
         return true
+    }
+
+    /// In an election, a ballot has Yes power only through an allocation of all its power.
+    private func hasValidAllocation(_ ballot: Ballot) -> Bool {
+        guard let election else { return ballot.allocation == nil }
+        guard let allocation = ballot.allocation else { return ballot.amounts.yes == 0 }
+        return allocation.fits(election) && ballot.amounts.yes == ballot.power
     }
 }

@@ -1,0 +1,68 @@
+import API
+import Chain
+import Cryptography
+import HummingbirdCore
+import Ledger
+import StateTree
+
+extension Handlers {
+    func addMotionDryRunRoutes(to table: inout RouteTable) {
+        table.answer(Routes.motionDryRun) { request, context in
+            let executor = try address("executor", in: request.query)
+            let (status, state) = (await node.status(), await node.state())
+            let record = try motion(context, after: status, over: state).motion
+            let reviewed = CommitteeQueries.content(of: record.id, over: state).map {
+                ReviewedMotion(id: record.id, content: $0)
+            }
+            let facts = MotionFactsJSON(
+                contentHash: record.contentHash, deposit: record.deposit,
+                duplicates: reviewed?.duplicates(over: state).map(\.id) ?? [])
+            let simulation = await dryRun(reviewed) { block, state in
+                try Ledger.dryRun(
+                    record.id, executor: executor, gasLimit: block.gasLimit, context: block,
+                    over: state)
+            }
+            return Joined(facts, simulation)
+        }
+        table.answer(Routes.motionDraftDryRun) { request, context in
+            let (content, executor) = try await readIntent(request, context, MotionDraftJSON.read)
+            let (reviewed, state) = (ReviewedMotion(id: nil, content: content), await node.state())
+            let facts = MotionFactsJSON(
+                contentHash: content.hash,
+                deposit: Queries.parameters(over: state).deposit(for: content),
+                duplicates: reviewed.duplicates(over: state).map(\.id))
+            let simulation = await dryRun(reviewed) { block, state in
+                try Ledger.dryRun(
+                    content, executor: executor, gasLimit: block.gasLimit, context: block,
+                    over: state)
+            }
+            return Joined(facts, simulation)
+        }
+    }
+
+    /// - Parameter motion: nil once it has ended, which `run` reports.
+    private func dryRun(
+        _ motion: ReviewedMotion?,
+        _ run: (BlockContext, any StateReader & Sendable) throws -> MotionDryRun
+    ) async -> SimulationJSON {
+        let (outcome, _) = await inTurn {
+            () -> ((run: MotionDryRun?, failure: Reason?), gas: UInt64) in
+            if let refusal = node.refusal() { return ((nil, refusal.reason), 0) }
+            let (status, state) = (await node.status(), await node.state())
+            let now = status.timestamp.advanced(by: status.finalityAge)
+            let block = BlockContext(after: status, at: now, over: state)
+            do {
+                let done = try run(block, state)
+                return ((done, done.failure?.reason), done.gasUsed)
+            } catch {
+                node.onViolation(BrokenInvariant(error), .simulation)
+                return ((nil, BrokenInvariant.refusal.reason), block.gasLimit)
+            }
+        }
+        var json = SimulationJSON(outcome.run, failure: outcome.failure, node.chain, await dates())
+        let all = await warnings(
+            about: [], motions: motion.map { [$0] } ?? [], proposals: outcome.run?.proposals ?? [])
+        json.warnings = all.isEmpty ? nil : all
+        return json
+    }
+}
