@@ -95,7 +95,7 @@ extension Sentences {
             Nominations for election {proposal} have closed.
             - Candidates can claim their deposits once the election has ended.
         election.candidates_locked
-            Nominations for election {proposal} close soon, so nobody can withdraw or be displaced.
+            The candidate list of election {proposal} is full, or its nominations close soon.
             - Candidates can claim their deposits once the election has ended.
         election.deposit_too_low
             Your total deposit as a candidate must be at least {minimum}.

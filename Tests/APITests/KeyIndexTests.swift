@@ -37,6 +37,30 @@ struct KeyIndexTests {
         }
     }
 
+    @Test func `multisigs with a replaced key are found, the first key without history`()
+        async throws
+    {
+        let (alice, laptop, phone) = (FakeChain.alice, Person(60), Person(61))
+        for person in [alice, laptop, phone] {
+            let keys = [person, FakeChain.bob].map { AccountKey.ed25519($0.key) }.sorted()
+            let signers = SignerSet(keys: keys.map { .init(key: $0) }, threshold: 2)
+            try await chain.run([.account(.create(Custody(signers)))], from: FakeChain.bob)
+        }
+        try await withServer(chain) { client throws in
+            func keys() async throws -> Set<String> {
+                let page = try await client.get("/v1/accounts/\(alice.text)/former-keys")
+                return Set(page.items.flatMap { $0["keys"] as? [String] ?? [] })
+            }
+            #expect(try await keys() == [])
+            rotateAlice(from: alice, to: laptop, sequence: 0)
+            #expect(try await keys() == [alice.key.hex])
+            rotateAlice(from: laptop, to: phone, sequence: 1)
+            #expect(try await keys() == [alice.key.hex, laptop.key.hex])
+            chain.prune(below: chain.makeBlock().height.value)
+            #expect(try await keys() == [alice.key.hex])
+        }
+    }
+
     @Test func `path parameters may be percent-encoded`() async throws {
         let laptop = Person(60)
         rotateAlice(from: FakeChain.alice, to: laptop, sequence: 0)

@@ -180,6 +180,8 @@ struct KindRoutesTests {
                 lifetime: 2)),
         .community(.vesting(VestingPlan(recipient: to, amount: Amount(1), over: 1))),
         .community(.describe(PublicProfile())),
+        .committee(.appoint(Appointment(name: "a", roster: Roster([to], threshold: 1)))),
+        .committee(.elect(ElectionPlan(name: "a", seats: 1, threshold: 1))),
     ]
 
     @Test func `the kinds have fields, bounds, groups and tracks`() async throws {

@@ -174,7 +174,8 @@ extension ActionSentences {
         case .withdrawMotion(let id): "Withdraw motion \(id)."
         case .stand(let id, let deposit):
             "Stand in election \(id) with a total deposit of \(native(deposit)). You can lose "
-                + "a fifth of it if you miss the minimum share of the votes."
+                + "a fifth of it if you miss the minimum share of the votes, or if voters reject "
+                + "a full list of candidates."
         case .withdrawCandidacy(let id): "Withdraw your candidacy in election \(id)."
         case .castAllocation(let id, let hash, let candidates, let shares, let reason):
             "Vote for \(list(shares)) in election \(id)\(ballotDetails(reason, hash)) "

@@ -136,9 +136,13 @@ public struct BodyDescription: Sendable {
         }
     }
 
-    init<Body: Codable & Sendable>(_ body: Body.Type, summary: String) {
+    init<Body: Codable & Sendable>(_ body: Body.Type, summary: String, isAlsoBinary: Bool = false) {
         self.summary = summary
-        content = { ["application/json": ["schema": $0.schema(of: body)]] }
+        content = { book in
+            var forms = isAlsoBinary ? Self(summary: summary, isAlsoText: false).content(book) : [:]
+            forms["application/json"] = ["schema": book.schema(of: body)]
+            return forms
+        }
     }
 }
 

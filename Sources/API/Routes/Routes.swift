@@ -237,7 +237,10 @@ public enum Routes {
         ], problems: [.motionNotFound])
     public static let motionDraftDryRun = Route<MotionDryRunJSON>(
         "/v1/motions/dry-run", "Simulate a motion before opening it.",
-        body: BodyDescription(MotionDraftJSON.self, summary: "The motion and its executor."),
+        [.text("executor", "The executing member; required with a BCS body.", format: "address")],
+        body: BodyDescription(
+            MotionDraftJSON.self, summary: "The motion and its executor, or its content in BCS.",
+            isAlsoBinary: true),
         problems: [.malformedIntent, .tooLarge])
 
     // MARK: Contracts

@@ -1,8 +1,11 @@
 import API
 import Chain
+import Codec
 import Cryptography
+import HTTPTypes
 import HummingbirdCore
 import Ledger
+import NIOCore
 import StateTree
 
 extension Handlers {
@@ -25,7 +28,7 @@ extension Handlers {
             return Joined(facts, simulation)
         }
         table.answer(Routes.motionDraftDryRun) { request, context in
-            let (content, executor) = try await readIntent(request, context, MotionDraftJSON.read)
+            let (content, executor) = try await readDraft(request, context)
             let (reviewed, state) = (ReviewedMotion(id: nil, content: content), await node.state())
             let facts = MotionFactsJSON(
                 contentHash: content.hash,
@@ -37,6 +40,29 @@ extension Handlers {
                     over: state)
             }
             return Joined(facts, simulation)
+        }
+    }
+
+    private func readDraft(_ request: Request, _ context: APIContext) async throws -> (
+        content: MotionContent, executor: Address
+    ) {
+        let executor = try address("executor", in: request.query)
+        let isBinary = request.headers[.contentType]?.lowercased() == "application/octet-stream"
+        guard isBinary == (executor != nil) else {
+            throw Problem.badParameter(
+                "executor", "Pass executor in the query for a BCS body, and in the body for JSON.")
+        }
+        guard let executor else {
+            return try await readIntent(request, context, MotionDraftJSON.read)
+        }
+        let body = try await request.collectBody(
+            limit: Limits.transactionBytesMax, within: bodyTime, context)
+        do {
+            return (try MotionContent(decoding: Array(buffer: body)), executor)
+        } catch {
+            var problem = Problem(malformed: "a motion's content", .malformedIntent, error)
+            problem.hint = "Send its committee, title and actions in the canonical encoding (BCS)."
+            throw problem
         }
     }
 

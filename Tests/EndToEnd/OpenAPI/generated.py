@@ -21,6 +21,8 @@ import httpx
 NODE = os.environ["ALTHING_NODE"]
 ACCOUNT, CONTRACT, TRANSACTION, ATTACHMENT = sys.argv[1:]
 MANUAL = Path(__file__).resolve().parents[3] / "Sources/API/API.docc/HTTPInterface.md"
+COMMITTEE = httpx.get(f"{NODE}/v1/committees").json()["items"][0]["address"]
+OWNERS = {"contracts": CONTRACT, "committees": COMMITTEE}
 # The chain has no such records, so these exercise the typed errors.
 NOT_FOUND = {"/v1/accounts/{address}/invitations/{key}", "/v1/staking/escrows/{id}"}
 
@@ -82,6 +84,8 @@ def write(document: Any) -> str:
     signed = bytes.fromhex(TRANSACTION)
     transfer = models.WrittenActionTransfer(type_="transfer", to=CONTRACT, amount="1000000")
     call("post_txs_build", body=models.Intent(sender=ACCOUNT, actions=[transfer]))
+    draft = models.MotionDraft(committee=COMMITTEE, title="a", actions=[transfer], executor=ACCOUNT)
+    assert call("post_motions_dry_run", body=draft).code == "ok"
     assert call("post_txs_simulate", body=File(BytesIO(signed))).code == "ok"
     final = call("post_txs", body=File(BytesIO(signed)), wait=models.PostTxsWait.FINAL)
     assert isinstance(final.actions[0], models.ActionTransfer), final
@@ -97,7 +101,7 @@ def write(document: Any) -> str:
 
 
 def read(route: str, operation: dict, samples: dict[str, object]) -> None:
-    samples = samples | {"address": CONTRACT if route.startswith("/v1/contracts") else ACCOUNT}
+    samples = samples | {"address": OWNERS.get(route.removeprefix("/v1/").split("/")[0], ACCOUNT)}
     path = [samples[name] for name in re.findall(r"{(\w+)}", route)]
     parameters = {parameter["name"] for parameter in operation.get("parameters", [])}
     name, options = module_name(operation), {"q": "1"} if "q" in parameters else {}

@@ -15,6 +15,8 @@ ACCOUNT, CONTRACT = sys.argv[1:]
 # Lists that gain items at the front with every block or epoch.
 GROWING = {"/v1/blocks", "/v1/validators/{id}/uptime"}
 PAGES_MAX = 30
+COMMITTEE = api.get(NODE, "committees")["items"][0]["address"]
+OWNERS = {"contracts": CONTRACT, "committees": COMMITTEE}
 
 
 def get(path, **query):
@@ -25,7 +27,7 @@ def values(route, parameter):
     """None leaves a filter out."""
     name = parameter["name"]
     if parameter["in"] == "path":
-        owner = CONTRACT if route.startswith("/v1/contracts") else ACCOUNT
+        owner = OWNERS.get(route.split("/")[2], ACCOUNT)
         numbers = {"asset": [0, 1], "id": [1, 2], "table": [0, 1]}
         return {"address": [owner], "key": ["00" * 32], **numbers}[name]
     samples = {
@@ -35,6 +37,7 @@ def values(route, parameter):
         "contract": [CONTRACT],
         "from": [2],
         "height": [0, 5],
+        "member": [ACCOUNT],
         "recipient": [stream["recipient"] for stream in get("/v1/streams")["items"]],
         "since": ["1"],
         "sinceMs": [get("/v1/blocks/3")["timeMs"]],

@@ -1,0 +1,77 @@
+import Chain
+import Cryptography
+import Ledger
+import Testing
+
+@testable import API
+
+@Suite(.timeLimit(.minutes(10)))
+struct ElectionRoutesTests {
+    private let chain = FakeChain()
+    private let (alice, bob, voter) = (FakeChain.alice, FakeChain.bob, FakeChain.validator)
+    private let (id, path) = (ProposalID(1), "/v1/gov/proposals/1")
+
+    /// Alice, Bob and the only voter stand for two seats, in this order.
+    init() async throws {
+        let parameters = chain.genesis.parameters
+        let draft = ProposalDraft(
+            title: "Board", body: "",
+            decisions: [.committee(.elect(ElectionPlan(name: "board", seats: 2, threshold: 2)))],
+            deposit: Amount(parameters.depositBase.value * parameters.row(.people).deposit))
+        try await chain.run([
+            .community(.propose(ProposalSubmission(draft), discussion: 60_000)),
+            .community(.setProfile(PublicProfile(name: "Alice", statement: "Thrift", link: ""))),
+        ])
+        for person in [alice, bob, voter] {
+            try await chain.run(
+                [.committee(.stand(id, deposit: parameters.depositBase))], from: person)
+        }
+    }
+
+    @Test func `candidates come with their profiles and a proof`() async throws {
+        chain.keepState()
+        try await withServer(chain) { client throws in
+            let answer = try await client.get(path + "?proof=1")
+            let election = try #require((answer.decoded() as ProposalJSON).election)
+            #expect(election.candidates.map(\.profile?.statement) == ["Thrift", "", ""])
+            #expect(election.minimumDeposit == chain.genesis.parameters.depositBase)
+            #expect(election.tally == nil && election.leaders.isEmpty)
+            #expect(answer.proves(.committees(.candidates(id))))
+        }
+    }
+
+    @Test func `ballots name candidates, a tie is disclosed, and winners are seated`() async throws
+    {
+        chain.makeBlock(afterSeconds: 60)
+        try await withServer(chain) { client throws in
+            let opened: ProposalJSON = try await client.get(path).decoded()
+            let cast = AllocationCast(
+                proposal: id, contentHash: opened.contentHash,
+                candidatesHash: try #require(opened.election?.candidatesHash),
+                shares: zip([voter, bob, alice], [4_000, 3_000, 3_000]).map {
+                    VoteShare($0.address, weight: $1)
+                })
+            try await chain.run([.committee(.castAllocation(cast))], from: voter)
+            let counted: ProposalJSON = try await client.get(path).decoded()
+            #expect(counted.election?.winners.map(\.text) == [voter.text, alice.text])
+            #expect(counted.election?.tied.map(\.text) == [alice.text, bob.text])
+            #expect(counted.election?.mandate?.votes == Amount(700_000_000))
+            for ballots in [
+                "\(path)/votes", "\(path)/votes/\(voter.text)", "/v1/accounts/\(voter.text)/votes",
+            ] {
+                #expect(try await client.get(ballots).text.contains(#""candidate":"\#(bob.text)""#))
+            }
+
+            for _ in 0..<3 { chain.makeBlock(afterSeconds: 300) }
+            let ended: ProposalJSON = try await client.get(path).decoded()
+            #expect(ended.election?.candidates.map(\.seated) == [true, false, true])
+            let board = try #require(ended.election?.committee?.text)
+            #expect(
+                try await client.get("/v1/search?q=board").items.first?["id"] as? String == board)
+            #expect(
+                try await client.get("/v1/labels?accounts=\(board)").text.contains(
+                    "electedCommittee"))
+            #expect(try await client.get(path + "/timeline").text.contains("candidates can claim"))
+        }
+    }
+}
