@@ -11,7 +11,9 @@ import Testing
 @Suite(.timeLimit(.minutes(10)))
 struct CommitteeRoutesTests {
     private let chain = FakeChain(kind: .main)
-    private let (alice, bob, carol) = (FakeChain.alice, FakeChain.bob, FakeChain.validator)
+    private let alice = FakeChain.alice
+    private let bob = FakeChain.bob
+    private let carol = FakeChain.validator
     private let crew: Address
     private var crewText: String { crew.text(prefix: "alth") }
     private var payroll: MotionContent { motion([pay(5)]) }
@@ -110,7 +112,7 @@ struct CommitteeRoutesTests {
             let description = ChainDescription(chain.genesis)
             #expect(try found.content(description) == payroll)
             found.actions = [ActionJSON(pay(6), description)]
-            #expect(throws: IntentProblem.self) { [found] in try found.content(description) }
+            #expect(throws: IntentProblem.self) { _ = try found.content(description) }
             let absent = try await client.get("/v1/motions/2?proof=1")
             #expect(absent.status == 404 && absent.proves(.committees(.motion(MotionID(2)))))
         }

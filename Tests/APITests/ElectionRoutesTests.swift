@@ -8,8 +8,11 @@ import Testing
 @Suite(.timeLimit(.minutes(10)))
 struct ElectionRoutesTests {
     private let chain = FakeChain()
-    private let (alice, bob, voter) = (FakeChain.alice, FakeChain.bob, FakeChain.validator)
-    private let (id, path) = (ProposalID(1), "/v1/gov/proposals/1")
+    private let alice = FakeChain.alice
+    private let bob = FakeChain.bob
+    private let voter = FakeChain.validator
+    private let id = ProposalID(1)
+    private let path = "/v1/gov/proposals/1"
 
     /// Alice, Bob and the only voter stand for two seats, in this order.
     init() async throws {
