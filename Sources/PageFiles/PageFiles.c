@@ -251,6 +251,9 @@ static const struct PageFile files[] = {
     {"js/components/comments.js", (const unsigned char[]){
 #embed "www/js/components/comments.js" suffix(, 0)
     }},
+    {"js/components/committees.js", (const unsigned char[]){
+#embed "www/js/components/committees.js" suffix(, 0)
+    }},
     {"js/components/content-editor.js", (const unsigned char[]){
 #embed "www/js/components/content-editor.js" suffix(, 0)
     }},
@@ -295,6 +298,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/markdown.js", (const unsigned char[]){
 #embed "www/js/components/markdown.js" suffix(, 0)
+    }},
+    {"js/components/motions.js", (const unsigned char[]){
+#embed "www/js/components/motions.js" suffix(, 0)
     }},
     {"js/components/nomination.js", (const unsigned char[]){
 #embed "www/js/components/nomination.js" suffix(, 0)
@@ -389,6 +395,12 @@ static const struct PageFile files[] = {
     {"js/screens/bulk.js", (const unsigned char[]){
 #embed "www/js/screens/bulk.js" suffix(, 0)
     }},
+    {"js/screens/committee.js", (const unsigned char[]){
+#embed "www/js/screens/committee.js" suffix(, 0)
+    }},
+    {"js/screens/committees.js", (const unsigned char[]){
+#embed "www/js/screens/committees.js" suffix(, 0)
+    }},
     {"js/screens/contracts.js", (const unsigned char[]){
 #embed "www/js/screens/contracts.js" suffix(, 0)
     }},
@@ -424,6 +436,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/missing.js", (const unsigned char[]){
 #embed "www/js/screens/missing.js" suffix(, 0)
+    }},
+    {"js/screens/motion.js", (const unsigned char[]){
+#embed "www/js/screens/motion.js" suffix(, 0)
     }},
     {"js/screens/network.js", (const unsigned char[]){
 #embed "www/js/screens/network.js" suffix(, 0)

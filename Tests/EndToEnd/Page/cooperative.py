@@ -115,6 +115,12 @@ class Cooperative(Cluster):
         self.send("token create gold 1000 --minter nora", "alice")
         pool = self.output("contract deploy pool gold-1 native --from alice -y -q")
         self.send(f"contract call {pool} add 0 --pay 500gold-1 --pay 500alt", "alice")
+        self.send("committee create crew --members alice,nora,paul --threshold 2", "nora")
+        listed = self.node.get("committees")["items"]
+        crew = self.values["crew"] = next(each["address"] for each in listed if not each["elected"])
+        self.names[crew] = "crew"
+        self.send(f"send {crew} 20alt", "nora")
+        self.send(f"send paul 5alt --as {crew}", "nora")
         self.send("stake undelegate v1 100alt", "alice")
         self.send("account recover paul --keys v4", "nora")
         self.send("tx build send paul 5alt --key nora --save payment.json", "board")

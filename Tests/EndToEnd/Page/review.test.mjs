@@ -61,13 +61,13 @@ function pages(transaction) {
   return {
     signing: signingPage(transaction),
     review: review.view({ state: {}, data: { deed, transaction, simulation, isWhole: true } }),
-    ...(actions[0].actions && { proposal: proposal.effect({ proposal: actions[0] }) }),
+    ...(actions[0].conditions && { proposal: proposal.effect({ proposal: actions[0] }) }),
   };
 }
 
 /** Fields that may be missing or rounded outside “All fields”. Dates are shown to the minute. */
 const secondary =
-  /(^|\.)(proof|contentHash|image|code|version|lane|length|exitEpoch|origin\.validator|(start|cliff|end|time|until|cliffAfter)Ms)$/;
+  /(^|\.)(proof|contentHash|candidatesHash|image|code|version|lane|length|exitEpoch|origin\.validator|(start|cliff|end|time|until|cliffAfter)Ms)$/;
 
 const flipped = (bytes, index) => bytes.with(index, bytes[index] ^ 1);
 

@@ -7,7 +7,8 @@ import { beginScreen, loadShown } from './client/labels.js';
 import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
-import { accounts, actAs, begin, chain, community, me, short } from './client/session.js';
+import { accounts, actAs, begin, chain, community, electedNames, me, nameOf, offeredMemberships,
+  refreshActiveAccount, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { bdi, button, caution, heading, icon, identicon, link, paragraph, paragraphs, trouble }
@@ -22,15 +23,15 @@ export const pages = {
   '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
-  ballots: [null, 'ballots'],
+  ballots: [null, 'ballots'], committees: ['committees', 'committee'], motions: [null, 'motion'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
   'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
   'delegates']) pages[name] = [name, name];
 
-const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher']
-  .map((id) => [id, document.getElementById(id)]));
+const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher',
+  'committees'].map((id) => [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
 let status;
@@ -116,7 +117,7 @@ async function open() {
   try {
     if (!hasSession) await begin();
     hasSession = true;
-    const module = await importScreen(name);
+    const [module] = await Promise.all([importScreen(name), refreshActiveAccount()]);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     if (own.isOpen()) schedule.reset();
     own.data = await own.module.load?.(own) ?? null;
@@ -194,20 +195,35 @@ function closeSwitcher() {
   places.switcher.querySelector('summary').focus();
 }
 
+/** @param {Record<string, any>} account or membership */
+const accountName = ({ name, member, elected }) => bdi(member && !elected ? `“${name}”` : name);
+
+/** Address fields suggest these. */
+function committeeOptions() {
+  const labels = new Map([
+    ...offeredMemberships().map(({ address, name }) => [address, `“${name}” (self-declared)`]),
+    ...[...electedNames].map(([address, name]) => [address, `${name} (elected committee)`])]);
+  return [...labels].map(([address, label]) => html`<option value="${address}">${label}</option>`);
+}
+
+const switcherEntry = (account) => html`<li><button type="button"
+  ?disabled="${visit.state.step === 'sending'}" aria-current="${account.id === me.id}"
+  @click="${() => switchAccount(account.id)}">${identicon(account.address)}<span>
+    <span class="hear">Switch to </span>${accountName(account)}
+    <span class="code soft">${short(account.address)}</span>
+    ${account.member && html`<br><span class="soft">Committee, as ${nameOf(account.member)}</span>`}
+  </span>${account.id === me.id && icon('check')}</button></li>`;
+
 const switcher = () => html`<summary><span class="hear">Active account: </span>${
-  identicon(me.address)}${bdi(me.name)}${icon('down')}</summary>
-  <ul>${accounts.map(({ id, name, address }) => html`<li><button type="button"
-    ?disabled="${visit.state.step === 'sending'}"
-    aria-current="${id === me.id}" @click="${() => switchAccount(id)}">${identicon(address)}<span>
-      <span class="hear">Switch to </span>${bdi(name)}
-      <span class="code soft">${short(address)}</span></span>${id === me.id && icon('check')}
-    </button></li>`)}
+  identicon(me.address)}${accountName(me)}${icon('down')}</summary>
+  <ul>${[...accounts, ...offeredMemberships()].map(switcherEntry)}
     <li>${link('wallet?new', 'Add a wallet')}${link('discover', 'Find my accounts')}</li></ul>`;
 
 function showFrame() {
   draw(places.brand, siteName());
   places.switcher.hidden = !me;
   draw(places.switcher, me && switcher());
+  draw(places.committees, committeeOptions());
   const age = Date.now() - contact.at;
   const isOld = contact.isLost && age > 5_000;
   if (status) {

@@ -68,5 +68,20 @@ export async function originalAccount(key) {
   };
 }
 
+/**
+ * The multisigs that still accept a key which this account has replaced.
+ * @param {Record<string, any>} account
+ * @returns {Promise<{address: string, keys: string[]}[] | null>} null if the node cannot tell
+ */
+export async function formerKeyUses({ address, authority }) {
+  const isOriginal = authority.type === 'unknown' || homes.get(authority.publicKey) === address;
+  if (authority.module || isOriginal) return [];
+  const page = get(`accounts/${address}/former-keys`, {}, { isOptional: true });
+  return page.then(
+    ({ items }) => items,
+    () => null,
+  );
+}
+
 /** @param {{kind: string, key: string}} session */
 export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });

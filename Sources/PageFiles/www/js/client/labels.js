@@ -3,7 +3,7 @@
 // Labels have no proofs. Anybody can declare any name, so a proof would not make a name more
 // trustworthy. A purpose is trusted more, so it must match the address that it labels.
 
-import { addressBytes, numberedAccount } from './address.js';
+import { addressBytes, electedAddress, numberedAccount } from './address.js';
 import { digest, hasCrypto, integer } from './bytes.js';
 import { capital } from './format.js';
 import { get } from './node.js';
@@ -29,7 +29,7 @@ export const MODULE_IDS = new Map([
   ['Collected fees', 5],
   ['Storage deposits', 8],
 ]);
-export const DECLARED_KINDS = ['profile', 'validator'];
+export const DECLARED_KINDS = ['profile', 'validator', 'committee'];
 export const STREAM_KINDS = ['budget', 'grant', 'vesting', 'stream'];
 const STREAM_MODULE = 6;
 const INVITATION_MODULE = 9;
@@ -107,7 +107,8 @@ async function isValid(label) {
 }
 
 /** @param {Label} label */
-function internalAddress({ kind, name, stream }) {
+async function internalAddress({ kind, name, stream }) {
+  if (kind === 'electedCommittee') return addressBytes(await electedAddress(name, 'any'));
   if (kind === 'module' && MODULE_IDS.has(name)) {
     return digest('alt.module.v1', integer(MODULE_IDS.get(name), 2));
   }

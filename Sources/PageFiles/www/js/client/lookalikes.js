@@ -70,7 +70,7 @@ export function nameKey(name) {
   return key.replace(/[\p{P}\p{S}\p{Lm}]/gu, '') || key;
 }
 
-const NUMBERED_KINDS = [...STREAM_KINDS, 'invitation'].map(nameKey);
+const NUMBERED_KINDS = [...STREAM_KINDS, 'invitation', 'committee'].map(nameKey);
 const RESERVED = [...MODULE_IDS.keys(), ...STREAM_KINDS.map((kind) => `This proposal’s ${kind}`)]
   .flatMap((name) => [name, `The ${name}`])
   .map(nameKey);

@@ -27,7 +27,7 @@ export const contact = { at: Date.now(), isLost: false, rateLimitedAt: -Infinity
 /** The total time that a request waits for the rate limit before it fails. */
 const RATE_LIMIT_WAIT_MAX_MS = 60_000;
 /** POST routes that change nothing. */
-const READ_ONLY_POSTS = /^(txs\/(simulate|status)|contracts\/\w+\/query)$/;
+const READ_ONLY_POSTS = /^(txs\/(simulate|status)|contracts\/\w+\/query|motions\/dry-run)$/;
 
 /**
  * Keeps clients that were refused together from retrying together.

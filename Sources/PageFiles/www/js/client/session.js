@@ -1,14 +1,14 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
-import { addressBytes, addressText } from './address.js';
+import { addressBytes, addressText, electedAddress } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
-import { syncClock } from './clock.js';
+import { chainNow, syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './format.js';
 import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './labels.js';
 import { readAccounts } from './light/genesis.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
-import { hasCommunity, protocolVersion } from './protocol.js';
+import { hasCommittees, hasCommunity, protocolVersion } from './protocol.js';
 import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';
 
 /** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
@@ -18,10 +18,19 @@ export let chain;
 // The accounts of this browser, the one that acts, and all keys that can sign for any.
 /** @type {any[]} */
 export let accounts = [];
-/** @type {any} */
+/** @type {any} one of `accounts` or `memberships` */
 export let me = null;
 /** @type {any[]} */
 export let keyring = [];
+/**
+ * The committees that list an account of this browser, once for each such `member`. Unverified.
+ * @type {Record<string, any>[]}
+ */
+export let memberships = [];
+/** @type {Map<string, string>} the names of elected committees, by address */
+export let electedNames = new Map();
+let committeesLoad = { atMs: 0, owners: '' };
+const COMMITTEES_CACHE_MS = 60_000;
 
 /** The community's profile, as the node reports it. The home page verifies it. */
 export const community = { name: '', statement: '', link: '' };
@@ -68,7 +77,9 @@ export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
   if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
   useChain({ ...answer, treasury: address, prefix: address.slice(0, address.lastIndexOf('1')) });
-  await Promise.all([learnValidators(), openAccounts(), chain.kind === 'dev' && learnCommon(),
+  await Promise.all([learnValidators(),
+    openAccounts().then(() => refreshActiveAccount(readRecord('account'))),
+    chain.kind === 'dev' && learnCommon(),
     hasCommunity(chain)
       && get('community').then((profile) => Object.assign(community, profile), () => {})]);
 }
@@ -88,6 +99,67 @@ export async function learnValidators(question = get) {
   return validators;
 }
 
+/** @param {object} query */
+const listCommittees = async (query) =>
+  (await get('committees', { ...query, limit: 100 }, { isOptional: true })).items;
+
+/** @param {{id: string, address: string}} owner */
+const membershipsOf = async ({ id, address: member }) =>
+  (await listCommittees({ member })).map((each) => ({ ...each, id: `${id}.${each.address}`, member,
+    isActive: each.members.some(({ account, active }) => account === member && active) }));
+
+/**
+ * Never throws or changes the active account, so a form cannot change its sender unnoticed.
+ * @param {number} [maxAgeMs] how old the previous result may be
+ */
+export async function learnCommittees(maxAgeMs = COMMITTEES_CACHE_MS) {
+  const owners = accounts.map(({ id }) => id).join();
+  const isFresh = owners === committeesLoad.owners && chainNow() - committeesLoad.atMs < maxAgeMs;
+  if (!hasCommittees(chain) || !hasCrypto || isFresh) return;
+  const lists = await Promise.all([listCommittees({ elected: 1 }), ...accounts.map(membershipsOf)])
+    .catch(() => null);
+  if (!lists) return;
+  const [elected, ...own] = lists;
+  // Deriving each address keeps the node from redirecting a name.
+  electedNames = new Map(await Promise.all(elected.map(async ({ name }) =>
+    [await electedAddress(name, chain.prefix), name])));
+  memberships = own.flat().map((each) =>
+    ({ ...each, elected: electedNames.get(each.address) === each.name }));
+  committeesLoad = { atMs: chainNow(), owners };
+  nameIndex = null;
+}
+
+/**
+ * Call this between screens: a user who has left the active committee continues as themselves.
+ * @param {string} [chosen] the ID of the account to keep active
+ */
+export async function refreshActiveAccount(chosen) {
+  await learnCommittees();
+  me = accountWith(chosen ?? me?.id);
+}
+
+/** @param {string} [chosen] a membership's ID starts with that of its account */
+function accountWith(chosen) {
+  return memberships.find(({ id, member }) => id === chosen && isMine(member))
+    ?? accounts.find(({ id }) => id === chosen?.split('.')[0]) ?? accounts[0] ?? null;
+}
+
+/** The active account's address, or its member's while it is a committee. */
+export const personalAddress = () => me?.member ?? me?.address;
+
+/** @param {string} address a committee; the active account's membership is preferred */
+export function membershipIn(address) {
+  const own = [me, ...memberships].filter((each) => each?.member && each.address === address);
+  return own.find(({ member }) => member === personalAddress()) ?? own[0];
+}
+
+/** @param {string} address */
+export const canActAs = (address) => isMine(address) || Boolean(membershipIn(address));
+
+/** Anyone can list an account as a member, so only active memberships are offered. */
+export const offeredMemberships = () =>
+  memberships.filter(({ id, isActive, member }) => isMine(member) && (isActive || id === me.id));
+
 /** Reads the keys of this browser again, after one came or went. */
 export async function openAccounts() {
   // Browsing works without storage. Whatever must be stored first fails later, with a message.
@@ -98,8 +170,7 @@ export async function openAccounts() {
   keyring = keys.filter((key) => key.publicKey ?? key.credential).map((key) => ({ ...key,
     kind: key.credential ? 'passkey' : 'ed25519',
     publicKey: key.credential ? key.id.slice(8) : toHex(key.publicKey) }));
-  const chosen = readRecord('account');
-  me = accounts.find(({ id }) => id === chosen) ?? accounts[0] ?? null;
+  me = accountWith(readRecord('account'));
   given = new Map(Object.entries(book()));
   for (const { address, name } of accounts) given.set(address, name);
   nameIndex = null;
@@ -139,14 +210,15 @@ function resolveName(text, names) {
 }
 
 /**
- * A typed address or contact name. A moniker does not count: a validator could take a member's
- * profile name and receive their payments.
+ * A typed address, contact name or elected committee. Self-declared names do not count: a validator
+ * or a self-governed committee could take a member's name and receive their payments.
  * @param {string} text
  */
-export const addressNamed = (text) => resolveName(text, [...given, ...common]);
+export const addressNamed = (text) => resolveName(text, [...given, ...common, ...electedNames]);
 
 /** @param {string} text may also be a moniker, because a representative receives no funds */
-export const representativeNamed = (text) => resolveName(text, [...given, ...monikers, ...common]);
+export const representativeNamed = (text) =>
+  resolveName(text, [...given, ...electedNames, ...monikers, ...common]);
 
 export const getMine = (path = '') => me && get(`accounts/${me.address}${path}`);
 
@@ -196,7 +268,8 @@ function tidyName(name = '') {
 function namesakes(name) {
   if (nameIndex?.version !== labelsVersion) {
     const owners = new Map();
-    const known = [...given, ...monikers, ...common, [chain.treasury, community.name]];
+    const known = [...given, ...monikers, ...common, ...electedNames,
+      [chain.treasury, community.name]];
     const labelled = [...given.keys(), ...shownAddresses()].map((each) =>
       [each, labelOf(each)?.name]);
     for (const [address, each] of [...known, ...labelled]) {
@@ -215,6 +288,7 @@ function imitation(address, name) {
   if (resemblesAddress(name, chain.prefix)) return 'Name imitates an address';
   const others = namesakes(name).filter((each) => each !== address);
   if (others.includes(chain.treasury)) return 'Not the community’s treasury';
+  if (others.some((each) => electedNames.has(each))) return 'Not the elected committee';
   const contact = !given.has(address) && others.find((each) => given.has(each));
   if (contact) return `Not your ${isMine(contact) ? 'account' : 'contact'} of this name`;
   return others.length ? 'Another account has a similar name' : undefined;
@@ -241,7 +315,8 @@ export function identityOf(address) {
   if (monikers.has(address)) return declaredIdentity(address, monikers.get(address), 'validator');
   if (!label) return { address };
   if (DECLARED_KINDS.includes(label.kind)) return declaredIdentity(address, label.name, label.kind);
-  return { address, name: tidyName(label.name), kind: label.kind };
+  const prefix = label.kind === 'electedCommittee' ? 'Committee: ' : '';
+  return { address, name: prefix + tidyName(label.name), kind: label.kind };
 }
 
 /**
@@ -253,6 +328,6 @@ export function whoText(address) {
   const { name, kind, warning } = identityOf(address);
   if (!name) return short(address);
   const text = name.replace(/^.*[^\0-\u058f].*$/s, '\u200e$&\u200e');
-  if (kind !== 'profile' && !warning) return text;
+  if (!['profile', 'committee'].includes(kind) && !warning) return text;
   return `“${text}” ${short(address)}${warning ? ` (${warning})` : ''}`;
 }

@@ -12,7 +12,7 @@ import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from './passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
   from './protocol.js';
-import { chain, keyring } from './session.js';
+import { chain, keyring, membershipIn } from './session.js';
 import { alone, among, choose, weightOf, withSignatures } from './signers.js';
 import * as wire from './wire.js';
 
@@ -22,6 +22,8 @@ const signatureGas = { ed25519: 10_960, p256: 21_000, passkey: 24_000 };
 const trialGas = [10_000_000, 1_000_000, 200_000, 60_000];
 /** Bounds `Retry-After`, so that a caller can still enforce its own timeout. */
 const RESEND_DELAY_MAX_MS = 30_000;
+/** Matches `Motion.defaultLifetime`. */
+const MOTION_LIFETIME_MS = 14 * 86_400_000;
 const shortOfFunds = ['bank.insufficient_funds', 'bank.balance_too_small', 'fee.cannot_pay',
   'account.daily_limit'];
 /** What a session key must be allowed for each action. */
@@ -68,7 +70,8 @@ export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)
   Number(chain.parameter('consensus.blockInterval')));
 
 /**
- * Tries what an account asks for, and settles its gas and its highest fee.
+ * Tries what an account asks for, and settles its gas and its highest fee. For a committee,
+ * plans a member's transaction that opens a motion.
  *
  * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
  *   here instead would let a stale form undo a newer key change.
@@ -78,6 +81,7 @@ export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)
  * @throws the problem that sending it would meet.
  */
 export async function plan(sender, actions, options = {}) {
+  if (membershipIn(sender)) return planMotion(membershipIn(sender), actions, options);
   const { memo = '', feePayer, payerKey, keys = keyring, rightsVersion } = options;
   const [account, payer, { height, timeMs }] = await Promise.all([get(`accounts/${sender}`),
     payerKey ? { authority: { publicKey: payerKey } } : feePayer && get(`accounts/${feePayer}`),
@@ -117,6 +121,55 @@ export async function plan(sender, actions, options = {}) {
     head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
 }
 
+/** @type {(content: object, executor: string) => Promise<Record<string, any>>} */
+export const simulateMotion = (content, executor) =>
+  post('motions/dry-run', encoded(wire.motionContent, content), { executor });
+
+/**
+ * The plan's simulation has the effects of the motion's actions, because those need the review.
+ * @type {(membership: any, actions: object[], options: any) => Promise<any>}
+ */
+async function planMotion({ address: committee, member }, actions, { memo, feePayer }) {
+  const title = memo || `${actions.length} action${actions.length === 1 ? '' : 's'}`;
+  const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
+  const [run, { threshold }] =
+    await Promise.all([simulateMotion(opening, member), get(`committees/${committee}`)]);
+  if (run.code !== 'ok') throw new Problem({ ...run, detail: run.error }, 422);
+  const planned = await plan(member, [opening], { feePayer });
+  const { events, proposals, deposit, duplicates, warnings } = run;
+  return {
+    ...planned,
+    simulation: { ...planned.simulation, events, proposals, warnings: [] },
+    motion: { ...opening, member, feePayer, threshold, deposit, duplicates, warnings,
+      executesAtOnce: threshold === 1 && planned.isWhole },
+  };
+}
+
+/** @type {(fresh: Record<string, any>, reviewed: Record<string, any>) => boolean} */
+export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
+  ['member', 'threshold', 'duplicates'].some((name) => `${now?.[name]}` !== `${before?.[name]}`);
+
+/** @param {{events?: Record<string, any>[]}} result */
+export const openedMotion = ({ events }) =>
+  events?.find(({ type }) => type === 'motionOpened')?.motion;
+
+/**
+ * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
+ * failure must not lead back to opening it. Its page shows why it is still open.
+ * @param {Record<string, any> | undefined} motion of the plan
+ * @param {{events?: Record<string, any>[]}} opened the result of that plan
+ * @returns {Promise<Record<string, any> | undefined>} the result of a successful execution
+ */
+export async function executeAtOnce(motion, opened) {
+  if (!motion?.executesAtOnce || !openedMotion(opened)) return undefined;
+  const { member, title: memo, feePayer } = motion;
+  const action = { type: 'executeMotion', motion: openedMotion(opened),
+    contentHash: await wire.motionHash(motion) };
+  const result = await plan(member, [action], { memo, feePayer }).then(signed).then(send)
+    .catch(() => null);
+  return result?.status === 'ok' ? result : undefined;
+}
+
 /**
  * Completes a transaction with a gas limit and a maximum fee from a dry run.
  * @param {any} draft
@@ -137,7 +190,9 @@ export async function estimate(draft, signers) {
   }
   if (simulation.code !== 'ok') throw new Problem({ ...simulation, detail: simulation.error }, 422);
   // What others do meanwhile can lead a contract to write more than in its trial.
-  const spare = draft.actions.some(({ type }) => type === 'callContract') ? 128_000 : 0;
+  // Concurrent votes on a motion, and concurrent nominations, also add gas.
+  const mayGrow = draft.actions.some(({ type }) => /^(callContract|stand|\w+Motion)$/.test(type));
+  const spare = mayGrow ? 128_000 : 0;
   const gasLimit = spare + Math.ceil(1.25 * signers.reduce(
     (gas, { kind }) => gas + signatureGas[kind], Number(simulation.gasUsed)));
   const { pool, congestion } = simulation;

@@ -4,7 +4,7 @@ import { atPrice } from '../client/fees.js';
 import { duration } from '../client/format.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
-import { chain, me, nativeOf, whoText } from '../client/session.js';
+import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
 import { bold, caution, paragraph } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -70,15 +70,17 @@ export function costNotice(page, cost = {}) {
       ? 'a network fee, shown before you sign'
       : `a network fee, usually under ${chain.exact(priceOf(GAS_HIGH))}`;
   const balance = payer ? balanceOf(page, payer) : undefined;
+  const isMotion = Boolean(membershipIn(payer));
   // A fee alone may drain an account, but a payment must leave the minimum balance.
-  const needed = priceOf(GAS_LOW) + (amount && amount + minimumBalance());
-  const owner = payer && payer !== me?.address ? `${whoText(payer)} has` : 'You have';
+  const needed = (isMotion ? 0n : priceOf(GAS_LOW)) + (amount && amount + minimumBalance());
+  const owner = isMotion || (payer && payer !== me?.address) ? `${whoText(payer)} has` : 'You have';
   return [
     paragraph(
       [
         bold('Cost: '),
         text && `${text}, plus `,
         `${fee}.`,
+        isMotion && ' This opens a motion: you pay the fee and a refundable deposit yourself.',
         balance !== undefined && ` ${owner} ${chain.has(balance)} available.`,
       ],
       'small',

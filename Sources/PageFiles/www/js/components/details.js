@@ -34,10 +34,10 @@ export function flatten(value, path = []) {
  * @param {{read: (reader: Reader) => unknown}} type the codec of `value`
  * @param {unknown} value
  */
-export function allFields(type, value) {
+export function allFields(type, value, summary = 'All fields') {
   const fields = flatten(type.read(new Reader(encoded(type, value), chain.prefix)));
   return folded(
-    'All fields',
+    summary,
     small('Amounts are in base units. Times and durations are in milliseconds.'),
     fields.map(([path, text]) => html`<p class="raw">${path}: <bdi>${mono(text)}</bdi></p>`),
   );

@@ -29,6 +29,16 @@ export function prerender(value) {
 }
 
 /**
+ * A template's text, without markup.
+ * @type {(value: any) => string}
+ */
+export function textOf(value) {
+  if (Array.isArray(value)) return value.map(textOf).join('');
+  if (!value?.strings) return typeof value === 'boolean' ? '' : String(value ?? '');
+  return String.raw({ raw: value.strings }, ...value.values.map(textOf)).replace(/<[^>]*>/g, '');
+}
+
+/**
  * Replaces control characters, bidirectional overrides and zero-width spaces. All displayed text
  * passes through here. Joiners and direction marks stay, because some scripts need them.
  * @param {string} text

@@ -168,6 +168,7 @@ function input(field, name, form) {
   }
   return options ? select(name, label(field), options, value)
     : line({ name, label: label(field), value, required, hint,
+      isAccount: type === 'account' && !field.mustSign,
       isProse: type === 'text' && field.name !== 'link',
       type: type === 'time' ? 'datetime-local' : 'text',
       mode: { amount: 'decimal', integer: 'numeric' }[type] });

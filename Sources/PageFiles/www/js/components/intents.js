@@ -10,8 +10,8 @@ import { fileText } from '../client/signers.js';
 import { answerText } from '../client/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
-import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, userText }
-  from './parts.js';
+import { caution, inFull, link, mono, note, paragraph, paragraphs, plainText, rankingText,
+  userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
   whileUnbonding } from './say.js';
@@ -54,6 +54,10 @@ export async function labelledRanking({ type, proposal: id, contentHash: signed,
 
 const authority = (name, remark) => ({ signers, guardians }) =>
   [[name, signersShown(signers), remark], ['Guardians', guardiansShown(guardians)]];
+
+/** @param {{members: string[], threshold: number}} roster */
+const rosterRows = ({ members, threshold }) => [['Members', paragraphs(members.map(inFull))],
+  ['Threshold', `${threshold} of ${members.length} must approve a motion.`]];
 
 /** A sentence whose first word is the name of its row, or what gives the rows. */
 const words = {
@@ -125,6 +129,25 @@ const words = {
   createAccount: authority('Creates a multisig'),
   grantSession: (each) => [['Grants a session key', [keyShown(each.key), sessionShown(each)]]],
   revokeSession: ({ key }) => [['Revokes', keyShown(key)]],
+  createCommittee: (each) =>
+    [['Creates', fill('the self-governed committee {name}', each)], ...rosterRows(each)],
+  setMembers: (each) => [['Replaces', 'all members of the committee, and voids its open motions'],
+    ...rosterRows(each)],
+  dissolveCommittee: 'Dissolves the committee permanently, and refunds its creator’s deposit',
+  resign: 'Resigns from {committee}, which voids its open motions',
+  openMotion: (each) => [['Opens a motion', fill('{title} in {committee}', each, inFull),
+    `This counts as an approval. The motion expires after ${exactDuration(each.expires)}.`],
+  ...intents(each.actions).filter(Boolean).map(([name, ...rest]) => [`Motion: ${name}`, ...rest])],
+  approveMotion: 'Approves {motion}',
+  rejectMotion: 'Rejects {motion}',
+  executeMotion: 'Executes {motion}',
+  withdrawMotion: 'Withdraws {motion}',
+  stand: `Stands for election in {proposal}, with a total deposit of {deposit}. A candidate below the
+    minimum share of the votes can lose a fifth of it.`,
+  withdrawCandidacy: 'Withdraws its candidacy in {proposal}',
+  castAllocation: (each) => [['Votes', [fill('in the election of {proposal} for:', each), paragraphs(
+    each.shares.map(({ candidate, weight }) => [`${weight / 100}%: `, inFull(candidate)]))],
+  each.reason && userText(each.reason)]],
 };
 
 /** Rows for `terms`. */
@@ -172,6 +195,29 @@ export const storageRows = ({ deposit, fee }) => [
   ],
   fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
 ];
+
+/** @param {Record<string, any>} dryRun its warnings include repeated payments */
+export const motionWarnings = ({ warnings = [], duplicates = [] }) =>
+  warnings.length > 0 && note('care', 'alert', [paragraphs(warnings), duplicates.length > 0
+    && paragraph(duplicates.map((id) => link(`motions/${id}`, `See motion ${id}`)), 'row')]);
+
+/** @param {Record<string, any>} [motion] of a plan */
+export const openingLabel = (motion) =>
+  motion && (motion.executesAtOnce ? 'Open and execute motion' : 'Open motion');
+
+/** @param {Record<string, any>[]} motions of one committee's plans */
+export function openingRows(motions) {
+  if (!motions.length) return [];
+  const [{ committee, threshold, expires, executesAtOnce }] = motions;
+  const total = motions.reduce((all, { deposit }) => all + BigInt(deposit), 0n);
+  return [
+    ['Committee', inFull(committee), executesAtOnce
+      ? 'Your approval is enough. A second transaction, with its own fee, executes the motion.'
+      : `This opens a motion with your approval. It must reach the threshold of ${threshold} within
+        ${exactDuration(expires)}.`],
+    ['Motion deposit', `${chain.exact(total)} at most`, 'You get it back when the motion ends.'],
+  ];
+}
 
 /** A link that carries a transaction file to its other signers. */
 export const linkTo = (bytes, signatures) => `${location.href.split('#')[0]}#sign=${

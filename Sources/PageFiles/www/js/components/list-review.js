@@ -22,7 +22,8 @@ export const rowView = ({ label, name, action: { to, amount, asset } }, remark) 
 /** @param {BulkRow[]} rows of one asset */
 function aboveMedian(rows) {
   const sorted = [...rows].sort((one, other) => Number(sizeOf(other) - sizeOf(one)));
-  const median = sizeOf(sorted[Math.floor(sorted.length / 2)]);
+  // A motion's author can include payments of zero.
+  const median = sizeOf(sorted[Math.floor(sorted.length / 2)]) || 1n;
   return sorted.flatMap((row, at) => {
     const factor = sizeOf(row) / median;
     if (factor < OUTLIER_FACTOR)

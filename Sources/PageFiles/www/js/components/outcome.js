@@ -67,7 +67,10 @@ export function outcomeNotice({ state, hash, detail }) {
 
 /** @type {(events: Fields[], next: [string, string]) => unknown} */
 function nextLink(events, next) {
-  for (const { type, account, proposal } of events) {
+  for (const { type, account, proposal, motion, committee } of events) {
+    if (type === 'motionOpened') return link(`motions/${motion}`, 'See the motion');
+    if (type === 'committeeDissolved') return link('committees', 'See all committees');
+    if (type === 'membersChanged') return link(`committees/${committee}`, 'See the committee');
     if (type === 'accountCreated')
       return link(`keys/use?account=${account}`, 'Add the multisig to your wallet');
     if (type === 'proposalSubmitted') return link(`proposals/${proposal}`, 'See the proposal');

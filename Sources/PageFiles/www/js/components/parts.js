@@ -3,7 +3,8 @@
 import { date, moment } from '../client/format.js';
 import { sleep } from '../client/node.js';
 import { rankGroups } from '../client/ranking.js';
-import { identityOf, isMine, lookalikes, short } from '../client/session.js';
+import { accounts, identityOf, isMine, lookalikes, me, membershipIn, short }
+  from '../client/session.js';
 import { answerText, mainAnswer } from '../client/tally.js';
 import { html, live } from './dom.js';
 
@@ -106,7 +107,8 @@ export const inFull = (address) => live(() => {
   // A typed address may be in upper case.
   const identity = identityOf(address.toLowerCase());
   const remark = isMine(identity.address) ? 'yours'
-    : { profile: 'self-declared', validator: 'validator, self-declared' }[identity.kind];
+    : { profile: 'self-declared', validator: 'validator, self-declared',
+      committee: 'committee, self-declared', electedCommittee: 'elected' }[identity.kind];
   return html`<b>${avatarAndName(identity)}</b>${identity.name && ' '}${mono(address)}${
     remark && html` <span class="remark small soft">(${remark})</span>`}${
     lookalikeWarning(identity.address)}`;
@@ -138,6 +140,14 @@ export const terminal = (...commands) =>
 
 export const quoted = (text) => (/^[\w@%+=:,./-]+$/.test(text) ? text
   : `'${text.replace(/'/g, "'\\''")}'`);
+
+/** @param {string} [sender] by default, the active account */
+export function senderFlags(sender) {
+  const { address, member } = membershipIn(sender ?? me.address) ?? {};
+  const signer = member ?? sender ?? me.address;
+  const key = !sender && accounts.find((each) => each.address === signer && each.publicKey);
+  return `${member ? `--as ${address} ` : ''}--from ${key ? quoted(key.name) : signer}`;
+}
 
 export const note = (tone, name, content) =>
   html`<div class="note ${tone}">${icon(name)}<div>${content}</div></div>`;
@@ -218,6 +228,7 @@ export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...
     <input id="${name}" name="${name}" value="${value}" type="${rest.type ?? 'text'}"
       inputmode="${rest.mode}" maxlength="${rest.max}" pattern="${rest.pattern}"
       ?required="${rest.required}" ?disabled="${rest.disabled}" autocomplete="off"
+      list="${rest.isAccount && 'committees'}"
       autocapitalize="${isProse ? null : 'none'}" spellcheck="${String(Boolean(isProse))}"
       aria-invalid="${Boolean(wrong)}" aria-describedby="${name}-more">${unit}</span>
     <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;

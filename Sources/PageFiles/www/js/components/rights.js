@@ -68,6 +68,15 @@ export const authorityActions = (signers, guardians) =>
 export const safety = ({ exit }) => `Bonded stake is safe until ${
   date(Math.min(exit.free.atMs, chainNow() + Number(chain.parameter('staking.unbonding'))))}.`;
 
+/** @param {{address: string, keys: string[]}[] | null} [multisigs] from `formerKeyUses` */
+export function formerKeyWarning(multisigs = []) {
+  if (!multisigs) return small('This node could not check whether multisigs accept replaced keys.');
+  return multisigs.length > 0 && caution('care', 'These multisigs still accept your old key.',
+    `Whoever has that key can still sign for them. Ask their signers to replace it. Anybody can list
+    a key, so ignore accounts that you do not know. Committees need no change.`,
+    paragraphs(multisigs.map(({ address }) => who(address))));
+}
+
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
 export function alerts(account, staking) {
   const { address, guardians, change, recovery, isWard } = account;

@@ -102,6 +102,13 @@ const writers = {
   milestones: (all) => all.map(({ label, amount, asset, after }, index) => [index > 0 && '; ',
     amountOf(amount, asset), ' for ', userText(label),
     Number(after) > 0 && `, not before ${afterExecution(after)}`]),
+  motion: (id) => numbered('motion', id),
+  title: userText, deposit: native,
+  members: (all) => (all.length ? series(all.map((each) => who(each))) : 'nobody'),
+  term: (term) => (Number(term) ? `a term of ${exactDuration(term)}` : 'an unlimited term'),
+  approves: (approves) => (approves ? 'approved' : 'rejected'),
+  displaced: (displaced) => (displaced ? 'was displaced' : 'withdrew'),
+  voided: (ids) => (ids.length ? [', which voided ', series(ids.map(writers.motion))] : ''),
   option: (index) => index + 1,
   taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
@@ -207,6 +214,8 @@ function paymentList(actions) {
     actions.map((each) => ['budget', 'grant', 'vesting'].includes(each.type)
       && ['manager', 'recipient', 'reviewer'].map((role) =>
         each[role] && paragraph([`${capital(role)}: `, inFull(each[role])], 'small'))),
+    actions.map(({ members }) =>
+      members?.map((each) => paragraph(['Member: ', inFull(each)], 'small'))),
     actions.map((each) => each.supply && rows(each.supply, ({ amount }) => inUnits(amount, each))),
   ];
 }
@@ -282,6 +291,11 @@ const decisions = {
   describe: (each) => (profileFields(each).length
     ? ['The community’s profile is replaced with ', profileFields(each), '.']
     : 'The community’s profile is removed.'),
+  appointCommittee: `The committee {name} is seated with {members}, for {term}. Its approval
+    threshold is {threshold}. They replace any sitting members.`,
+  electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of the
+    committee {name}, for {term}. Its approval threshold is {threshold}. The winners replace any
+    sitting members.`, each),
   createAsset: assetText,
   mint: 'The chain mints {amount} for {recipient}.',
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
@@ -409,6 +423,14 @@ const sentences = {
   changeStopped: '{account} stopped a key change',
   recoveryVoted: '{guardian} voted to give {account} new keys',
   recoveryAgreed: 'Guardians approved the recovery of {account}, effective on {atMs}',
+  membersChanged: `The members of {committee} were set to {members}, with a threshold of
+    {threshold}{voided}`,
+  committeeDissolved: '{committee} was dissolved',
+  motionOpened: '{author} opened {motion} of {committee}: {title}',
+  motionVoted: '{member} {approves} {motion} of {committee}',
+  motionEnded: '{motion} of {committee} ended as {status}',
+  nominated: '{candidate} stood for election in {proposal}, with a deposit of {deposit}',
+  candidacyEnded: '{candidate} {displaced} as a candidate in {proposal}',
   sessionGranted: '{account} granted the session key {key}',
   sessionRevoked: '{account} revoked the session key {key}',
 };

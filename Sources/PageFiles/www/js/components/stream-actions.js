@@ -2,8 +2,9 @@
 
 import { chainNow } from '../client/clock.js';
 import { asTyped, date, inUnits } from '../client/format.js';
+import { labelOf } from '../client/labels.js';
 import { parsePositiveAmount } from '../client/numbers.js';
-import { chain, isMine, me } from '../client/session.js';
+import { canActAs, chain, me } from '../client/session.js';
 import { milestonesOf, streamKind } from '../client/streams.js';
 import { costNotice } from './costs.js';
 import { handOver, parseField, readScalar, reading } from './forms.js';
@@ -69,7 +70,8 @@ function paymentForm(stream, unit, page) {
           name: 'to',
           label: 'To',
           required: true,
-          hint: 'An address or an address book name',
+          isAccount: true,
+          hint: 'An address, a name from your address book, or a committee',
         }),
       field({
         name: 'amount',
@@ -192,11 +194,12 @@ export function streamActions(page) {
   const { stream, unit, validators } = page.data;
   const { id, managed, vesting, recipient, claimable, schedule } = stream;
   if (managed) {
-    const closer = [managed.manager, recipient].find(isMine);
+    const closer = [managed.manager, recipient].find(canActAs);
     return [
-      isMine(managed.manager)
+      canActAs(managed.manager)
         ? managerSection(stream, unit, page)
         : me &&
+          !/committee/i.test(labelOf(managed.manager)?.kind ?? '') &&
           soft([
             'If you sign for ',
             who(managed.manager),
@@ -210,7 +213,7 @@ export function streamActions(page) {
   // The last claim removes a vesting stream, even if it pays nothing.
   const canClaim = claimable !== '0' || (vesting && schedule.endMs <= chainNow());
   return (
-    isMine(recipient) && [
+    canActAs(recipient) && [
       canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button')),
       vesting && vesting.stakeable !== '0' && stakeSection(stream, validators, page),
     ]

@@ -7,7 +7,16 @@ import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
-import { accounts, actAs, chain, maturedStake, me, nativeOf } from '../client/session.js';
+import { hasCommittees } from '../client/protocol.js';
+import {
+  accounts,
+  actAs,
+  chain,
+  maturedStake,
+  me,
+  membershipIn,
+  nativeOf,
+} from '../client/session.js';
 import { html } from './dom.js';
 import { act, bdi, button, icon, listed, section, small, soft, userText, who } from './parts.js';
 import { titleOf } from './proposals.js';
@@ -16,7 +25,13 @@ import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {[subject: string, detail: unknown, button: string, path: string]} Task */
-/** @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null}} Agenda null: failed */
+/**
+ * @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null,
+ *   motions?: Fields[] | null}} Agenda null: failed
+ */
+
+/** A committee's own tasks, such as milestones, appear while it is the active account. */
+const owners = () => (me?.member ? [...accounts, me] : accounts);
 
 /** @param {string} address */
 function loadWallet(address) {
@@ -50,12 +65,20 @@ export function loadTasks(recall, voting) {
     }));
   };
   return Promise.all(
-    accounts.map((owner) =>
+    owners().map((owner) =>
       gather({
         owner,
         wallet: recall(`wallet.${owner.address}`, () =>
           loadWallet(owner.address).catch(() => null),
         ),
+        motions:
+          hasCommittees(chain) && !owner.member
+            ? recall(
+                `motions.${owner.address}`,
+                () => list(`accounts/${owner.address}/motions`, {}, 100),
+                'gov',
+              ).catch(() => null)
+            : [],
         votes: votesOf(owner.address).catch(() => null),
       }),
     ),
@@ -81,6 +104,19 @@ function voteTasks(proposals) {
   const detail = ['Next: ', userText(titleOf(first)), `, ${left(first.endsAtMs)}`];
   return [[subject, detail, 'Vote', `proposals/${first.id}`]];
 }
+
+/** @type {(agenda: Agenda) => Task[]} */
+const motionTasks = ({ owner, motions }) =>
+  (motions ?? [])
+    .filter(({ executable, awaiting }) => executable || awaiting.includes(owner.address))
+    .filter(({ committee }) => !membershipIn(committee)?.termEnded)
+    .sort((one, other) => one.expiresMs - other.expiresMs)
+    .map(({ id, executable, title, committee, expiresMs }) => [
+      executable ? 'Motion to execute' : 'Motion to approve',
+      [userText(title), ' in ', who(committee), `, ${left(expiresMs)}`],
+      'Review',
+      `motions/${id}`,
+    ]);
 
 /** @type {(claim: import('../client/pending.js').Claim) => Task} */
 const claimTask = ({ text, path, amount, asset }) => [
@@ -134,6 +170,7 @@ function firstSteps(agenda, all) {
 const TASK_KINDS = [
   ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
   ({ votes }) => voteTasks(votes ?? []),
+  motionTasks,
   ({ wallet }) => wallet?.milestones.map(milestoneTask) ?? [],
   ({ wallet }) => (wallet ? [...wallet.claims.map(claimTask), ...stakeClaims(wallet.stake)] : []),
   firstSteps,
@@ -141,7 +178,7 @@ const TASK_KINDS = [
 
 /** @param {{owner: Fields, task: Task}} entry */
 function row({ owner, task: [subject, detail, label, path] }) {
-  if (accounts.length < 2)
+  if (owners().length < 2)
     return html`<b>${bdi(subject)}</b><p>${detail}</p>${act(label, path, subject)}`;
   // A button, because links can come from anyone and must not choose the signing account.
   const open = async () => {
@@ -157,7 +194,9 @@ export function taskList(agendas) {
   const entries = TASK_KINDS.flatMap((tasksOf) =>
     agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
   );
-  const failed = agendas.filter(({ wallet, votes }) => !wallet || !votes);
+  const failed = agendas.filter(
+    ({ wallet, votes, motions }) => !wallet || !votes || motions === null,
+  );
   if (!entries.length && !failed.length) return null;
   return section('tasks', 'To do', [
     listed('voices', entries, row),

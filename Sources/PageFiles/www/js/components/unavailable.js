@@ -1,7 +1,7 @@
 // Stands in for a form that the chain or this browser cannot use.
 
 import { pageProblem } from '../client/node.js';
-import { hasCommunity } from '../client/protocol.js';
+import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain, me } from '../client/session.js';
 import { heading, link, paragraph } from './parts.js';
 
@@ -11,11 +11,15 @@ export const needsWallet = () =>
     paragraph(link('wallet', 'Open the wallet', 'button')),
   ];
 
-export function requireCommunity() {
-  if (hasCommunity(chain)) return;
+export const requireCommunity = () => requireFeature(hasCommunity(chain), 3);
+export const requireCommittees = () => requireFeature(hasCommittees(chain), 4);
+
+/** @type {(isSupported: boolean, version: number) => void} */
+function requireFeature(isSupported, version) {
+  if (isSupported) return;
   throw pageProblem(
     'protocol',
     'This chain does not support this feature.',
-    'It needs protocol version 3.',
+    `It needs protocol version ${version}.`,
   );
 }

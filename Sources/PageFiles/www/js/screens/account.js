@@ -1,6 +1,6 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { keyOf, keysOf, rightsOf } from '../client/authority.js';
+import { formerKeyUses, keyOf, keysOf, rightsOf } from '../client/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, duration, inUnits } from '../client/format.js';
 import { labelOf } from '../client/labels.js';
@@ -9,7 +9,7 @@ import { checkStream, profileOf, provenList } from '../client/light/community.js
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { claimsOf, watched } from '../client/pending.js';
-import { hasCommunity } from '../client/protocol.js';
+import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
   whoText } from '../client/session.js';
 import { among, keyText } from '../client/signers.js';
@@ -21,8 +21,8 @@ import { act, answered, avatarAndName, bdi, bold, button, column, copy, field, f
   from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
-import { alerts, guardiansShown, keyShown, review, safety, sessionShown, signersShown }
-  from '../components/rights.js';
+import { alerts, formerKeyWarning, guardiansShown, keyShown, review, safety, sessionShown,
+  signersShown } from '../components/rights.js';
 import { amountOf, happened, series, topics } from '../components/say.js';
 import { loadRewards, rewardHistory } from '../components/statements.js';
 import { streamTable } from '../components/stream-table.js';
@@ -49,6 +49,8 @@ export function load({ id, query, recall, data }) {
   return gather({
     account, recent, streams, staking: get('staking'),
     set: account.then((each) => keysOf(each, keyring)),
+    formerKeys: isMine(id) ? account.then((each) =>
+      recall(`former${id}${JSON.stringify(each.authority)}`, () => formerKeyUses(each))) : [],
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     claims: id === me?.address
       ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
@@ -157,6 +159,7 @@ function membership(address, profile, mine) {
   const card = profileCard(address, profile);
   return mine ? section('community', 'Community', [card, paragraph(links({
     profile: 'Edit your profile', delegates: 'Find a representative', invitations: 'Invite members',
+    ...(hasCommittees(chain) && { committees: 'Committees' }),
   }), 'row')]) : card;
 }
 
@@ -252,16 +255,20 @@ export function view(page, wallet) {
   return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
     ${heading([avatarAndName(identity), !identity.name && 'Unnamed account'],
     lookalikeWarning(address),
-    mine ? 'Your wallet' : `Account${identity.isDeclared ? ' with a self-declared name' : ''}`, html`
+    mine ? `Your ${me.member ? 'committee' : 'wallet'}`
+      : `Account${identity.isDeclared ? ' with a self-declared name' : ''}`, html`
       <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
+      ${module === 'committee' && link(`committees/${address}`, 'Members and motions', 'button')}
       ${stream && link(`streams/${stream}`, 'See its terms and payments', 'button')}
-      ${mine ? !hasKey
+      ${mine ? !hasKey && !module
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
       ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
-    <div class="stack">${possessions(data, mine)}${wallet?.notices}
-      ${mine && account.exists && !guardians && set.keys.length < 2 && html`<p class="soft">One key
+    <div class="stack">${possessions(data, mine)}${formerKeyWarning(data.formerKeys)}
+      ${wallet?.notices}
+      ${mine && account.exists && !module && !guardians && set.keys.length < 2
+        && html`<p class="soft">One key
         controls this account. ${link('keys/change', 'Add a second key')} or
         ${link('keys/guardians', 'set guardians')}.</p>`}</div>
     ${isFiltered && past(data, address)}

@@ -18,7 +18,13 @@ import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
-import { likenesses, paymentsIn } from '../components/intents.js';
+import {
+  likenesses,
+  motionWarnings,
+  openingLabel,
+  openingRows,
+  paymentsIn,
+} from '../components/intents.js';
 import { largestPayments, rowView } from '../components/list-review.js';
 import { outcomeNotice } from '../components/outcome.js';
 import {
@@ -33,6 +39,7 @@ import {
   link,
   listed,
   note,
+  numbered,
   paragraph,
   paragraphs,
   save,
@@ -90,13 +97,16 @@ async function dryRun(run, statuses) {
     deposit += splitStorageCosts(planned.simulation.events, planned.transaction, chain).deposit;
   }
   if (!unsigned.length) return { plans };
-  await checkFunds(run.sender, actionsOf(unsigned), fee + deposit);
+  const motions = plans.flatMap(({ motion }) => motion ?? []);
+  // A committee's members pay the fees and balance deposits.
+  await checkFunds(run.sender, actionsOf(unsigned), motions.length ? 0n : fee + deposit);
   const payments = paymentsIn(actionsOf(unsigned));
   return {
     plans,
     fee,
     deposit,
-    warning: await contractWarning(payments),
+    motions,
+    warning: [await contractWarning(payments), motions.map(motionWarnings)],
     alike: await likenesses(
       run.sender,
       payments.map(({ recipient }) => recipient),
@@ -214,13 +224,33 @@ function otherRuns({ run: { skipped = [], movedRows }, unfinished }) {
   ];
 }
 
+/** @param {Data} data of a list whose motions have not all executed */
+function motionNotice({ run, statuses }) {
+  const isSingle = run.batches.length === 1;
+  const links = run.batches.map(({ motion }) =>
+    link(`motions/${motion}`, isSingle ? 'See the motion' : `See motion ${motion}`),
+  );
+  const text = statuses.some(({ motionStatus }) => motionStatus === 'open')
+    ? 'Nothing in a motion is paid until the committee approves and executes it.'
+    : 'The result is no longer stored. Check the committee’s history before you pay again.';
+  return note('care', 'clock', [
+    paragraphs([bold(isSingle ? 'Motion opened' : 'Motions opened'), text]),
+    paragraph(links, 'row'),
+  ]);
+}
+
+/** @param {BatchStatus} status */
+const isSettled = ({ stage, motionStatus = 'executed' }) =>
+  stage === 'paid' && motionStatus === 'executed';
+
 /** @param {Page} page */
 function controls(page) {
   const {
     state,
-    data: { run, statuses, plans, problem },
+    data: { run, statuses, plans, problem, motions },
   } = page;
   if (statuses.every(({ stage }) => stage === 'paid')) {
+    if (!statuses.every(isSettled)) return motionNotice(page.data);
     return note(
       '',
       'check',
@@ -249,7 +279,9 @@ function controls(page) {
     return null;
   }
   const needsLinks = isInviting(run) && !state.isSaved && !run.batches.some(isStarted);
-  const label = plans.some(({ isWhole }) => !isWhole) ? 'Sign and share' : 'Sign and send';
+  const label = plans.some(({ isWhole }) => !isWhole)
+    ? 'Sign and share'
+    : (openingLabel(motions?.[0]) ?? 'Sign and send');
   return [
     state.problem && listTrouble(state.problem),
     html`<p><button class="button" @click="${() => sendAll(page)}"
@@ -260,7 +292,8 @@ function controls(page) {
 }
 
 /** @type {(batch: Batch, status: BatchStatus) => unknown} */
-function batchStatus({ isShared, paidBy }, { stage, outcome }) {
+function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatus }) {
+  if (motion) return paragraph(['Status of ', numbered('motion', motion), `: ${motionStatus}.`]);
   if (outcome) return outcomeNotice(outcome);
   if (stage === 'paid')
     return paragraph([
@@ -291,10 +324,10 @@ function sharedFiles({ run, statuses }) {
 
 /** @param {Page} page */
 export function view(page) {
-  const { run, statuses, fee, deposit, warning, alike = [] } = page.data;
+  const { run, statuses, fee, deposit, warning, alike = [], motions = [] } = page.data;
   /** @type {any[]} */
   const actions = actionsOf(run.batches);
-  const paid = actionsOf(run.batches.filter((_, at) => statuses[at].stage === 'paid')).length;
+  const paid = actionsOf(run.batches.filter((_, at) => isSettled(statuses[at]))).length;
   const { stream, expires } = actions[0];
   const plural = actions.length === 1 ? '' : 's';
   return [
@@ -322,6 +355,7 @@ export function view(page) {
           'The names from your file stay in this browser. Only the addresses decide who is paid.',
         ],
         ...alike,
+        ...openingRows(motions),
         fee && ['Fees', `${chain.exact(fee)} at most`],
         deposit > 0n && ['Storage deposits', chain.exact(deposit)],
         expires
@@ -331,7 +365,10 @@ export function view(page) {
               'You can cancel an invitation until it is accepted.',
             ]
           : ['Irreversible', 'Check every row below. Only the recipients can return the tokens.'],
-        ['Signing account', inFull(run.sender)],
+        [
+          run.batches[0].motion && !motions.length ? 'Committee' : 'Signing account',
+          inFull(motions[0]?.member ?? run.sender),
+        ],
       ]),
       expires ? linkDownload(page) : largestPayments(rowsOf(run.batches)),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}

@@ -14,7 +14,7 @@ import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/ranking.js';
-import { chain, getMine, isMine, lentFor, maturedStake, me, monikers, whoText }
+import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot } from '../client/tally.js';
 import { proposalDetails } from '../components/details.js';
@@ -77,7 +77,7 @@ async function claimStream({ id }) {
   return {
     back: [`streams/${id}`, 'Back to the stream'], title: 'Claim a stream payment',
     lead: html`${amountOf(claimable, asset)} is claimable from ${fill('{stream}', { stream: id })}.`,
-    sender: isMine(recipient) ? recipient : undefined,
+    sender: canActAs(recipient) ? recipient : undefined,
     ...becomesFree, action: { type: 'claimStream', stream: id }, command: `stream claim ${id}`,
   };
 }
@@ -116,7 +116,7 @@ export function token() {
 
 /** Actions that a form has handed over, described as they are to co-signers. */
 async function draftedActions() {
-  const { subject, after = [], ...draft } = draftOf('actions');
+  const { subject, risk, after = [], ...draft } = draftOf('actions');
   const { actions, memo, sender = me.address } = draft;
   const [{ type, to, validator }] = actions;
   if (to) after.push(['Irreversible', 'Only the recipient can return the tokens.']);
@@ -130,7 +130,7 @@ async function draftedActions() {
   }
   return {
     next: draft.back, ...draft, after, lead: subject && userText(subject),
-    warning: await contractWarning(paymentsIn(actions)),
+    warning: [risk && caution(...risk), await contractWarning(paymentsIn(actions))],
     terms: [...intents(actions), to && await likeness(sender, to),
       memo && ['Public note', userText(memo)]],
   };

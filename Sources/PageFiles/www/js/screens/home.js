@@ -6,7 +6,7 @@ import { profileOf } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/proposals.js';
-import { hasCommunity } from '../client/protocol.js';
+import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain, community, communityName, learnValidators, me, nativeOf }
   from '../client/session.js';
 import { draw, html } from '../components/dom.js';
@@ -118,7 +118,8 @@ export function view(page) {
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       paragraph([link('propose', 'New proposal', 'button plain slim'),
         link('proposals', 'All proposals'),
-        hasCommunity(chain) && link('delegates', 'Delegates')], 'row')]),
+        hasCommunity(chain) && link('delegates', 'Delegates'),
+        hasCommittees(chain) && link('committees', 'Committees')], 'row')]),
     drafts.items.length > 0 && section('drafts', 'Drafts under discussion',
       [proposalList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),
     queued.items.length > 0 && section('queued', 'Queued for execution',

@@ -94,7 +94,7 @@ export const forms = {
       stop them. The same delay applies to your own key changes.`,
     fields: [{ name: 'accounts', type: 'list', min: 2, max: 8,
       description: 'guardians. Clear all fields to remove them.',
-        fields: [{ name: 'who', description: 'guardian', type: 'account' }] },
+        fields: [{ name: 'who', description: 'guardian', type: 'account', mustSign: true }] },
     { name: 'needed', type: 'integer', description: 'required approvals', min: 2, max: 8,
       hint: 'More than half of the guardians' },
     must('delay', 'duration', 'recovery delay',
@@ -173,6 +173,10 @@ export async function load({ id, data, state, query }) {
   if (data || id === 'use') return data;
   if (!me || !Object.hasOwn(forms, id)) {
     throw pageProblem('unknown', 'This form is unavailable.', 'Open it from your wallet.');
+  }
+  if (me.member) {
+    throw pageProblem('committee', 'A committee cannot manage keys, guardians or multisigs.',
+      'Switch to your own account at the top of the page.');
   }
   const account = await rightsOf(me.address);
   const found = { account, set: await keysOf(account, keyring) };

@@ -7,7 +7,7 @@ import { duration, grouped } from '../client/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import { provenProposal } from '../client/proposals.js';
 import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
-import { chain, isMine } from '../client/session.js';
+import { canActAs, chain } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
 import { costNotice } from '../components/costs.js';
@@ -29,7 +29,7 @@ const REVISION = { title: 'Revise your draft', help: 'A revision replaces all of
 
 async function revisableDraft(id) {
   const draft = await provenProposal(id);
-  if (!isMine(draft.proposer)) {
+  if (!canActAs(draft.proposer)) {
     throw pageProblem('not_proposer', 'Only the proposer can revise a draft.',
       'Suggest your change in a comment.');
   }

@@ -9,58 +9,84 @@ import { reserveLane } from '../client/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
 import { earlierAttempt, recordAttempt, sendAttempt } from '../client/payments.js';
-import { accounts, actAs, chain, keyring, me, refreshParameters } from '../client/session.js';
+import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn, refreshParameters }
+  from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
-import { bytesOf, plan, send, signWith, signed, useful } from '../client/transaction.js';
+import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, send, signWith, signed,
+  useful } from '../client/transaction.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
-import { html } from '../components/dom.js';
-import { linkTo, paymentsIn, storageRows } from '../components/intents.js';
+import { html, textOf } from '../components/dom.js';
+import { linkTo, motionWarnings, openingLabel, openingRows, paymentsIn, storageRows }
+  from '../components/intents.js';
 import { outcomeNotice, receipt } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, heading, icon, inFull, instant, link, note,
-  paragraph, paragraphs, quoted, select, small, terminal, terms, trouble }
+  paragraph, paragraphs, select, senderFlags, small, terminal, terms, trouble }
   from '../components/parts.js';
 import { eventText } from '../components/say.js';
-import * as deeds from './deeds.js';
-import { propose } from './submission.js';
 
-const planOf = ({ sender = me.address, action, actions, memo, feePayer, rightsVersion }, reason) =>
-  plan(sender, actions ?? [{ ...action, reason }], { memo, feePayer, rightsVersion });
+/** Matches `MotionContent.titleBytesMax`. */
+const TITLE_BYTES_MAX = 256;
 
-/** Only payments are recorded, so that a full disk cannot keep a user from stopping a thief. */
+/** @typedef {{reason: string, title?: string}} Texts what the user types in the review itself */
+
+/** @type {(deed: Record<string, any>, texts: Texts) => Promise<any>} */
+function planOf(deed, { reason, title }) {
+  const { sender = me.address, action, actions, memo, feePayer, rightsVersion } = deed;
+  return plan(sender, actions ?? [{ ...action, reason }],
+    { memo: title ?? memo, feePayer, rightsVersion });
+}
+
+/** The account that signs and pays the fee. */
+const signerOf = ({ sender = me.address }) => membershipIn(sender)?.member ?? sender;
+
+/**
+ * Only payments are recorded, so that a full disk cannot keep a user from stopping a thief. A
+ * committee's are recorded on the chain.
+ */
 const paymentOf = ({ sender = me.address, action, actions = [action], memo }) =>
-  paymentsIn(actions).length > 0 && { sender, actions, memo };
+  paymentsIn(actions).length > 0 && !membershipIn(sender) && { sender, actions, memo };
 
 /** Asked once: while somebody reads what is to be signed, nothing of it may change. */
 export async function load(page) {
   if (page.data) return page.data;
-  const make = { ...deeds, propose }[page.id];
+  // The motion screen shares this module, and needs neither of these.
+  const deeds = await (page.id === 'propose' ? import('./submission.js') : import('./deeds.js'));
+  const make = deeds[page.id];
   if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
   if (!me) return {};
   await refreshParameters();
+  return prepareReview(await make(Object.fromEntries(page.query)), page.query);
+}
+
+/** @type {(outline: object, query: URLSearchParams) => Promise<Record<string, any>>} */
+export async function prepareReview(outline, query) {
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
-    ...await make(Object.fromEntries(page.query)),
-    feePayer: accounts.find(({ id }) => id === page.query.get('payer'))?.address };
+    ...outline, feePayer: accounts.find(({ id }) => id === query.get('payer'))?.address };
   // Without its terms, the transaction must not be signable even if a second dry run succeeds.
   if (deed.problem) return { deed, problem: deed.problem };
-  // The cost is that of the longest reason, so that none makes it higher.
-  const trial = await planOf(deed, ' '.repeat(deed.reason ?? 0)).catch((problem) => ({ problem }));
+  // The cost is that of the longest reason and title, so that none makes it higher.
+  const longest = { reason: ' '.repeat(deed.reason ?? 0),
+    title: membershipIn(deed.sender ?? me.address) && '-'.repeat(TITLE_BYTES_MAX) };
+  const trial = await planOf(deed, longest).catch((problem) => ({ problem }));
   const payment = paymentOf(deed);
   return { deed, ...trial, payment, earlier: payment && await earlierAttempt(payment) };
 }
 
 /**
- * Plans again: the reason is known now, and the account may have sent something else meanwhile.
+ * Plans again: the texts are known now, and the account may have sent something else meanwhile.
  * @param {Record<string, any>} reviewed updated if the user has to review it again
- * @param {string} reason
+ * @param {Texts} texts
  */
-async function replan(reviewed, reason) {
-  const fresh = await planOf(reviewed.deed, reason);
+async function replan(reviewed, texts) {
+  const fresh = await planOf(reviewed.deed, texts);
   const [now, before] = [fresh.transaction, reviewed.transaction];
   const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
     || (fresh.isWhole !== reviewed.isWhole
       && ['keys_changed', 'The number of signatures needed has changed.'])
+    || (hasMotionChanged(fresh, reviewed)
+      && ['committee_changed', 'The committee’s threshold or motions have changed.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
   if (!change) return fresh;
@@ -83,30 +109,36 @@ async function uploadAttachments(page, documents) {
 }
 
 /** Signs and sends. A payment is stored first, or resent if the user resumes an earlier attempt. */
-async function submit(page, reason, isRetry) {
+async function submit(page, texts, isRetry) {
   const { payment, earlier } = page.data;
   const onSilence = () => page.set({ isSilent: true });
   if (isRetry) return sendAttempt(earlier.attempt, { isRetry, onSilence });
-  const planned = await replan(page.data, reason);
+  const planned = await replan(page.data, texts);
   const bytes = await signed(planned);
-  if (!payment) return send(bytes, onSilence);
+  if (!payment) {
+    const result = await send(bytes, onSilence);
+    return await executeAtOnce(planned.motion, result) ?? result;
+  }
   const attempt = await recordAttempt(payment, { ...planned, bytes }, earlier?.attempt);
   return sendAttempt(attempt, { isRetry, onSilence });
 }
 
 async function act(page, typed, isRetry = false) {
-  const reason = typed.get('reason')?.trim() ?? '';
+  const texts = { reason: typed.get('reason')?.trim() ?? '', title: typed.get('title')?.trim() };
   const isSending = isRetry || page.data.isWhole;
   page.set({ step: 'sending', problem: null });
   try {
     if (isSending) {
-      const result = await submit(page, reason, isRetry);
+      const result = await submit(page, texts, isRetry);
+      if (result.events?.some(({ committee }) => committee)) await learnCommittees(0);
       page.set({ step: 'done', result });
       const { documents } = page.data.deed;
-      if (result.status === 'ok' && documents?.length) uploadAttachments(page, documents);
+      if (result.status === 'ok' && documents?.length && !openedMotion(result)) {
+        uploadAttachments(page, documents);
+      }
     } else {
       await withStorageLock(async () => {
-        const { transaction, sets, head } = await replan(page.data, reason);
+        const { transaction, sets, head } = await replan(page.data, texts);
         const signatures = await signWith(useful(keyring, sets), transaction);
         await reserveLane(transaction, head);
         location.href = linkTo(bytesOf(transaction), signatures);
@@ -130,11 +162,11 @@ const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
   <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
 
 /** Another account can pay, so that one that a thief has emptied can still be saved. */
-function payer({ id, query, data: { deed, problem } }) {
-  const others = accounts.filter(({ address }) => address !== (deed.sender ?? me.address));
+function payer({ section, id, query, data: { deed, problem } }) {
+  const others = accounts.filter(({ address }) => address !== signerOf(deed));
   const choose = ({ target }) => {
     query.set('payer', target.value);
-    goTo(`do/${id}`, query);
+    goTo(`${section}/${id}`, query);
   };
   return others.length > 0 && !deed.problem
     && (deed.feePayer || /^fee|daily_limit/.test(problem?.code))
@@ -144,7 +176,7 @@ function payer({ id, query, data: { deed, problem } }) {
 }
 
 function signer({ sender }) {
-  if (sender || accounts.length < 2) return inFull(sender ?? me.address);
+  if (sender || me.member || accounts.length < 2) return inFull(signerOf({ sender }));
   const choose = async ({ target }) => {
     const id = target.value;
     // The menu must name the account that signs, even if the choice cannot be stored.
@@ -180,8 +212,14 @@ function repetition(page) {
     ${state.isSilent && silence()}`;
 }
 
+/** @param {Record<string, any>} deed */
+function suggestedTitle({ memo, title, action }) {
+  const subject = action?.proposal && !action.title ? ` (proposal ${action.proposal})` : '';
+  return memo || textOf(title) + subject;
+}
+
 function form(page) {
-  const { data: { deed, problem, isWhole, sets, earlier }, state } = page;
+  const { data: { deed, problem, isWhole, sets, earlier, motion }, state } = page;
   const back = link(...deed.back, 'button plain');
   const retry = (text) => button(text, () => location.reload(), '');
   // Signing again would create a second transaction.
@@ -198,20 +236,24 @@ function form(page) {
     return repetition(page);
   }
   if (problem) {
-    const payers = [deed.sender ?? me.address, deed.feePayer];
+    const payers = [deed.sender ?? me.address, signerOf(deed), deed.feePayer];
     return html`${trouble(explainShortfall(problem, payers, deed.remedy),
       'Nothing was signed and nothing was paid.')}
       <p class="row">${problem.code === 'node.unreachable' && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';
+  const label = deed.label ?? openingLabel(motion) ?? 'Sign and send';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
-    @input="${({ target }) => page.set({ reason: target.value.trim() })}">
+    @input="${({ target }) => page.set({ [target.name]: target.value.trim() })}">
+    ${motion && field({ name: 'title', label: 'Motion title', value: suggestedTitle(deed),
+    max: TITLE_BYTES_MAX, required: true, isProse: true, disabled: isBusy,
+    hint: 'Anyone can read it. It becomes the public note when the motion executes.' })}
     ${deed.reason && field({ name: 'reason', label: 'Reason', max: deed.reason, isProse: true,
     disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
     'Nothing was sent.')}</div>`}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
-    ? 'Waiting for finality…' : isWhole ? 'Sign and send' : useful(keyring, sets)[0]
+    ? 'Waiting for finality…' : isWhole ? label : useful(keyring, sets)[0]
       ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>
     ${state.isSilent && silence()}
     ${small(isWhole ? 'Your private key never leaves this browser.'
@@ -221,14 +263,19 @@ function form(page) {
 /**
  * A new account's address depends on the lane and sequence, which are only chosen at signing.
  * @param {{type: string}} event
+ * @param {Record<string, any>} deed
  */
-const previewText = (event) => (event.type === 'accountCreated'
-  ? 'A multisig account is created. You get its address once the transaction is final.'
-  : eventText(event));
+function previewText(event, { action, actions = [action] }) {
+  const created = event.type === 'accountCreated' ? 'multisig account'
+    : event.type === 'membersChanged' && actions[0].type === 'createCommittee' && 'committee';
+  return created ? `A ${created} is created. You get its address once the transaction is final.`
+    : eventText(event);
+}
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
 const tried = ({ events }, deed) => ['Dry run',
-  [small('Simulated result:'), paragraphs(events.slice(0, deed.eventsMax).map(previewText))],
+  [small('Simulated result:'),
+    paragraphs(events.slice(0, deed.eventsMax).map((each) => previewText(each, deed)))],
   [icon('seal', 'good'), ' The dry run succeeded.']];
 
 const costs = ({ deed, transaction, simulation, isFeeCapped }, storage) => [
@@ -250,23 +297,45 @@ function earlyExpiry({ isShortened, transaction, head, pace }) {
     `This file reuses a lane, so it must be submitted by block ${validUntil}.`];
 }
 
-export function view(page) {
-  const { data: { deed, transaction, simulation, isWhole, session }, state } = page;
-  if (!deed) return withoutKey();
-  const storage = simulation && splitStorageCosts(simulation.events, transaction, chain);
-  const from = `--from ${deed.sender ?? (me.publicKey ? quoted(me.name) : me.address)}`;
+/** @param {Record<string, any>} page */
+export function signingRows(page) {
+  const { deed, transaction, simulation, session, motion } = page.data;
+  const acting = { ...transaction, sender: motion?.committee ?? transaction?.sender };
+  const storage = simulation && splitStorageCosts(simulation.events, acting, chain);
+  return [...openingRows(motion ? [motion] : []), ...(storage ? costs(page.data, storage) : []),
+    payer(page), earlyExpiry(page.data), ...(deed.after ?? []),
+    storage && !deed.hasOwnDryRun && tried(storage, deed),
+    ['Signing account', signer(deed), session && 'With a session key.']];
+}
+
+/** @param {Record<string, any>} page */
+export function signingControls(page) {
+  const { data: { deed }, state: { step, result } } = page;
+  if (step !== 'done') return form(page);
+  return receipt(result, openedMotion(result) ? { ...deed, done: 'Motion opened' } : deed);
+}
+
+/** @param {Record<string, any>} page */
+export function signingDetails({ data: { deed, transaction, isWhole, motion }, state }) {
+  const from = senderFlags(deed.sender);
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
+  const actions = deed.actions ?? [{ ...deed.action, reason: state.reason ?? '' }];
+  return [
+    transaction && allFields(wire.actions,
+      motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions),
+    commands.length > 0 && terminal(...commands),
+    deed.files?.map(([name, text]) => folded(`Proposal file: ${name}`, html`<code>${text}</code>`)),
+  ];
+}
+
+export function view(page) {
+  const { data: { deed, motion }, state } = page;
+  if (!deed) return withoutKey();
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
-    ${deed.warning}
-    ${terms([...deed.terms, ...(storage ? costs(page.data, storage) : []), payer(page),
-    earlyExpiry(page.data), ...(deed.after ?? []), storage && tried(storage, deed),
-    ['Signing account', signer(deed), session && 'With a session key.']])}
-    ${state.step === 'done' ? receipt(state.result, deed) : form(page)}
+    ${deed.warning}${motion && motionWarnings(motion)}
+    ${terms([...deed.terms, ...signingRows(page)])}
+    ${signingControls(page)}
     ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
-    ${transaction && allFields(wire.actions, deed.actions
-      ?? [{ ...deed.action, reason: state.reason ?? '' }])}
-    ${commands.length > 0 && terminal(...commands)}
-    ${deed.files?.map(([name, text]) =>
-    folded(`Proposal file: ${name}`, html`<code>${text}</code>`))}</div>`;
+    ${signingDetails(page)}</div>`;
 }

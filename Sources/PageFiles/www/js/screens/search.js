@@ -9,14 +9,15 @@ export const load = async ({ query }) =>
   (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;
 
 const places = { parameter: 'parameters?name=', transaction: 'txs/', code: 'contracts?code=' };
-for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset', 'contract']) {
+for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset', 'contract',
+  'committee', 'motion']) {
   places[type] = `${type}s/`;
 }
 
 /** A newer node may find what this page has no place for. */
 function item({ type, id, title }) {
   const path = places[type] && places[type] + encodeURIComponent(id);
-  const name = ['account', 'validator'].includes(type) ? whoAt(id, path)
+  const name = ['account', 'validator', 'committee'].includes(type) ? whoAt(id, path)
     : path ? link(path, bdi(title)) : bdi(title);
   return html`<div><h3>${name}</h3>${soft(type)}</div>`;
 }

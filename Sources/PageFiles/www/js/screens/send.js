@@ -21,8 +21,8 @@ export function view(page) {
   });
   return asking('Send', '', review, [
     costNotice(page),
-    field({ name: 'to', label: 'To', required: true, value: query.get('to'),
-      hint: 'An address, or a name from your address book' }),
+    field({ name: 'to', label: 'To', required: true, value: query.get('to'), isAccount: true,
+      hint: 'An address, a name from your address book, or a committee' }),
     select('asset', 'Asset', assets),
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),

@@ -18,8 +18,9 @@ import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
+import { intents, labelledRanking, likenesses, linkTo, motionWarnings, paymentsIn, storageRows }
   from '../components/intents.js';
+import { motionsIn } from '../components/motions.js';
 import { outcomeNotice, receipt } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
@@ -73,7 +74,7 @@ export async function load(page) {
   const { sender, feePayer, actions } = await learnKeys(transaction);
   // A submission attempt invalidates the cached status.
   return { ...await page.recall(`facts${state.attempts}`, async () => ({
-    ...await standing(transaction), pace: await blockTime(),
+    ...await standing(transaction), pace: await blockTime(), motions: await motionsIn(transaction),
     warning: await contractWarning(
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
     rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
@@ -124,7 +125,8 @@ async function submit({ state, data }, bytes) {
 }
 
 function acts(page) {
-  const { state, data: { sets, simulation, outcome } } = page;
+  const { state, data: { sets, simulation, outcome, motions = [] } } = page;
+  if (motions.some(({ problem }) => problem)) return null;
   const { transaction, signatures } = state;
   const [own, chosen] = [useful(keyring, sets, signatures), choose(signatures, sets)];
   const bytes = bytesOf(transaction);
@@ -188,7 +190,7 @@ export function view(page) {
       upload(page, 'Open file'), failure);
   }
   const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
-  const { simulation, sets, outcome } = data;
+  const { simulation, sets, outcome, motions = [] } = data;
   const payments = paymentsIn(actions);
   const summary = [['Sender', inFull(sender)],
     payments.length > 1 && ['Total', bold([totals(payments), ` in ${payments.length} payments`])],
@@ -209,11 +211,13 @@ export function view(page) {
       dropped.length > 0 && ignored, details);
   }
   const storage = splitStorageCosts(simulation.events ?? [], transaction, chain);
-  const proposed = actions.filter((each) => each.actions);
+  const proposed = actions.filter((each) => each.conditions);
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
-  return column(heading('Sign a shared transaction'), notice, data.warning, terms([
-    ...summary, ...data.alike,
+  const warnings = [data.warning, !motions.length && motionWarnings(simulation),
+    motions.map((each) => (each.problem ? trouble(each.problem) : each.warning))];
+  return column(heading('Sign a shared transaction'), notice, warnings, terms([
+    ...summary, ...motions.flatMap(({ rows = [] }) => rows), ...data.alike,
     ['Fee', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
     ...storageRows(storage),
     simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
@@ -225,8 +229,9 @@ export function view(page) {
       : trouble(explainShortfall({ ...simulation, message: simulation.error }, [sender, feePayer])),
     simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']],
     ...sets.map((set) => [set.role, signersShown(set, mark)]),
-  ]), ignored, failure, result ? receipt(result, { done: 'Transaction executed',
+  ]), motions.map(({ largest }) => largest),
+  ignored, failure, result ? receipt(result, { done: 'Transaction executed',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
-  result && uploadReminder(actions, result),
+  result && uploadReminder(actions, result), motions.map((each) => each.details),
   details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));
 }

@@ -4,7 +4,7 @@ import { capital } from '../client/format.js';
 import { labelOf, loadLabels } from '../client/labels.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
-import { isMine, learnValidators } from '../client/session.js';
+import { canActAs, learnValidators } from '../client/session.js';
 import { validatorsWithCapacity } from '../client/staking.js';
 import { milestonesOf, streamKind } from '../client/streams.js';
 import { html } from '../components/dom.js';
@@ -70,7 +70,7 @@ export async function loadOne({ id, data }) {
     stream,
     validators,
     payments: isCurrent ? data.payments : await loadPayments(stream.account, stream.asset),
-    unit: isMine(stream.managed?.manager) && (await unitOf(stream.asset)),
+    unit: canActAs(stream.managed?.manager) && (await unitOf(stream.asset)),
   };
 }
 

@@ -8,7 +8,7 @@ import { checkStream, provenList } from '../client/light/community.js';
 import { isVerified, proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/proposals.js';
-import { hasCommunity } from '../client/protocol.js';
+import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { utcDay } from '../client/statements.js';
 import { streamKind } from '../client/streams.js';
@@ -237,6 +237,7 @@ export function view({ data }) {
         link(`propose/${kind}`, `Propose a ${kind}`, 'button plain'),
       ),
     link('statements/consolidated', 'Consolidated statement'),
+    hasCommittees(chain) && link('committees', 'Committees'),
   ];
   return [
     heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.'),

@@ -55,13 +55,14 @@ function settings(page) {
       <p class="code">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
         : button('Switch', () => change(actAs(id)), 'plain slim')}`)}
-    ${account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
+    ${!me.member
+      && account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${account.links({ 'wallet?new': 'Add a wallet',
       'keys/use': 'Add an existing account',
     discover: 'Find my accounts', 'keys/group': 'Create a multisig', sign: 'Sign a file',
     book: 'Address book' })}
-      ${button('Remove this wallet', () => (me.publicKey ? page.set({ isForgetting: true })
-    : change(forgetKey(me.id))), 'plain slim')}</p>
+      ${!me.member && button('Remove this wallet', () => (me.publicKey
+    ? page.set({ isForgetting: true }) : change(forgetKey(me.id))), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Have you saved the recovery phrase?',
       `Without the phrase or a backup file, you permanently lose the key of ${me.name}, for every
         account that uses it.`,

@@ -22,6 +22,7 @@ import { readRecord, updateRecord } from '../storage.js';
  * @property {string} [file] the latest attempt, committed before it leaves this browser
  * @property {boolean} [isShared] whether that attempt needs other people's signatures
  * @property {string} [paidBy] the hash of the transaction that succeeded
+ * @property {number} [motion] what that transaction opened, if the sender is a committee
  */
 /**
  * @typedef {object} List
@@ -91,10 +92,10 @@ export const saveRuns = (...runs) =>
 
 /**
  * Never fails: without this record, the batch's file still tells the node what to look up.
- * @type {(run: Run, batch: Batch, hash: string) => Promise<void>}
+ * @type {(run: Run, batch: Batch, hash: string, motion?: number) => Promise<void>}
  */
-export function markPaid(run, batch, hash) {
-  Object.assign(batch, { paidBy: hash, file: undefined });
+export function markPaid(run, batch, hash, motion) {
+  Object.assign(batch, { paidBy: hash, motion, file: undefined });
   return updateRecord(storageKey(), (/** @type {Run[]} */ saved) =>
     saved.map((each) => (each.id === run.id ? run : each)),
   ).catch(() => {});

@@ -7,7 +7,16 @@ import { Problem, pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
 import { choose, fileText, readFile, withSignatures } from '../signers.js';
 import { withStorageLock } from '../storage.js';
-import { bytesOf, plan, send, signWith, useful } from '../transaction.js';
+import {
+  bytesOf,
+  executeAtOnce,
+  hasMotionChanged,
+  openedMotion,
+  plan,
+  send,
+  signWith,
+  useful,
+} from '../transaction.js';
 import * as wire from '../wire.js';
 import {
   actionsOf,
@@ -67,9 +76,11 @@ const actionsHex = ({ actions }) => toHex(encoded(wire.actions, actions));
 async function signBatch(run, batch, reviewed) {
   await refuseRepeats(run, rowsOf([batch]));
   const trimmed = await takeOver(run);
-  const { transaction, sets, head, isWhole } = await planBatch(run, batch);
+  const fresh = await planBatch(run, batch);
+  const { transaction, sets, head, isWhole } = fresh;
   if (
     !reviewed ||
+    hasMotionChanged(fresh, reviewed) ||
     reviewed.isWhole !== isWhole ||
     transaction.maxFee > reviewed.transaction.maxFee ||
     actionsHex(transaction) !== actionsHex(reviewed.transaction)
@@ -80,7 +91,7 @@ async function signBatch(run, batch, reviewed) {
   const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
   if (!isWhole) await reserveLane(transaction, head);
   batch.file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
-  batch.isShared = !isWhole;
+  Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
   await saveRuns(...trimmed, run);
 }
 
@@ -102,5 +113,6 @@ export const sendBatch = (id, index, reviewed) =>
     const { transaction, signatures } = readFile(batch.file, chain);
     const result = await send(withSignatures(bytesOf(transaction), signatures));
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
-    await markPaid(run, batch, result.hash);
+    await markPaid(run, batch, result.hash, openedMotion(result));
+    await executeAtOnce(reviewed?.motion, result);
   });

@@ -5,18 +5,32 @@ import { get } from '../node.js';
 import { outcomeOfFile } from '../outcome.js';
 import { chain } from '../session.js';
 import { readFile } from '../signers.js';
+import { openedMotion } from '../transaction.js';
 import { markPaid } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
 
 /**
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
+ * A committee's batch counts as `paid` unless its motion is known to have been discarded.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
- * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null}} BatchStatus
+ * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null,
+ *   motionStatus?: string}} BatchStatus
  */
+
+/** @type {(id: number) => Promise<BatchStatus>} */
+async function statusOfMotion(id) {
+  const { status } = await get(`motions/${id}`).catch((problem) => {
+    if (problem.status !== 404) throw problem;
+    return { status: 'unknown' };
+  });
+  const isDiscarded = ['rejected', 'withdrawn', 'expired', 'voided'].includes(status);
+  return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: status };
+}
 
 /** @type {(run: Run, batch: Batch) => Promise<BatchStatus>} */
 export async function statusOf(run, batch) {
+  if (batch.motion) return statusOfMotion(batch.motion);
   if (batch.paidBy) return { stage: 'paid' };
   if (!batch.file) return { stage: 'unsigned' };
   const { transaction } = readFile(batch.file, chain);
@@ -28,6 +42,11 @@ export async function statusOf(run, batch) {
     case 'pending':
       return { stage: 'signed' };
     case 'succeeded':
+      if (transaction.actions[0].type === 'openMotion') {
+        const motion = openedMotion(await get(`txs/${outcome.hash}`));
+        await markPaid(run, batch, String(outcome.hash), motion);
+        return statusOfMotion(motion);
+      }
       if (outcome.hash) await markPaid(run, batch, outcome.hash);
       return { stage: 'paid' };
     case 'failed':

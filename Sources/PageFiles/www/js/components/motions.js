@@ -1,0 +1,181 @@
+// The review of a motion's actions, wherever a member approves or executes them.
+
+import { motionOf } from '../client/light/committees.js';
+import { isProven, learnCode, learnUnit } from '../client/light/seal.js';
+import { Problem, get, pageProblem } from '../client/node.js';
+import { withoutStreamTransfers } from '../client/streams.js';
+import { simulateMotion } from '../client/transaction.js';
+import { motionContent, motionHash } from '../client/wire.js';
+import { allFields } from './details.js';
+import { intents, labelledRanking, likenesses, motionWarnings, paymentsIn } from './intents.js';
+import { largestPayments, rowView } from './list-review.js';
+import {
+  bold,
+  caution,
+  folded,
+  icon,
+  inFull,
+  listed,
+  paragraph,
+  paragraphs,
+  section,
+  small,
+  trouble,
+  userText,
+} from './parts.js';
+import { changes } from './proposals.js';
+import { contractWarning } from './recipients.js';
+import { eventText, fill, totals } from './say.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {{id?: number, committee: string, title: string, actions: Fields[]}} Content */
+
+/** More payments than this are shown as a list, and more events are collapsed. */
+const INLINE_MAX = 4;
+
+export const unverifiedProblem = () =>
+  pageProblem(
+    'unverified_motion',
+    'Cannot verify this motion, so its actions are hidden and you cannot sign it.',
+    'Use another node over HTTPS, or review it with the CLI.',
+  );
+
+/** @param {Fields} action */
+const isPlainPayment = (action) => paymentsIn([action]).length > 0 && action.paidBefore == null;
+
+/** @param {number} [stream] */
+const sourceText = (stream) =>
+  stream === undefined ? 'the committee’s balance' : fill('{stream}', { stream });
+
+/**
+ * A payroll becomes a list. Every other action keeps its sentence, so that none hides among rows.
+ * @param {Fields[]} actions
+ */
+function describe(actions) {
+  const payments = paymentsIn(actions);
+  const total = payments.length > 1 && [
+    'Total',
+    bold([totals(payments), ` in ${payments.length} payments`]),
+  ];
+  const rows = actions
+    .map((action, index) => ({ label: `Action ${index + 1}`, action }))
+    .filter(({ action }) => isPlainPayment(action));
+  if (rows.length <= INLINE_MAX) return { total, sentences: intents(actions) };
+  const sources = [...new Set(rows.map(({ action }) => action.stream))];
+  /** @param {{label: string, action: Fields}} row */
+  const view = (row) =>
+    rowView(row, sources.length > 1 && small(['From ', sourceText(row.action.stream)]));
+  return {
+    total,
+    sentences: [
+      ['Paid from', paragraphs(sources.map(sourceText)), 'Every payment is listed below.'],
+      ...intents(actions.filter((action) => !isPlainPayment(action))),
+    ],
+    largest: largestPayments(rows),
+    list: section('payments', 'All payments', listed('voices small', rows, view)),
+  };
+}
+
+/** @type {(run: Fields, actions: Fields[]) => unknown} */
+function dryRunView(run, actions) {
+  if (run.code !== 'ok') return trouble({ ...run, message: run.error }, 'It cannot execute now.');
+  const events = paragraphs(withoutStreamTransfers(run.events).map(eventText));
+  const proposed = actions.filter(({ conditions }) => conditions);
+  return [
+    paragraph([icon('seal', 'good'), ' The dry run succeeded.']),
+    events.length > INLINE_MAX ? folded('Simulated result', events) : events,
+    [...run.proposals].map(({ dryRun }, index) => changes(dryRun, proposed[index]?.actions)),
+  ];
+}
+
+/**
+ * @param {Content} content proven, or without an `id` and from a transaction that opens it
+ * @param {string} [executor]
+ * @returns {Promise<Fields>} with the `contentHash` of exactly what it shows
+ */
+export async function reviewMotion(content, executor) {
+  const { id, committee, actions } = content;
+  const decisions = actions.flatMap((each) => each.actions ?? []);
+  const [run, contracts, alike, rankings] = await Promise.all([
+    id ? get(`motions/${id}/dry-run`, { executor }) : simulateMotion(content, String(executor)),
+    contractWarning([...paymentsIn(actions), ...decisions]),
+    likenesses(
+      committee,
+      actions.flatMap(({ to }) => to ?? []),
+    ),
+    Promise.all(actions.map(labelledRanking)),
+    ...[...actions, ...decisions].flatMap((each) => [
+      learnCode(each),
+      ...[each, ...(each.payments ?? [])].map(({ asset }) => asset && learnUnit(asset)),
+    ]),
+  ]);
+  const { total, sentences, largest, list } = describe(actions);
+  return {
+    contentHash: await motionHash(content),
+    succeeds: run.code === 'ok',
+    warning: [
+      motionWarnings(run),
+      contracts,
+      actions.some(({ documents }) => documents?.length) &&
+        caution(
+          'care',
+          'This motion proposes attachments.',
+          'After it executes, upload them on the proposal’s page.',
+        ),
+    ],
+    // The sentence that opens a motion already lists its actions.
+    rows: [
+      total,
+      ...(id ? sentences : []),
+      ...rankings.flat(),
+      ...alike,
+      ['If executed now', dryRunView(run, actions)],
+    ],
+    largest,
+    details: id && [list, allFields(motionContent, content, 'All fields of the motion')],
+  };
+}
+
+/** @type {(action: Fields, sender: string) => Promise<Fields>} */
+async function reviewAuthorized({ motion: id, contentHash }, sender) {
+  /** @type {any} */
+  const motion = await motionOf(id);
+  if (!isProven(motion)) throw unverifiedProblem();
+  if (motion.status !== 'open')
+    throw pageProblem('motion_ended', `Motion ${id} has ended as ${motion.status}.`);
+  const review = await reviewMotion(motion, sender);
+  if (review.contentHash !== contentHash) {
+    throw pageProblem(
+      'other_content',
+      `Cannot sign: this transaction does not match the content of motion ${id}.`,
+      'Ask its sender for a new one.',
+    );
+  }
+  const subject = [`Motion ${id}`, [userText(motion.title), ' in ', inFull(motion.committee)]];
+  return { ...review, rows: [subject, ...review.rows] };
+}
+
+/**
+ * Reviews each motion that a transaction opens, approves or executes. A `problem` forbids signing.
+ * @param {{sender: string, actions: any[]}} transaction
+ * @returns {Promise<Fields[]>}
+ */
+export function motionsIn({ sender, actions }) {
+  const authorized = new Map(
+    actions
+      .filter(({ type }) => type === 'approveMotion' || type === 'executeMotion')
+      .map((each) => [`${each.motion} ${each.contentHash}`, each]),
+  );
+  const reviews = [
+    ...actions
+      .filter(({ type }) => type === 'openMotion')
+      .map((each) => reviewMotion(each, sender)),
+    ...[...authorized.values()].map((each) => reviewAuthorized(each, sender)),
+  ];
+  /** @param {unknown} problem */
+  const report = (problem) => {
+    if (!(problem instanceof Problem)) throw problem;
+    return { problem };
+  };
+  return Promise.all(reviews.map((review) => review.catch(report)));
+}

@@ -1,0 +1,194 @@
+// A motion. For a member, the screen is also the review of the next step, so one tap signs it.
+
+import { capital, date, left } from '../client/format.js';
+import { motionOf } from '../client/light/committees.js';
+import { isProven } from '../client/light/seal.js';
+import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
+import { reviewMotion, unverifiedProblem } from '../components/motions.js';
+import {
+  bold,
+  button,
+  column,
+  heading,
+  inFull,
+  link,
+  numbered,
+  paragraph,
+  paragraphs,
+  soft,
+  terms,
+  trouble,
+  userText,
+  who,
+} from '../components/parts.js';
+import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @type {Record<string, {verbs: string[], label: string, done: string}>} */
+const STEPS = {
+  approve: { verbs: ['approve'], label: 'Approve', done: 'Motion approved' },
+  complete: {
+    verbs: ['approve', 'execute'],
+    label: 'Approve and execute',
+    done: 'Motion executed',
+  },
+  execute: { verbs: ['execute'], label: 'Execute', done: 'Motion executed' },
+  reject: { verbs: ['reject'], label: 'Confirm rejection', done: 'Rejection recorded' },
+  withdraw: { verbs: ['withdraw'], label: 'Confirm withdrawal', done: 'Motion withdrawn' },
+};
+
+/** @type {(motion: Fields, account: string) => boolean} */
+const canVote = ({ status, approvals, rejections, awaiting }, account) =>
+  status === 'open' && [...approvals, ...rejections, ...awaiting].includes(account);
+
+/**
+ * What an account can do, with the default first.
+ * @type {(motion: Fields, account: string, succeeds: boolean) => (string | false)[]}
+ */
+export function stepsFor(motion, account, succeeds) {
+  const { approvals, rejections, threshold, executable, author, endedHeight } = motion;
+  const withdrawal = author === account && endedHeight == null && 'withdraw';
+  if (!canVote(motion, account)) return [false, withdrawal];
+  const isLast = approvals.length + 1 >= threshold;
+  const approval = !approvals.includes(account) && (isLast && succeeds ? 'complete' : 'approve');
+  return [
+    executable && succeeds ? 'execute' : approval,
+    !rejections.includes(account) && 'reject',
+    withdrawal,
+  ];
+}
+
+/** @type {(step: string, motion: Fields, contentHash?: string) => Fields} */
+function deedOf(step, { id, title, committee }, contentHash) {
+  const { verbs, ...texts } = STEPS[step];
+  const executes = verbs.includes('execute');
+  return {
+    ...texts,
+    sender: personalAddress(),
+    actions: verbs.map((verb) => ({ type: `${verb}Motion`, motion: id, contentHash })),
+    memo: executes ? title : '',
+    after: [executes && ['Irreversible', 'This transaction executes the motion.']],
+    hasOwnDryRun: true,
+    command: `committee ${verbs[0]} ${id}`,
+    back: ['', 'Back to Home'],
+    next: [`committees/${committee}`, 'See the committee'],
+  };
+}
+
+/** @type {(motion: any, query: URLSearchParams) => Promise<Fields>} */
+async function inspect(motion, query) {
+  const account = personalAddress();
+  const [review] = await Promise.all([
+    motion.actions && reviewMotion(motion, canVote(motion, account) ? account : undefined),
+    refreshParameters(),
+  ]);
+  const steps = stepsFor(motion, account, review?.succeeds);
+  // A stale link to reject must not turn into an approval.
+  const step = query.has('do') ? steps.find((each) => each === query.get('do')) : steps[0];
+  /** @param {string} name */
+  const prepare = (name) => prepareReview(deedOf(name, motion, review.contentHash), query);
+  const planned = step ? await prepare(step) : {};
+  // A member who cannot pay for the execution can still approve.
+  const isTooCostly = step === 'complete' && planned.problem;
+  return { ...(isTooCostly ? await prepare('approve') : planned), record: motion, review, steps };
+}
+
+/**
+ * A motion's content never changes, so its votes and dry run can refresh during the review.
+ * @param {Fields} page
+ */
+export async function load(page) {
+  const { id, query, recall, state } = page;
+  const record = await recall(`motion ${state.step}`, () => motionOf(id), 'gov');
+  if (!isProven(record)) return page.data ?? {};
+  const { status, approvals, rejections, endedHeight } = record;
+  const version = JSON.stringify([personalAddress(), status, approvals, rejections, endedHeight]);
+  const fresh = !state.step && (await recall(version, () => inspect(record, query)));
+  // The user may have signed while this was loading.
+  return state.step ? Object.assign(page.data, { record }) : fresh;
+}
+
+/** @param {Fields} motion */
+function statusRow({ status, approvals, threshold, expiresMs, endedHeight, endedAtMs }) {
+  if (status === 'open') {
+    const expiry = `Expires on ${date(expiresMs)} (${left(expiresMs)}).`;
+    return [
+      'Status',
+      [bold('Open'), `, with ${approvals.length} of ${threshold} approvals`],
+      expiry,
+    ];
+  }
+  const place = endedHeight != null && [
+    ` on ${date(endedAtMs)}, in `,
+    numbered('block', endedHeight),
+  ];
+  return [
+    'Status',
+    [bold(capital(status)), place],
+    status === 'voided' && 'The committee’s members or threshold changed.',
+  ];
+}
+
+/** @param {Fields} motion */
+const voteRows = ({ approvals, rejections, awaiting }) =>
+  Object.entries({
+    'Approved by': approvals,
+    'Rejected by': rejections,
+    'Not voted': awaiting,
+  }).map(([name, members]) => members.length > 0 && [name, paragraphs(members.map(who))]);
+
+/** @param {Fields} page */
+function otherSteps({ data: { record, steps, deed }, state, query, reload }) {
+  const path = `motions/${record.id}`;
+  if (state.step) {
+    // Two members may approve at the same moment, and neither as the last.
+    return (
+      state.step === 'done' &&
+      record.executable &&
+      deed.done === STEPS.approve.done &&
+      paragraph(link(`${path}?do=execute`, 'Review the execution', 'button'))
+    );
+  }
+  if (query.has('do')) return paragraph(link(path, 'Back to the motion'));
+  const account = personalAddress();
+  const others = accounts.filter(({ address }) => address !== account && canVote(record, address));
+  const refund = `Withdraw and refund ${chain.exact(record.deposit)}`;
+  return [
+    record.status === 'open' && record.approvals.includes(account) && soft('You have approved.'),
+    record.status === 'open' && record.rejections.includes(account) && soft('You have rejected.'),
+    paragraph(
+      [
+        steps.includes('reject') && link(`${path}?do=reject`, 'Reject', 'button plain slim'),
+        steps.includes('withdraw') && link(`${path}?do=withdraw`, refund, 'button plain slim'),
+        others.map(({ id, name }) =>
+          button(`Review as ${name}`, () => actAs(id).then(reload), 'plain slim'),
+        ),
+      ],
+      'row',
+    ),
+  ];
+}
+
+/** @param {Fields} page */
+export function view(page) {
+  const { record, review, deed } = page.data;
+  if (!record) return column(heading('Motion'), trouble(unverifiedProblem()));
+  const { id, title, committee, author } = record;
+  return column(
+    heading(
+      `Motion ${id}`,
+      [userText(title), ', opened by ', who(author)],
+      link(`committees/${committee}`, 'Back to the committee'),
+    ),
+    review?.warning,
+    terms([['Committee', inFull(committee)], statusRow(record), ...(review?.rows ?? [])]),
+    !review && soft('The chain no longer stores the actions of this motion.'),
+    review?.largest,
+    deed && [terms(signingRows(page)), signingControls(page)],
+    otherSteps(page),
+    terms(voteRows(record)),
+    review?.details,
+    deed && signingDetails(page),
+  );
+}

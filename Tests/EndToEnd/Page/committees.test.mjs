@@ -1,0 +1,213 @@
+// Acting as a committee, its names, and the review of its motions. committees.py covers proofs.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { clearSiteData, mainText, module, responses } from './app.mjs';
+import { address, sender } from './payer.mjs';
+
+const { electedAddress } = await module('client/address');
+const { savedRun } = await module('client/bulk/journal');
+const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
+const { loadLabels } = await module('client/labels');
+const session = await module('client/session');
+const { executeAtOnce, plan } = await module('client/transaction');
+const { motionHash } = await module('client/wire');
+const { motionsIn, reviewMotion } = await module('components/motions');
+const { terms } = await module('components/parts');
+const { eventText } = await module('components/say');
+const { stepsFor } = await module('screens/motion');
+
+const [crew, impostor, other] = [201, 202, 203].map(address);
+const board = await electedAddress('board', 'alth');
+const pay = (to, amount = 1e6) => ({ type: 'transfer', to: address(to), asset: 0, amount });
+const dryRun = { code: 'ok', events: [], proposals: [], duplicates: [], deposit: '5' };
+const opened = { status: 'ok', hash: 'aa', events: [{ type: 'motionOpened', motion: 7 }] };
+const members = [{ account: sender, active: true }];
+
+session.accounts.push({ id: 'own', address: sender });
+session.chain.protocolVersion = 4;
+test.beforeEach(() => {
+  Object.assign(responses, {
+    committees: ({ elected }) => ({
+      items: [
+        elected ? { name: 'board', address: impostor } : { name: 'crew', address: crew, members },
+      ],
+    }),
+    [`committees/${crew}`]: { threshold: 2 },
+    'motions/dry-run': dryRun,
+    'motions/7/dry-run': dryRun,
+    txs: opened,
+  });
+  return session.learnCommittees(0);
+});
+
+test('only an elected committee’s name is a recipient, and the node cannot redirect it', () => {
+  assert.deepEqual(['board', 'crew', 'council'].map(session.addressNamed), [
+    board,
+    'crew',
+    'council',
+  ]);
+});
+
+test('a label must match an elected committee’s address, and a namesake is flagged', async () => {
+  const kinds = [
+    [board, 'electedCommittee'],
+    [other, 'electedCommittee'],
+    [impostor, 'committee'],
+  ];
+  responses.labels = { items: kinds.map(([address, kind]) => ({ address, kind, name: 'board' })) };
+  await loadLabels([board, other, impostor]);
+  assert.equal(session.whoText(board), 'Committee: board');
+  assert.equal(session.whoText(other), session.short(other));
+  assert.match(session.whoText(impostor), /^“board” alth1.*Not the elected committee/);
+});
+
+test('a chain before version 4 is not asked for committees', async (context) => {
+  responses.committees = context.mock.fn();
+  session.chain.protocolVersion = 3;
+  await session.learnCommittees(0);
+  session.chain.protocolVersion = 4;
+  assert.equal(responses.committees.mock.callCount(), 0);
+});
+
+test('a committee’s plan is a member’s motion, unless its dry run fails', async () => {
+  const { transaction } = await plan(crew, [pay(1)], { memo: 'March' });
+  assert.equal(transaction.sender, sender);
+  assert.deepEqual(transaction.actions, [
+    {
+      type: 'openMotion',
+      committee: crew,
+      title: 'March',
+      actions: [pay(1)],
+      expires: 1_209_600_000,
+    },
+  ]);
+  responses['motions/dry-run'] = { code: 'motion.action_not_allowed' };
+  await assert.rejects(plan(crew, [{ type: 'unjail' }]), { code: 'motion.action_not_allowed' });
+});
+
+test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
+  const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, opened);
+  assert.equal(await execute(), undefined);
+  responses[`committees/${crew}`] = { threshold: 1 };
+  assert.equal((await execute()).status, 'ok');
+  responses.txs = null;
+  assert.equal(await execute(), undefined);
+});
+
+async function reviewedList() {
+  await clearSiteData();
+  const id = await openRun({
+    sender: crew,
+    memo: 'March',
+    notes: [],
+    rows: [{ label: 'Line 2', action: pay(1) }],
+  });
+  return [id, 0, await planBatch(savedRun(id), savedRun(id).batches[0])];
+}
+
+for (const [status, stage] of [
+  ['open', 'paid'],
+  ['executed', 'paid'],
+  [null, 'paid'],
+  ['rejected', 'unsigned'],
+  ['voided', 'unsigned'],
+]) {
+  test(`an interrupted list whose motion is ${status ?? 'pruned'} is ${stage}`, async () => {
+    const batch = await reviewedList();
+    responses.txs = null;
+    await assert.rejects(sendBatch(...batch));
+    Object.assign(responses, {
+      'txs/status': { status: 'succeeded', hash: 'aa' },
+      'txs/aa': opened,
+      'motions/7': status && { status },
+    });
+    assert.deepEqual((await runStatus(batch[0])).statuses, [
+      { stage, motionStatus: status ?? 'unknown' },
+    ]);
+  });
+}
+
+test('a list needs another review if a colleague has opened the same payments', async () => {
+  const batch = await reviewedList();
+  responses['motions/dry-run'] = { ...dryRun, duplicates: [6] };
+  await assert.rejects(sendBatch(...batch), { code: 'page.changed' });
+});
+
+test('a payroll cannot hide another action or a large payment, and its hash is computed', async () => {
+  const actions = Array.from({ length: 40 }, (_, at) => pay(at, at === 30 ? 500e6 : 0));
+  actions[20] = { type: 'setMembers', members: [impostor], threshold: 1 };
+  const motion = { id: 7, committee: crew, title: 'March', actions, contentHash: '00'.repeat(32) };
+  const { rows, largest, details, contentHash } = await reviewMotion(motion);
+  assert.match(mainText(terms(rows)), new RegExp(`500 ALT in 39 payments.*Replaces.*${impostor}`));
+  assert.match(mainText(largest), new RegExp(`Action 31.*${address(30)}`));
+  for (const { to = '' } of actions) assert.ok(mainText(details).includes(to));
+  assert.equal(contentHash, await motionHash(motion));
+});
+
+test('a file cannot approve or execute a motion without a proof', async () => {
+  const motion = { id: 7, status: 'open', committee: crew, title: 'March', actions: [pay(1)] };
+  responses['motions/7'] = motion;
+  for (const type of ['approveMotion', 'executeMotion']) {
+    const actions = [{ type, motion: 7, contentHash: await motionHash(motion) }];
+    const [{ problem }] = await motionsIn({ sender, actions });
+    assert.equal(problem.code, 'page.unverified_motion');
+  }
+});
+
+test('the last approval executes only if the dry run succeeds', () => {
+  const motion = {
+    status: 'open',
+    author: 'a',
+    threshold: 2,
+    approvals: ['a'],
+    rejections: [],
+    awaiting: ['b', 'c'],
+  };
+  const ready = { ...motion, approvals: ['a', 'b'], awaiting: ['c'], executable: true };
+  for (const [given, expected] of [
+    [[motion, 'b', true], 'complete,reject'],
+    [[motion, 'b', false], 'approve,reject'],
+    [[{ ...motion, threshold: 3 }, 'b', true], 'approve,reject'],
+    [[motion, 'a', true], 'reject,withdraw'],
+    [[motion, 'outsider', true], ''],
+    [[ready, 'b', true], 'execute,reject'],
+    [[ready, 'b', false], 'reject'],
+    [[{ ...motion, status: 'voided' }, 'a', false], 'withdraw'],
+  ])
+    assert.equal(
+      stepsFor(...given)
+        .filter(Boolean)
+        .join(),
+      expected,
+    );
+});
+
+test('every committee event has a sentence', () => {
+  const fields = {
+    committee: crew,
+    author: other,
+    member: other,
+    candidate: other,
+    members: [other],
+    threshold: 1,
+    voided: [6],
+    motion: 7,
+    title: 'March',
+    approves: false,
+    status: 'expired',
+    proposal: 3,
+    deposit: '1000000',
+    displaced: true,
+  };
+  for (const [type, expected] of Object.entries({
+    membersChanged: /threshold of 1, which voided motion 6$/,
+    committeeDissolved: /was dissolved$/,
+    motionOpened: /opened motion 7 of .*“March”$/,
+    motionVoted: /rejected motion 7/,
+    motionEnded: /ended as expired$/,
+    nominated: /proposal 3, with a deposit of 1 ALT$/,
+    candidacyEnded: /was displaced/,
+  }))
+    assert.match(mainText(eventText({ ...fields, type })), expected);
+});
