@@ -122,6 +122,7 @@ def approve_a_payroll_by_phone(net: Community) -> None:
 
 def recover_from_a_lost_phone(net: Community) -> None:
     with payroll(net, "May") as motion:
+        net.run(f"committee approve {motion} --from ada --save old-key.json")
         approve_by_phone(net, "ada", "May")  # By whoever found the phone.
         lost, net.phones["ada"] = net.phones["ada"], phones.set_up(net, seed("replacement"))
         net.run(f"keys import replacement --unencrypted --seed {seed('replacement')}")
@@ -129,6 +130,7 @@ def recover_from_a_lost_phone(net: Community) -> None:
             net.run(f"account recover ada --keys replacement --from {guardian}")
         net.run("devnet warp 25h")
         phones.fail_to_approve(net, lost, motion)
+        net.expect_error("tx submit old-key.json", "tx.wrong_signers")
         equal(net.get(f"motions/{motion}")["approvals"], [net.address(TREASURER)])
 
         phones.add_account(net, net.phones["ada"], "ada")

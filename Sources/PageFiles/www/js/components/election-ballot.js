@@ -21,7 +21,7 @@ import {
   goTo,
   note,
   paragraph,
-  quoted,
+  senderFlags,
   small,
   soft,
   terminal,
@@ -167,5 +167,5 @@ export function electionBallot(page, remarks) {
       ${isFor && candidateChoices(page, shares)}
       <div class="preview stack" aria-live="polite">${outlook}</div>
       <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${isFor ? argument : answer} --from ${quoted(me.name)}`)}`;
+    ${terminal(`gov vote ${id} ${isFor ? argument : answer} ${senderFlags()}`)}`;
 }

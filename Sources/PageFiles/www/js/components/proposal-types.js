@@ -141,6 +141,7 @@ const labelled = (fields, parent) =>
       description,
       hint,
       fallback,
+      mustSign: parent === 'members',
       isLongTerm: field.type === 'duration' && field.name !== 'duration',
       fields: labelled(field.fields ?? [], field.name),
     };

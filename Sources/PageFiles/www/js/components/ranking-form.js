@@ -2,7 +2,6 @@
 // ties and work with a keyboard, a screen reader and touch.
 
 import { rankArgument, rankedResult, rankingProblem, rejectingRest } from '../client/ranking.js';
-import { me } from '../client/session.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
@@ -14,6 +13,7 @@ import {
   paragraph,
   quoted,
   select,
+  senderFlags,
   soft,
   terminal,
   userText,
@@ -89,5 +89,5 @@ export function rankingForm(page, remarks) {
       ${answer === 'rank' && rankMenus(page, ranks)}
       <div class="preview" aria-live="polite">${preview(data, answer, ranks)}</div>
       <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${argument} --from ${quoted(me.name)}`)}`;
+    ${terminal(`gov vote ${id} ${argument} ${senderFlags()}`)}`;
 }

@@ -2,7 +2,7 @@
 
 import { rightsOf } from '../client/authority.js';
 import { left } from '../client/format.js';
-import { stakeVotes } from '../client/governance.js';
+import { candidacyOf, stakeVotes } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
@@ -189,11 +189,29 @@ function row({ owner, task: [subject, detail, label, path] }) {
     ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
 }
 
-/** @param {Agenda[]} agendas from `loadTasks` */
-export function taskList(agendas) {
+/**
+ * Standing is optional, so only the active account is invited.
+ * @type {(drafts: Fields[]) => Task[]}
+ */
+const nominationTasks = (drafts) =>
+  drafts
+    .filter((each) => each.election && me && !me.member && !candidacyOf(each, me.address))
+    .map((each) => [
+      'Nominations open',
+      [userText(titleOf(each)), `, ${left(each.discussion.untilMs)}`],
+      'Stand',
+      `proposals/${each.id}`,
+    ]);
+
+/**
+ * @param {Agenda[]} agendas from `loadTasks`
+ * @param {Fields[]} [drafts]
+ */
+export function taskList(agendas, drafts = []) {
   const entries = TASK_KINDS.flatMap((tasksOf) =>
     agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
   );
+  entries.push(...nominationTasks(drafts).map((task) => ({ owner: me, task })));
   const failed = agendas.filter(
     ({ wallet, votes, motions }) => !wallet || !votes || motions === null,
   );

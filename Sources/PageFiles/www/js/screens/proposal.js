@@ -24,7 +24,7 @@ import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bdi, button, caution, goTo, heading, icon, instant, link, listed,
-  numbered, paragraph, section, small, soft, terminal, times, userText, who }
+  numbered, paragraph, section, senderFlags, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
 import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
   petitionSizes, phaseOf, reducedTestText, secondCallNotice, titleOf }
@@ -385,7 +385,7 @@ function ballotForm(page) {
         Your vote is not cast yet.`
     : 'Choose an option to preview the result.'}</p>
       <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} --from ${me.name}`)}`;
+    ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} ${senderFlags()}`)}`;
 }
 
 /** What is possible in the other phases, each with a button that says what comes next. */
