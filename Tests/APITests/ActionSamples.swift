@@ -3,10 +3,50 @@ import Cryptography
 
 /// One of each action, with all that it may say.
 enum ActionSamples {
-    static let all =
+    static let all = beforeVersionFour + ofVersionFour
+
+    private static let beforeVersionFour =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
         + [.submitProposal(draft)] + ofVersionTwo + ofRights.map { .account($0) }
         + ofVersionThree.map { .misplaced($0) } + ofCommunity + ofDebate.map { .community($0) }
+
+    private static let roster = Roster([bob, FakeChain.alice.address], threshold: 2)
+    private static let appointment = Decision.committee(
+        .appoint(Appointment(name: "board", roster: roster)))
+    private static let election = Decision.committee(
+        .elect(ElectionPlan(name: "board", seats: 5, threshold: 3, term: 9)))
+    private static let ofVersionFour: [Action] = [
+        .committee(.create(name: "crew", roster)), .committee(.setMembers(roster)),
+        .committee(.dissolve), .committee(.resign(committee: bob)),
+        motion(ofAccounts[0], ofCommunity[1]),
+        motion(.committee(.setMembers(roster)), .committee(.dissolve)),
+        motion(.contract(call)), motion(.submitProposal(seating(appointment))),
+        .committee(.approve(MotionID(4), contentHash: hash)),
+        .committee(.reject(MotionID(4), contentHash: hash)),
+        .committee(.execute(MotionID(4), contentHash: hash)), .committee(.withdraw(MotionID(4))),
+        .committee(.stand(ProposalID(7), deposit: Amount(5))),
+        .committee(.withdrawCandidacy(ProposalID(7))),
+        .committee(
+            .castAllocation(
+                AllocationCast(
+                    proposal: ProposalID(7), contentHash: .zero, candidatesHash: hash,
+                    shares: [
+                        VoteShare(bob, weight: 6_000),
+                        VoteShare(FakeChain.alice.address, weight: 4_000),
+                    ], reason: "Both"))),
+        .misplaced(appointment), .misplaced(election), .submitProposal(seating(appointment)),
+        .community(.propose(ProposalSubmission(seating(election)), discussion: Milliseconds.day)),
+    ]
+
+    private static func motion(_ actions: Action...) -> Action {
+        let content = MotionContent(
+            committee: FakeChain.alice.address, title: "March", actions: actions)
+        return .committee(.open(content, lifetime: Milliseconds.day))
+    }
+
+    private static func seating(_ decision: Decision) -> ProposalDraft {
+        ProposalDraft(title: "Board", body: "", decisions: [decision], deposit: Amount(5))
+    }
 
     private static let choice = ProposalSubmission(
         ProposalDraft(
