@@ -112,6 +112,13 @@ package final class Client: Sendable {
         return try Answered(try await call(request(Routes.simulate, carrying: unsigned)))
     }
 
+    /// What a motion that is not yet open would do if it were executed now.
+    package func simulate(_ motion: MotionDraftJSON) async throws -> Answered<SimulationJSON> {
+        var request = try request(Routes.motionDraftDryRun)
+        request.post(API.json(motion), as: "application/json")
+        return try Answered(try await call(request))
+    }
+
     /// What became of a transaction or of any copy with other signatures.
     package func status(of signed: SignedTransaction) async throws -> Answered<
         TransactionStatusJSON

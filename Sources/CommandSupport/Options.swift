@@ -1,3 +1,4 @@
+import API
 import AlthingClient
 import ArgumentParser
 import Chain
@@ -71,7 +72,8 @@ package final class ClientOptions: ParsableArguments {
     /// A client, and what its node says of the chain.
     package func connect() async throws -> (Client, ChainInfo) {
         let client = try client()
-        return (client, try await ChainInfo(client))
+        let answer = try await client.get(Routes.chain).value
+        return (client, try await ChainInfo(answer, committeesFrom: client.trusting))
     }
 
     /// The flag's, else $ALTHING_NODE, else the profile's, else that of the home's own node.
@@ -99,6 +101,19 @@ package final class WriteOptions: ParsableArguments {
         name: .customLong("from"),
         help: "The sender: a key name, contact or address (default: from the profile).")
     package var sender: String?
+
+    @Option(
+        name: .customLong("as"),
+        help: ArgumentHelp(
+            "Open a motion of this committee instead; --from is the member who opens it.",
+            valueName: "committee"))
+    package var committee: String?
+
+    @Option(help: "The motion's public title (default: the memo, or the type of its actions).")
+    package var motionTitle: String?
+
+    @Option(help: "How long the motion stays open, at most 30d (default: 14d).")
+    var motionLifetime: String?
 
     @Option(
         name: .customLong("key"),
@@ -190,6 +205,14 @@ package final class WriteOptions: ParsableArguments {
                 ? "create one: `\(new)`"
                 : "pass --from with one of \(names.prefix(8).joined(separator: ", ")); `\(keep)` "
                     + "sets a default", exit: .usage)
+    }
+
+    /// The account whose actions these are, as the user named it: `--as`, or else the sender.
+    package func actor() throws -> String { try committee ?? from() }
+
+    /// For commands that no motion can contain.
+    package func refuseCommittee() throws {
+        guard committee == nil else { throw CommandError.notAllowedInMotion }
     }
 
     package func timeoutMilliseconds() throws -> UInt64 {

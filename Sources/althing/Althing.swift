@@ -20,6 +20,7 @@ import Terminal
                 subcommands: [
                     OpenCommand.self, KeysCommand.self, AccountCommand.self, SendCommand.self,
                     StakeCommand.self, GovernanceCommand.self, StreamCommand.self,
+                    CommitteeCommand.self,
                     TransactionCommand.self, ContactsCommand.self, ProfileCommand.self,
                 ]),
             CommandGroup(

@@ -26,14 +26,15 @@ package struct AccountCommand: ParsableCommand {
             commandName: "show", abstract: "Show an account's balances, keys and guardians.",
             discussion: "Example:\n  althing account show alice")
 
-        @Argument(help: "An address, or the name of a key or a contact.")
+        @Argument(help: "An address, or the name of a key, contact or committee.")
         var account: String
 
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let address = chain.text(try chain.address(account, home: options.home))
+            let own = try await options.account(toInspect: account, client, chain)
+            let address = chain.text(own)
             let account = try await client.get(Routes.account, address)
             var lines: [String] = []
             if options.format == .table, !options.quiet {
@@ -44,6 +45,9 @@ package struct AccountCommand: ParsableCommand {
                 let text = AccountText(chain: chain, names: names, book: book, ownKeys: keys)
                 lines += text.changes(of: account.value, called: names.argument(address))
                 lines += await text.wards(of: address, client)
+                if let signers = account.authority.signers {
+                    lines += await FormerKeys(of: own, now: signers, client, chain, names).lines()
+                }
                 lines += [
                     "address   \(address)", "sequence  \(account.sequence.value)",
                     "bonded    \(chain.text(account.bonded))",
@@ -57,6 +61,7 @@ package struct AccountCommand: ParsableCommand {
                     lines += try await client.get(Routes.profile, address).value.value.lines
                 }
                 lines += names.warnings(about: address) + text.rights(of: account.value)
+                lines += try await CommitteeText.lines(of: account.value, names, client, chain)
             }
             options.output.show(account, id: address) { lines }
             guard !options.quiet else { return }

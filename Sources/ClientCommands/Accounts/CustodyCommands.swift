@@ -168,6 +168,9 @@ extension AccountCommand {
                         + "keys; confirm the full keys with the account's owner")
             }
             try await builder.send(rights: [.recover(ward, new)])
+            options.note([
+                "after the recovery, `account show` lists multisigs that accept an old key"
+            ])
         }
     }
 

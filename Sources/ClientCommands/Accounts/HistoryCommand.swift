@@ -24,8 +24,8 @@ extension AccountCommand {
         @OptionGroup var statement: StatementOptions
 
         func run() async throws {
-            try await statement.show(isConsolidated: consolidated) { _, chain in
-                let address = try chain.address(account, home: statement.options.home)
+            try await statement.show(isConsolidated: consolidated) { client, chain in
+                let address = try await statement.options.account(toInspect: account, client, chain)
                 guard !consolidated || address == ModuleID.treasury.address else {
                     throw ValidationError("only `treasury` has a consolidated statement")
                 }

@@ -16,6 +16,7 @@ struct RightsDesk {
     /// - Parameter isUrgent: whether it goes before what waits in the pools, which a thief with the
     ///   key may have filled.
     init(_ options: WriteOptions, isUrgent: Bool = false, hasOtherID: Bool = false) async throws {
+        try options.refuseCommittee()
         builder = try await TransactionBuilder(options, hasOtherID: hasOtherID, isUrgent: isUrgent)
         address = try builder.account(of: try builder.onlySender(orElse: "account.one_sender"))
         account = try await builder.client.get(Routes.account, builder.chain.text(address)).value
@@ -51,9 +52,9 @@ struct RightsDesk {
             !custody.signers.contains($0.key)
         }
         guard !gone.isEmpty, builder.options.sends else { return }
-        builder.options.note([
-            "if an old key is lost, also replace it in every multisig that uses it"
-        ])
+        let former = FormerKeys(
+            of: address, now: custody.signers, builder.client, chain, builder.names)
+        await former.lines(replacing: gone.map(\.key)).forEach(Console.note)
     }
 
     /// A thief can leave a change waiting behind a gap, which the owner's own `stop` fills.

@@ -92,8 +92,9 @@ package struct ContractCommand: ParsableCommand {
         func run() async throws {
             let builder = try await TransactionBuilder(options, hasOtherID: true)
             let code = try await ContractCode(named: code, build, options.client)
-            try await builder.send(telling: [.contract(.store(image: code.image))])
-            if options.sends { builder.report("code", code.digest.hex, isID: true) }
+            let results = try await builder.send(telling: [.contract(.store(image: code.image))])
+            guard options.committee == nil ? options.sends : !results.isEmpty else { return }
+            builder.report("code", code.digest.hex, isID: true)
         }
     }
 

@@ -147,7 +147,7 @@ struct ContractRequest {
             var events: [EventJSON] = []
             do {
                 events = try await builder.planner.plan({ _, _ in actions }, of: sender, named: "")
-                    .simulation.events
+                    .outcome.events
             } catch  where senders.count > 1 {
                 // A group continues without that member; the dry run that follows decides.
             }

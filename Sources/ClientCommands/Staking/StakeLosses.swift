@@ -78,7 +78,10 @@ extension StakeCommand {
                 throw CommandError(
                     "staking.nothing_to_return", "nothing can be claimed now",
                     hint: "to list your slashed stake: "
-                        + NextCommand.text(["stake", "losses", try options.from()]),
+                        + NextCommand.text([
+                            "stake", "losses",
+                            try options.committee.map(desk.builder.address(of:)) ?? options.from(),
+                        ]),
                     exit: .notFound)
             }
             let actions = ids.prefix(Limits.transactionActionsMax).map {

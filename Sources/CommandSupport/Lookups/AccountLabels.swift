@@ -14,6 +14,10 @@ struct AccountLabels {
     /// As the node words them, and as a terminal shows them.
     private(set) var titles: [String: String] = [:]
     private(set) var purposes: [String: String] = [:]
+    /// The addresses in `profiles` that are self-governed committees.
+    private(set) var committees: Set<String> = []
+    /// Each address derives from its name, so a node cannot forge these.
+    private(set) var elected: [String: String] = [:]
     /// The account that derives from a key, while that key still signs for it.
     var owners: [AccountKey: String] = [:]
     var requested: Set<String> = []
@@ -21,18 +25,29 @@ struct AccountLabels {
     private var users: [String: Set<String>] = [:]
     private var addressStart = ""
 
-    func has(_ address: String) -> Bool { profiles[address] != nil || purposes[address] != nil }
+    func has(_ address: String) -> Bool {
+        profiles[address] != nil || purposes[address] != nil || elected[address] != nil
+    }
+
+    mutating func addElected(_ name: String, _ chain: ChainInfo) {
+        guard Committee.isValid(name: name) else { return }
+        elected[chain.text(Committee.address(electedAs: name))] = name
+    }
 
     mutating func add(_ found: [LabelJSON], beside local: [String: String], _ chain: ChainInfo) {
         if users.isEmpty, !found.isEmpty {
             addressStart = chain.prefix + "1"
             for name in Self.reservedNames { users[name.skeleton] = [""] }
             for (address, name) in local { users[name.skeleton, default: []].insert(address) }
+            for (address, name) in elected { users[name.skeleton, default: []].insert(address) }
         }
         for label in found {
             let (address, name) = (label.address.text, String(label.name.prefix(160)))
-            if ["profile", "validator"].contains(label.kind) {
+            if ["profile", "validator", "committee"].contains(label.kind) {
                 profiles[address] = name
+                if label.kind == "committee" { committees.insert(address) }
+            } else if label.kind == "electedCommittee" {
+                addElected(name, chain)
             } else if let id = label.stream, chain.text(id.account) == address {
                 (titles[address], purposes[address]) = (name, "stream \(id) \(Self.quoted(name))")
             } else if let id = label.invitation, chain.text(id.account) == address {

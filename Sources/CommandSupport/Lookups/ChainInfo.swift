@@ -18,13 +18,27 @@ package final class ChainInfo: Sendable {
     package let listedParameters: [ParameterJSON]
     /// For telling actions as a node would.
     package let description: ChainDescription
+    /// The names of the elected committees; empty unless they were loaded.
+    package let electedCommittees: [String]
 
     package convenience init(_ client: Client) async throws {
         try self.init(try await client.get(Routes.chain).value)
     }
 
+    /// Also loads the elected committees, so that their names work as accounts.
+    convenience init(_ answer: ChainJSON, committeesFrom client: Client) async throws {
+        var names: [String] = []
+        if try ChainInfo(answer).revision.hasCommittees {
+            // A command that names no committee must not depend on this request.
+            let found = try? await client.list(
+                Routes.committees, query: [("elected", "1")], limit: CommitteeLookup.listMax)
+            names = (found ?? []).map(\.name).filter(Committee.isValid)
+        }
+        try self.init(answer, electedCommittees: names)
+    }
+
     /// From the answer of a node.
-    package init(_ answer: ChainJSON) throws {
+    package init(_ answer: ChainJSON, electedCommittees: [String] = []) throws {
         guard let chainID = ChainID(answer.chainID), let kind = ChainKind(name: answer.kind),
             answer.asset.decimals <= Asset.decimalsMax
         else {
@@ -35,6 +49,7 @@ package final class ChainInfo: Sendable {
         self.chainID = chainID
         genesisHash = answer.genesisHash
         self.kind = kind
+        self.electedCommittees = electedCommittees
         prefix = answer.prefix
         symbol = answer.asset.symbol
         decimals = answer.asset.decimals
@@ -107,13 +122,19 @@ package final class ChainInfo: Sendable {
         return address
     }
 
-    /// The account that a person means: by its address, its public key, the name of a key, or
-    /// `treasury`.
+    /// The account that a person means: by its address, its public key, a local name, `treasury`
+    /// or the name of an elected committee. Anyone can name a self-governed committee, so its name
+    /// never counts here.
     package func address(_ text: String, home: String?) throws -> Address {
         let keystore = try Keystore.open(home: home)
         guard text.trimmingInvisible == Keystore.treasury else {
             do {
                 return try keystore.account(text, prefix: prefix).address
+            } catch let error as CommandError
+                where error.code == "keys.not_found"
+                && electedCommittees.contains(text.trimmingInvisible)
+            {
+                return Committee.address(electedAs: text.trimmingInvisible)
             } catch let error as CommandError where error.code == "keys.name" {
                 throw CommandError(
                     error.code, error.message,

@@ -51,6 +51,7 @@ package struct NameBook {
         self.names = names.merging(signers) { $1 }
         self.signers = signers
         signer = (try? Profile.read(home: home).from) ?? signers.values.min()
+        for name in chain.electedCommittees { labels.addElected(name, chain) }
     }
 
     /// The name of the key with which an address signs here; nil for somebody else's.
@@ -83,11 +84,16 @@ package struct NameBook {
         if let name = labels.purposes[address] ?? names[address] {
             return "\(name) (\(printable(shown)))"
         }
+        if let name = labels.elected[address] {
+            return "\(name) (elected committee, \(printable(shown)))"
+        }
         guard let name = labels.profiles[address] else { return printable(address) }
+        let mark =
+            labels.committees.contains(address) ? "committee, self-declared" : "self-declared"
         return AccountLabels.quoted(name)
             + (labels.isImitation(address)
-                ? " (self-declared, RESEMBLES ANOTHER NAME, \(printable(address)))"
-                : " (self-declared, \(printable(shown)))")
+                ? " (\(mark), RESEMBLES ANOTHER NAME, \(printable(address)))"
+                : " (\(mark), \(printable(shown)))")
     }
 
     /// Including the home's own keys.

@@ -33,19 +33,22 @@ package struct ActionText {
         return sentences
     }
 
+    /// Without the content of a proposal or motion.
+    package func headline(_ action: ActionJSON) -> String { line([sentences.sentence(of: action)]) }
+
     package func action(_ action: ActionJSON) -> String {
         switch action {
-        case .decision, .contract, .token, .rights, .community: sentence(action)
+        case .decision, .contract, .token, .rights, .community, .committee: sentence(action)
         case .account, .stake, .unknown: fields(of: action)
         }
     }
 
     /// What a node would tell a signer, in the form of the other lines.
     package func sentence(_ action: ActionJSON) -> String {
-        let told =
-            if case .decision = action { [sentences.sentence(of: action)] } else {
-                sentences.lines(action)
-            }
+        if case .decision = action { headline(action) } else { line(sentences.lines(action)) }
+    }
+
+    private func line(_ told: [String]) -> String {
         let text = printable(told.joined(separator: " "))
             .replacing(/the code ([0-9a-f]{64})/) { match in
                 Digest(hex: String(match.1)).flatMap(StandardContract.name)

@@ -6,13 +6,16 @@ import Terminal
 package enum NextCommand {
     /// - Parameters:
     ///   - words: quoted where a shell needs it.
-    ///   - senders: the names of the keys that sign; nil for a command that sends nothing.
+    ///   - senders: the accounts that act; nil for a command that sends nothing.
     ///   - isOfHome: whether it works on a home alone, and asks no node.
     package static func text(
         _ words: [String], from senders: [String]? = nil, isOfHome: Bool = false,
         arguments: [String] = Array(CommandLine.arguments.dropFirst())
     ) -> String {
-        let from = senders.map { ["--from", $0.joined(separator: ",")] } ?? []
+        var from = senders.map { ["--from", $0.joined(separator: ",")] } ?? []
+        if let committee = given(["--as"], in: arguments).last, senders == [committee] {
+            from = given(["--as", "--from"], in: arguments)
+        }
         let node = isOfHome ? [] : given(["--node"], in: arguments).map(\.withoutPassword)
         return Shell.command(words + from + given(["--home"], in: arguments) + node)
     }

@@ -81,6 +81,7 @@ extension LastTransaction {
         let home = options.client.home
         let now = Timestamp.now
         guard options.sends, options.signingKeys == nil, options.feePayer == nil,
+            options.committee == nil,
             let text = try? GivenText.read(file: LastTransaction.file(home)),
             let last = try? JSONDecoder().decode(LastTransaction.self, from: Data(text.utf8)),
             last.node == (try options.client.address().withoutPassword),

@@ -39,7 +39,7 @@ package struct StakeDesk {
 
     /// A command of the same sender, to be pasted.
     package func command(_ words: String...) -> String {
-        NextCommand.text(words, from: (try? builder.options.from()).map { [$0] })
+        NextCommand.text(words, from: (try? builder.options.actor()).map { [$0] })
     }
 
     package func stakeAmount(_ text: String) throws -> StakeAmount {
@@ -62,6 +62,7 @@ package struct StakeDesk {
 
     /// The validator whose operator sends.
     package func ownValidator() throws -> ValidatorJSON {
+        try builder.options.refuseCommittee()
         if let own = book.validator(AddressJSON(try sender)) { return own }
         let from = try builder.options.from()
         throw CommandError(
@@ -152,9 +153,10 @@ package struct StakeDesk {
     }
 
     private func none(_ message: String) -> CommandError {
-        CommandError(
+        let account = builder.planner.acting.map { [chain.text($0.address)] } ?? []
+        return CommandError(
             "staking.no_position", message,
-            hint: "`\(NextCommand.text(["stake", "list"]))` lists your stake",
+            hint: "`\(NextCommand.text(["stake", "list"] + account))` lists your stake",
             exit: .notFound)
     }
 }
@@ -383,7 +385,9 @@ struct StakeReport {
             .changeStopped, .recoveryVoted, .recoveryAgreed, .sessionGranted, .sessionRevoked,
             .codeStored, .contractCreated, .contractCalled,
             .contractEmitted, .contractMigrated, .keeperChanged, .contractPaused, .contractResumed,
-            .tokenCreated, .tokenMinted, .tokenBurned, .minterChanged, .tokenClosed, .unknown:
+            .tokenCreated, .tokenMinted, .tokenBurned, .minterChanged, .tokenClosed,
+            .membersChanged, .committeeDissolved, .motionOpened, .motionVoted, .motionEnded,
+            .nominated, .candidacyEnded, .unknown:
             nil
         }
     }

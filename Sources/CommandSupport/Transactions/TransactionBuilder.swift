@@ -17,8 +17,8 @@ package final class TransactionBuilder {
     package let client: Client
     package let chain: ChainInfo
     package let keystore: Keystore
-    /// The keys that sign, by name.
-    package let senders: [String]
+    /// The accounts of `--from`, by name.
+    private let signers: [String]
     package var planner: TransactionPlanner
     /// Keys that are already decrypted, so that several transactions ask for a password once.
     package var openKeys: [AccountKey: OpenKeys.Key] = [:]
@@ -26,15 +26,17 @@ package final class TransactionBuilder {
     package var isReviewed = false
     /// Called with each signed transaction before it leaves this process.
     package var willRelease: (Transaction) throws -> Void = { _ in }
+    private var shownWarnings: Set<String> = []
     /// The node's answer about its chain, and when it was asked.
     private let answer: (chain: ChainJSON, time: Timestamp)
 
     /// - Parameters:
     ///   - isUrgent: whether it takes the place of what is next in the pools.
     ///   - last: what the home knows, so that the chain need not be asked for.
+    ///   - loadsCommittees: whether an argument may name an elected committee.
     package init(
         _ options: WriteOptions, hasOtherID: Bool = false, isUrgent: Bool = false,
-        after last: LastTransaction? = nil
+        after last: LastTransaction? = nil, loadsCommittees: Bool = true
     ) async throws {
         self.options = options
         self.hasOtherID = hasOtherID
@@ -48,13 +50,22 @@ package final class TransactionBuilder {
         } else {
             answer = (try await client.get(Routes.chain).value, .now)
         }
-        chain = try ChainInfo(answer.chain)
+        chain =
+            try await loadsCommittees && last == nil
+            ? ChainInfo(answer.chain, committeesFrom: client) : ChainInfo(answer.chain)
         let groups: KeyGroups =
             from.contains("@") ? try await KeyGroups(client, chain) : .unknown
-        senders = try groups.names(in: from, in: keystore)
+        signers = try groups.names(in: from, in: keystore)
         planner = TransactionPlanner(
             options: options, client: client, chain: chain, keystore: keystore, last: last,
             isUrgent: isUrgent && options.file == nil)
+        planner.acting = try await ActingCommittee(options, members: signers, client, chain)
+    }
+
+    /// The accounts that act, by name: the committee of `--as`, or else those of `--from`.
+    package var senders: [String] {
+        guard planner.acting != nil, let committee = options.committee else { return signers }
+        return [committee]
     }
 
     /// The address of a sender, as the API has it.
@@ -65,7 +76,11 @@ package final class TransactionBuilder {
     /// An account that has changed its keys is a contact or an address in the homes of the new
     /// ones.
     package func account(of sender: String) throws -> Address {
-        try keystore.account(sender, prefix: chain.prefix).address
+        if let acting = planner.acting, sender == options.committee { return acting.address }
+        if chain.electedCommittees.contains(sender), sender != Keystore.treasury {
+            return try address(named: sender)
+        }
+        return try keystore.account(sender, prefix: chain.prefix).address
     }
 
     /// The account that a person names, by the keys of this home.
@@ -106,7 +121,7 @@ package final class TransactionBuilder {
     ///   - summary: what happens, in one line for people.
     ///   - effects: what follows from it, a line for each thing.
     ///   - details: what follows as the dry run says.
-    /// - Returns: what became of all that is final.
+    /// - Returns: the final transactions that ran the actions; none while their motion is open.
     @discardableResult
     package func send(
         _ actions: [Action], summary: String, effects: [String] = [],
@@ -161,6 +176,10 @@ package final class TransactionBuilder {
                 sent.append(try await submit(plan, waits: isLast && options.wait == .final))
             }
         }
+        if let motion = plans[0].transaction.openedMotion {
+            let opened = try await settle(sent, &failures, { _ in { _ in nil } }, paid: nil)
+            return try await conclude(motion, openedBy: opened.first)
+        }
         let results = try await settle(
             sent, &failures, excuse, paid: senders.count == 1 ? recipients : nil)
         try failures.check()
@@ -174,14 +193,22 @@ package final class TransactionBuilder {
     package func warn(about plans: [TransactionPlan]) async throws -> [Address]? {
         let known = try planner.last?.recipients?.map(chain.address)
         var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
-        let warnings =
-            await lookAlikes.warnings(about: plans[0].transaction)
-            + plans.flatMap { $0.simulation.warnings ?? [] }.map(printable)
-        var told: Set<String> = []
-        for warning in warnings where told.insert(warning).inserted {
-            Console.note("warning: " + warning)
+        if let motion = plans[0].transaction.openedMotion {
+            warn(await lookAlikes.warnings(about: motion.actions, of: motion.committee))
+        } else {
+            warn(await lookAlikes.warnings(about: plans[0].transaction))
+        }
+        for simulation in plans.flatMap({ [$0.outcome, $0.simulation] }) {
+            warn((simulation.warnings ?? []).map(printable))
         }
         return lookAlikes.recipients
+    }
+
+    /// Shows each warning once, with `--quiet` too.
+    package func warn(_ warnings: [String]) {
+        for warning in warnings where shownWarnings.insert(warning).inserted {
+            Console.note("warning: " + warning)
+        }
     }
 
     private func show(
@@ -193,7 +220,8 @@ package final class TransactionBuilder {
         }
         for plan in plans {
             let transaction = plan.transaction
-            options.note(try await details(plan.simulation.value))
+            options.note(try await details(plan.outcome.value))
+            options.note(await motionLines(of: plan))
             options.note([
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"
                     + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
@@ -221,6 +249,9 @@ package final class TransactionBuilder {
         let actions = plan.transaction.actions
         for case .contract in actions { return [] }
         for case .token in actions { return [] }
+        // The motion's review covers its deposits, whose refund goes to the author.
+        for case .committee(.execute) in actions { return [] }
+        for case .committee(.reject) in actions { return [] }
         let deposits = chain.text(ModuleAccounts.deposits)
         var lines: [String] = []
         for case .transferred(let from, let to, _, let amount) in plan.simulation.events {
@@ -236,7 +267,7 @@ package final class TransactionBuilder {
     }
 
     private func showDryRun(_ plan: TransactionPlan) {
-        let json = JSON.object([
+        var json = JSON.object([
             "sender": .string(chain.text(plan.transaction.sender)),
             "sequence": .string(String(plan.transaction.sequence)),
             "gasLimit": .string(String(plan.transaction.gasLimit)),
@@ -244,6 +275,9 @@ package final class TransactionBuilder {
             "unsigned": .string(plan.transaction.encoded().hex),
             "simulation": plan.simulation.json,
         ])
+        if let motion = plan.motionSimulation, case .object(let members) = json {
+            json = .object(members + [JSON.Member("motionSimulation", motion.json)])
+        }
         options.client.output.show(json) {
             ["  dry run      \(plan.simulation.gasUsed.value) gas; nothing was sent"]
         }
@@ -289,7 +323,7 @@ package final class TransactionBuilder {
                     try await client.send(signed)
                     return nil
                 }
-                if options.client.quiet, !hasOtherID {
+                if options.client.quiet, isHashTheID {
                     Console.write(signed.id.hex)
                 }
                 return Sent(sender: plan.sender, transaction: signed, time: start, result: result)
@@ -315,6 +349,11 @@ package final class TransactionBuilder {
         throw CommandError(
             "tx.sequence_taken",
             "concurrent transactions from \(plan.sender) keep taking the next sequence")
+    }
+
+    /// A motion's number replaces the hash, but only a final block assigns it.
+    private var isHashTheID: Bool {
+        options.committee == nil ? !hasOtherID : options.wait != .final
     }
 
     private func missing(_ shared: SharedTransaction, _ plan: TransactionPlan) -> String {

@@ -18,7 +18,7 @@ package struct TransactionPlan {
     let sender: String
     package var transaction: Transaction
     package let simulation: Answered<SimulationJSON>
-    let balance: Amount
+    package let balance: Amount
     let actions: Actions
     /// First keys, as long as the node was not asked.
     let parties: Parties
@@ -27,6 +27,11 @@ package struct TransactionPlan {
     /// Whether it takes the place of a transaction that waits.
     var replaces = false
     var reservation: Reservation?
+    /// The dry run of the motion that it opens.
+    var motionSimulation: Answered<SimulationJSON>?
+
+    /// What the command's actions would do, directly or through their motion.
+    package var outcome: Answered<SimulationJSON> { motionSimulation ?? simulation }
 
     /// Whether the node's pool would not take it at the least price.
     var isUnwelcome: Bool { simulation.pool != nil }
@@ -68,6 +73,9 @@ package struct TransactionPlanner {
     package var cancelled: Transaction?
     /// The invitation that pays the fee.
     package var invitation: InvitationJSON?
+    package var acting: ActingCommittee?
+    /// Replaces `--memo`. Statements show a motion's title through the memo of its execution.
+    package var memo: String?
 
     /// What an account's next transaction has to follow.
     private struct Standing {
@@ -90,10 +98,26 @@ package struct TransactionPlanner {
         }
     }
 
-    /// A sequence may be used up between the question for it and the dry run.
+    /// With `--as`, plans the member's transaction that opens a motion with these actions.
     ///
     /// - Throws: also `LastTransaction.Outdated`.
     package func plan(
+        _ actions: @escaping TransactionPlan.Actions, of sender: Address, named name: String
+    ) async throws -> TransactionPlan {
+        guard let acting else { return try await planTransaction(actions, of: sender, named: name) }
+        let content = try acting.content(actions(.zero, acting.balance))
+        let simulation = try await client.simulate(
+            MotionDraftJSON(content, executor: acting.member, chain.description))
+        try await check(simulation.value, of: content.actions, hint: simulation.hint)
+        let opening = Action.committee(.open(content, lifetime: acting.lifetime))
+        var plan = try await planTransaction(
+            { _, _ in [opening] }, of: acting.member, named: acting.memberName)
+        plan.motionSimulation = simulation
+        return plan
+    }
+
+    /// A sequence may be used up between the question for it and the dry run.
+    private func planTransaction(
         _ actions: @escaping TransactionPlan.Actions, of sender: Address, named name: String
     ) async throws -> TransactionPlan {
         var trial = GasTrial(most: chain.parameters.blockGasLimit)
@@ -146,23 +170,14 @@ package struct TransactionPlanner {
             lane: standing.lane, validUntil: standing.validUntil, maxFee: trialFee,
             gasLimit: trialGas, feePayer: standing.payer,
             actions: try actions(standing.payer == nil ? trialFee : .zero, standing.balance),
-            memo: Array(options.memo.utf8))
+            memo: Array((memo ?? options.memo).utf8))
         transaction.expiresAt = standing.expiresAt
         if transaction.actions.contains(where: \.changesRights) {
             transaction.rightsVersion = rightsVersion
         }
         let simulation = try await client.simulate(transaction)
-        guard simulation.code == "ok" || simulation.code == expectedFailure else {
-            throw NameBook(chain, home: options.client.home).relabel(
-                CommandError(
-                    simulation.code,
-                    simulation.code == "gov.mixed_topics"
-                        ? Self.topics(of: transaction.actions, chain.parameters)
-                        : await message(of: simulation.value),
-                    hint: (hint(for: simulation.value, standing).map { $0 + " " } ?? "")
-                        + "Nothing was sent.",
-                    exit: .failed))
-        }
+        try await check(
+            simulation.value, of: transaction.actions, hint: hint(for: simulation.value, standing))
         var plan = TransactionPlan(
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, parties: standing.parties,
@@ -176,6 +191,22 @@ package struct TransactionPlanner {
         if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
+    }
+
+    private func check(_ simulation: SimulationJSON, of actions: [Action], hint: String?)
+        async throws
+    {
+        guard simulation.code == "ok" || simulation.code == expectedFailure else {
+            throw NameBook(chain, home: options.client.home).relabel(
+                CommandError(
+                    simulation.code,
+                    simulation.code == "gov.mixed_topics"
+                        ? Self.topics(of: actions, chain.parameters)
+                        : await message(of: simulation),
+                    hint: (hint.map { $0 + " " } ?? "")
+                        + "Nothing was sent.",
+                    exit: .failed))
+        }
     }
 
     private func hint(for simulation: SimulationJSON, _ standing: Standing) -> String? {
@@ -253,6 +284,11 @@ package struct TransactionPlanner {
         async let status = client.get(Routes.status)
         let account = try await client.trusting.get(Routes.account, chain.text(sender)).value
         let height = try await status.height
+        guard !account.isCommittee else {
+            throw CommandError(
+                "committee.cannot_sign", "\(name) is a committee, which has no key",
+                hint: "open a motion with --as \(name) --from MEMBER", exit: .usage)
+        }
         var standing = Standing(
             sequence: (isUrgent ? account.sequence : account.pendingSequence).value,
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero, after: height)

@@ -30,8 +30,11 @@ package struct TransactionView {
         _ result: Answered<TransactionJSON>, _ options: ClientOptions, of sender: String? = nil
     ) {
         guard !options.quiet else { return }
-        let fields = TransactionView.resultFields.compactMap { name in
+        var fields = TransactionView.resultFields.compactMap { name in
             result.json[name].map { JSON.Member(name, $0) }
+        }
+        if let id = result.value.openedMotion {
+            fields.append(JSON.Member("motion", JSON(sent: id)))
         }
         options.output.show(JSON.object(fields)) {
             [

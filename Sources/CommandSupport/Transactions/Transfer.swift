@@ -1,4 +1,5 @@
 import Chain
+import KeyTool
 import Terminal
 
 /// One payment, with the recipient and the amount as the user typed them.
@@ -18,7 +19,11 @@ package struct Transfer {
             try await sendAll(TransactionBuilder(options))
             return
         }
-        if let last = try LastTransaction(before: options) {
+        // Only a name that the keystore does not know is worth a request for the committees.
+        let mayBeCommittee =
+            Committee.isValid(name: to.trimmingInvisible)
+            && (try? Keystore.open(home: options.client.home).account(to)) == nil
+        if !mayBeCommittee, let last = try LastTransaction(before: options) {
             do {
                 try await send(TransactionBuilder(options, after: last))
                 return
@@ -26,7 +31,7 @@ package struct Transfer {
                 LastTransaction.forget(home: options.client.home)
             }
         }
-        try await send(TransactionBuilder(options))
+        try await send(TransactionBuilder(options, loadsCommittees: mayBeCommittee))
     }
 
     private func send(_ builder: TransactionBuilder) async throws {
@@ -36,7 +41,7 @@ package struct Transfer {
         {
             throw CommandError(
                 "amount.order", "put the recipient before the amount",
-                hint: NextCommand.text(["send", amount, to], from: [try options.from()]),
+                hint: NextCommand.text(["send", amount, to], from: [try options.actor()]),
                 exit: .usage)
         }
         let balance = try book.parse(amount, "the amount")
@@ -50,17 +55,22 @@ package struct Transfer {
 
     private func sendAll(_ builder: TransactionBuilder) async throws {
         let recipient = try builder.address(named: to)
+        let whole = builder.planner.acting.map {
+            "the committee's current balance, \(builder.chain.text($0.balance))"
+        }
         try await builder.send(
             { maxFee, balance in
                 guard let rest = balance.subtracting(maxFee), rest > .zero else {
                     throw CommandError(
                         "bank.insufficient_funds",
-                        "the account has \(builder.chain.text(balance)), but the maximum fee is "
-                            + builder.chain.text(maxFee), hint: "nothing was sent", exit: .failed)
+                        "the account has \(builder.chain.text(balance))"
+                            + (maxFee == .zero
+                                ? "" : ", but the maximum fee is \(builder.chain.text(maxFee))"),
+                        hint: "nothing was sent", exit: .failed)
                 }
                 return [.transfer(to: recipient, asset: .native, amount: rest)]
             },
-            summary: "send the whole balance, less the fee, to "
+            summary: "send \(whole ?? "the whole balance, less the fee"), to "
                 + builder.names.long(builder.chain.text(recipient)))
     }
 }

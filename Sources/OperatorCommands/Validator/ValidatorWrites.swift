@@ -38,6 +38,7 @@ extension ValidatorCommand {
         @OptionGroup var options: WriteOptions
 
         func run() async throws {
+            try options.refuseCommittee()
             let desk = try await StakeDesk(options, isForOne: true)
             let chain = desk.chain
             let bond = try chain.amount(selfBond, "--self-bond")

@@ -11,7 +11,9 @@ import Terminal
 struct BulkJournal {
     struct Batch: Codable {
         enum Stage: String, Codable {
-            case signed, paid
+            case signed
+            /// For a committee: its motion was opened.
+            case paid
             /// Paid, as was the rest of its list.
             case finished
         }
@@ -34,7 +36,7 @@ struct BulkJournal {
                 to: encoder)
         }
 
-        var actions: [Action] { attempts.first?.actions ?? [] }
+        var actions: [Action] { attempts.first?.listedActions ?? [] }
     }
 
     private struct Stored: Codable {
@@ -98,4 +100,9 @@ struct BulkJournal {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }
     }
+}
+
+extension Transaction {
+    /// The rows that it pays, directly or through a motion.
+    var listedActions: [Action] { openedMotion?.actions ?? actions }
 }

@@ -7,6 +7,8 @@ import Terminal
 
 /// What the journal says about a list that was started before.
 extension BulkSender {
+    private var settled: String { builder.options.committee == nil ? "paid" : "paid or queued" }
+
     /// The batches of this list that were paid or may still execute.
     func resume(_ journal: inout BulkJournal) async throws -> [BulkJournal.Batch] {
         try checkLinks(against: overlap(in: journal).flatMap { journal.batches[$0].actions })
@@ -17,6 +19,7 @@ extension BulkSender {
                 journal.batches.remove(at: index)
             }
         }
+        try await reconcileMotions(in: &journal)
         let earlier = overlap(in: journal).map { journal.batches[$0] }
         let wanted = Set(rows.map(\.action))
         guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
@@ -34,7 +37,8 @@ extension BulkSender {
         }
         guard changed.isEmpty else {
             throw refusal(
-                "some invitations have already been paid with other amounts", changed, amounts,
+                "some invitations have already been \(settled) with other amounts", changed,
+                amounts,
                 hint: "restore these amounts in the list, and send any difference after they join")
         }
         let isFinished = earlier.contains { $0.stage == .finished }
@@ -43,14 +47,14 @@ extension BulkSender {
                 || wanted.isSuperset(of: paid) && (!isFinished || repeated.count == rows.count)
         else {
             throw refusal(
-                "some rows have already been paid as part of a different list", rows, amounts,
+                "some rows have already been \(settled) as part of a different list", rows, amounts,
                 hint: "remove these rows, and any total, to pay the rest. To correct an amount, "
                     + "send only the difference. Pass a different --memo only if every row is a "
                     + "new payment, as in the next month's payroll")
         }
         guard repeated.count < rows.count else {
             throw refusal(
-                "this list has already been paid in full", [], amounts,
+                "this list has already been \(settled) in full", [], amounts,
                 hint: links == nil
                     ? "for a new payment to the same accounts, pass a different --memo"
                     : "everyone on it has a funded link")
@@ -61,9 +65,28 @@ extension BulkSender {
             Console.note("warning: this pays accounts again under the same memo:" + again)
         }
         if !repeated.isEmpty {
-            Console.note("resuming: skipping \(repeated.count) rows that were already paid")
+            Console.note("resuming: skipping \(repeated.count) rows that were already \(settled)")
         }
         return earlier
+    }
+
+    /// Forgets the batches whose motions can no longer execute, so that their rows are sent again.
+    private func reconcileMotions(in journal: inout BulkJournal) async throws {
+        guard let member = builder.planner.acting?.member else { return }
+        let (count, payees) = (journal.batches.count, Set(rows.map(\.action.payee)))
+        for index in journal.batches.indices.reversed() {
+            let batch = journal.batches[index]
+            guard batch.actions.contains(where: { payees.contains($0.payee) }) else { continue }
+            // Only its own sender can replace a transaction.
+            guard batch.stage != .signed || batch.attempts.last?.sender == member else {
+                throw CommandError.unfinishedList
+            }
+            if await builder.wasDiscarded(batch) { journal.batches.remove(at: index) }
+        }
+        guard journal.batches.count < count else { return }
+        for index in overlap(in: journal) where journal.batches[index].stage == .finished {
+            journal.batches[index].stage = .paid
+        }
     }
 
     /// The positions of the batches that concern this list.
@@ -114,7 +137,7 @@ extension BulkSender {
         rows.compactMap { row in
             amounts[row.action.payee].map { amount in
                 let (asset, listed) = (row.funds.asset, row.funds.amount)
-                return "\n  \(row.label), paid \(book.text(amount, of: asset))"
+                return "\n  \(row.label), \(settled) \(book.text(amount, of: asset))"
                     + (amount == listed ? "" : ", but the list has \(book.text(listed, of: asset))")
             }
         }.joined()
@@ -130,6 +153,22 @@ extension CommandError {
 }
 
 extension TransactionBuilder {
+    /// Whether a batch's motion ended without executing. False if the node cannot tell any more,
+    /// because paying twice is the greater harm.
+    func wasDiscarded(_ batch: BulkJournal.Batch) async -> Bool {
+        for attempt in batch.attempts where attempt.openedMotion != nil {
+            let copy = SignedTransaction(transaction: attempt, signatures: [])
+            guard let found = try? await client.status(of: copy).value, found.status == .succeeded,
+                let hash = found.hash,
+                let id = try? await client.trusting.get(Routes.transaction, hash).value
+                    .openedMotion,
+                let status = try? await client.get(Routes.motion, id).value.status.value
+            else { continue }
+            return [.rejected, .withdrawn, .expired, .voided].contains(status)
+        }
+        return false
+    }
+
     /// Nil if none of its attempts can execute any more.
     func stage(of batch: BulkJournal.Batch) async throws -> BulkJournal.Batch.Stage? {
         var statuses: [TransactionStatusJSON] = []

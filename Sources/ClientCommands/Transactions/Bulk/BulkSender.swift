@@ -1,11 +1,15 @@
+import API
 import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
 import KeyTool
+import Ledger
 import Terminal
 
 /// Sends a list in batches. However often it is repeated with one memo, each row is paid once.
+///
+/// With `--as`, each batch is a motion, and counts as paid unless that ended without executing.
 struct BulkSender {
     struct Row {
         let action: Action
@@ -31,9 +35,10 @@ struct BulkSender {
     func send(prepare: @escaping () throws -> Void = {}) async throws {
         guard options.wait == .final else { throw ValidationError("a list needs --wait final") }
         let sender = try builder.onlySender(orElse: "bulk.one_account")
+        let memo = options.memo.isEmpty ? options.motionTitle ?? "" : options.memo
         // No memo makes it right to fund a link twice.
         var journal = BulkJournal(
-            memo: links == nil ? options.memo : "", of: try builder.address(of: sender),
+            memo: links == nil ? memo : "", of: try builder.address(of: sender),
             builder.chain, home: options.client.home)
         let lock = EditLock(journal.path)
         defer { lock?.release() }
@@ -42,7 +47,8 @@ struct BulkSender {
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)
         let covered = Set(earlier.flatMap(\.actions).map(\.payee))
         let fresh = rows.map(\.action).filter { !covered.contains($0.payee) }
-        let batches = undecided.map(\.actions) + fresh.batches(of: Limits.transactionActionsMax)
+        let batches =
+            undecided.map(\.listedActions) + fresh.batches(of: Limits.transactionActionsMax)
         try await review(batches, from: sender)
         var signed: [Transaction] = []
         builder.willRelease = { [sends = options.sends] transaction in
@@ -58,7 +64,7 @@ struct BulkSender {
                     hint: "submit that file, then repeat this command", exit: .refused)
             }
             signed.append(transaction)
-            try journal.update(transaction.actions) { $0.attempts.append(transaction) }
+            try journal.update(transaction.listedActions) { $0.attempts.append(transaction) }
         }
         let file = options.file
         for (index, batch) in batches.enumerated() {
@@ -96,16 +102,23 @@ struct BulkSender {
                 "the list needs \(book.text(total.amount, of: total.asset)), but only "
                     + "\(book.text(funds, of: total.asset)) is available", hint: "nothing was sent")
         }
-        var fees = Amount.zero
+        var (fees, balance) = (Amount.zero, Amount.zero)
         for batch in batches {
             let plan = try await builder.planner.plan(
                 { _, _ in batch }, of: builder.account(of: sender), named: sender)
             fees = fees.advanced(by: plan.transaction.maxFee.value)
+            balance = plan.balance
             if options.sends { try await builder.warn(about: [plan]) }
         }
-        if batches.count > 1, options.feePayer == nil { try await checkBalance(for: rows, fees) }
+        if batches.count > 1, let acting = builder.planner.acting {
+            let spendable = balance.lowered(by: options.feePayer == nil ? fees.value : 0)
+            try await checkMotions(batches, of: acting, spendable: spendable)
+        } else if batches.count > 1, options.feePayer == nil {
+            try await checkBalance(for: rows, fees)
+        }
         options.note(["maximum fees: \(builder.chain.text(fees)) at the current gas price"])
-        if options.sends, !options.yes { try builder.chain.confirm("Pay this list?") }
+        let question = options.committee.map { "Submit this list to \($0), with your approval?" }
+        if options.sends, !options.yes { try builder.chain.confirm(question ?? "Pay this list?") }
         builder.isReviewed = options.sends
     }
 
@@ -122,6 +135,35 @@ struct BulkSender {
             "bank.insufficient_funds",
             "with fees, the sender needs \(builder.chain.text(needed)), but has only "
                 + builder.chain.text(balance), hint: "nothing was sent")
+    }
+
+    /// Each dry run sees one motion, so none notices that the member cannot open them all.
+    private func checkMotions(_ batches: [[Action]], of acting: ActingCommittee, spendable: Amount)
+        async throws
+    {
+        // Each motion then ends before the next one opens.
+        guard acting.committee.threshold > 1 else { return }
+        let chain = builder.chain
+        let open = try await builder.client.motions(of: acting.committee)
+        let free =
+            Committee.motionsPerMemberMax
+            - open.count { $0.author.text == chain.text(acting.member) }
+        guard batches.count <= free else {
+            throw CommandError(
+                "motion.too_many",
+                "the list needs \(batches.count) motions, but you can open only \(free) more",
+                hint: "split the list, or wait until your open motions end; nothing was sent")
+        }
+        let deposits = try batches.reduce(Amount.zero) {
+            $0.advanced(by: chain.parameters.deposit(for: try acting.content($1)).value)
+        }
+        guard deposits <= spendable else {
+            throw CommandError(
+                "bank.insufficient_funds",
+                "the motions need deposits of \(chain.text(deposits)), but after fees you have "
+                    + chain.text(spendable), hint: "nothing was sent")
+        }
+        options.note(["the list needs \(batches.count) motions, which members approve separately"])
     }
 
     /// `march.json` becomes `march-2.json`.

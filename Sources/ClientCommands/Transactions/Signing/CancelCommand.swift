@@ -25,6 +25,7 @@ extension TransactionCommand {
         package init() {}
 
         package func run() async throws {
+            try options.refuseCommittee()
             let (client, chain) = try await options.client.connect()
             var target = try await TransactionCommand.saved(in: file, client, chain).transaction
             guard

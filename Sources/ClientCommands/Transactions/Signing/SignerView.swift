@@ -83,32 +83,22 @@ struct SignerView {
     /// - Throws: also if the file can never be submitted.
     func show(_ shared: SharedTransaction) async throws {
         let transaction = shared.transaction
-        let actions = transaction.actions.map { ActionJSON($0, chain.description) }
-        let interfaces = await client?.interfaces(for: actions) ?? [:]
-        var book = AssetBook(chain)
-        if let client { book = try await book.adding(in: actions, interfaces, client) }
-        let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
-        for (action, json) in zip(transaction.actions, actions) {
-            if case .account(let change) = action {
-                RightsText(chain: chain, names: names, book: book).lines(change).forEach(
-                    Console.note)
-            } else {
-                Console.note(text.sentence(json))
-                ProposalView.bodyLines(action.proposalDraft?.body ?? "").forEach(Console.note)
-            }
-        }
-        await subjects(of: actions).forEach(Console.note)
+        let review = try await ActionReview(transaction.actions, names, client, chain)
+        await review.lines().forEach(Console.note)
+        let motionWarnings = try await showMotions(in: transaction)
         let trial = try await client?.simulate(transaction)
         var lookAlikes = LookAlikes(chain, home: home, client)
-        var warnings = await lookAlikes.warnings(about: transaction)
+        var warnings = await lookAlikes.warnings(about: transaction) + motionWarnings
         if let client, let trial {
-            try await TransactionBuilder.movements(trial.events, book, names, client)
+            try await TransactionBuilder.movements(trial.events, review.book, names, client)
                 .forEach(Console.note)
             TransactionBuilder.effects(of: trial.events).forEach(Console.note)
             if let error = await client.orderError(for: transaction) {
                 warnings.append(error.message)
             }
-            warnings += (trial.warnings ?? []).map(printable)
+            warnings += (trial.warnings ?? []).map(printable).filter {
+                !motionWarnings.contains($0)
+            }
         }
         try await facts(of: shared).forEach(Console.note)
         let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
@@ -117,22 +107,31 @@ struct SignerView {
         try await client?.checkIsUsable(transaction, dryRun: trial?.code)
     }
 
-    /// What the node calls the proposals and validators that the bytes name by number and address.
-    private func subjects(of actions: [ActionJSON]) async -> [String] {
-        let json = JSON(sent: actions)
-        var lines: [String] = []
-        for id in Set(json.values(named: "proposal").compactMap(\.integer)).sorted() {
-            guard let found = try? await client?.get(Routes.proposal, id) else { continue }
-            lines.append("  proposal \(id)".padding(to: 14) + " “\(printable(found.value.title))”")
+    /// Reviews each motion that the transaction opens, approves or executes.
+    ///
+    /// - Returns: the warnings.
+    private func showMotions(in transaction: Transaction) async throws -> [String] {
+        var warnings: [String] = []
+        var seen: Set<CommitteeAction> = []
+        for case .committee(let action) in transaction.actions {
+            var review = MotionReview(names, client, chain, home: home)
+            switch action {
+            case .open(let content, _): try await review.add(draft: content, by: transaction.sender)
+            case .approve(let id, let hash), .execute(let id, let hash):
+                guard seen.insert(.approve(id, contentHash: hash)).inserted else { continue }
+                try await review.add(id, signedAs: hash, by: transaction.sender)
+            case .resign(let address):
+                let committee = try? await client?.get(Routes.committee, chain.text(address))
+                warnings += committee?.value.resignationWarnings ?? []
+            case .create(_, let roster): warnings += roster.warnings
+            case .setMembers, .dissolve, .reject, .withdraw, .stand, .withdrawCandidacy,
+                .castAllocation:
+                continue
+            }
+            review.lines.forEach(Console.note)
+            warnings += review.warnings
         }
-        for address in Set(json.values(named: "validator").compactMap(\.text)).sorted() {
-            guard let found = try? await client?.get(Routes.validator, address),
-                let moniker = found.json["moniker"]?.text
-            else { continue }
-            lines.append(
-                "  validator    \(printable(address)) has the moniker \(printable(moniker))")
-        }
-        return lines
+        return warnings
     }
 
     /// Without a node nobody can say that the chain's tokens are worth nothing.

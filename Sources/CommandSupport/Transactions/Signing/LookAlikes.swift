@@ -24,12 +24,16 @@ package struct LookAlikes {
 
     /// Asks the node only about an address that the home does not know.
     package mutating func warnings(about transaction: Transaction) async -> [String] {
+        await warnings(about: transaction.actions, of: transaction.sender)
+    }
+
+    package mutating func warnings(about actions: [Action], of sender: Address) async -> [String] {
         var paid: [Address] = []
-        for case .transfer(let recipient, _, _) in transaction.actions { paid.append(recipient) }
-        for case .community(.payFromStream(_, let recipient, _, _)) in transaction.actions {
+        for case .transfer(let recipient, _, _) in actions { paid.append(recipient) }
+        for case .community(.payFromStream(_, let recipient, _, _)) in actions {
             paid.append(recipient)
         }
-        for draft in transaction.actions.compactMap(\.proposalDraft) {
+        for draft in actions.compactMap(\.proposalDraft) {
             for case .community(let decision) in draft.decisions {
                 switch decision {
                 case .budget(let manager, _, _, _): paid.append(manager)
@@ -44,10 +48,10 @@ package struct LookAlikes {
         }
         guard !paid.isEmpty else { return [] }
         var known = (try? Keystore.open(home: home).knownAddresses()) ?? []
-        known.append(("the sender", transaction.sender))
+        known.append(("the sender", sender))
         func isNew(_ address: Address) -> Bool { !known.contains { $0.address == address } }
         guard paid.contains(where: isNew) else { return [] }
-        if recipients == nil { recipients = await history(of: transaction.sender) }
+        if recipients == nil { recipients = await history(of: sender) }
         known += (recipients ?? []).map { ("an earlier recipient", $0) }
         return paid.filter(isNew).compactMap { new in
             known.first { $0.address.looksLike(new, prefix: chain.prefix) }.map { name, address in
@@ -65,12 +69,18 @@ package struct LookAlikes {
             Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)],
             limit: Self.recipientsMax)
         var recipients: [Address] = []
-        for entry in history ?? [] where entry.sender?.text == own {
+        for entry in history ?? [] {
+            let isMotion = entry.events.contains { event in
+                guard case .motionEnded(_, let committee, let status) = event else { return false }
+                return committee.text == own && status == .executed
+            }
+            guard entry.sender?.text == own || isMotion else { continue }
             for case .streamPaid(_, _, let recipient, _, _) in entry.events {
                 if let address = try? chain.address(recipient) { recipients.append(address) }
             }
-            guard entry.actions.allSatisfy({ $0 == "transfer" }) else { continue }
-            for case .transferred(_, let recipient, _, _) in entry.events {
+            guard isMotion || entry.actions.allSatisfy({ $0 == "transfer" }) else { continue }
+            for case .transferred(let payer, let recipient, _, _) in entry.events
+            where payer.text == own {
                 if let address = try? chain.address(recipient) { recipients.append(address) }
             }
         }

@@ -1,0 +1,136 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// Committees and motions as a terminal shows them.
+struct CommitteeText {
+    static let dissolutionWarning =
+        "a dissolved committee permanently loses unclaimed proposal deposits, and control of its "
+        + "tokens and contracts"
+    private static let tasksMax = 20
+
+    let chain: ChainInfo
+    let names: NameBook
+
+    func lines(_ committee: CommitteeJSON) -> [String] {
+        var lines = [
+            "committee \(committee.markedName)",
+            "threshold \(committee.threshold) of \(committee.members.count)",
+        ]
+        lines += committee.members.map {
+            "member    " + names.long($0.account.text) + ($0.active ? "" : ", has not acted yet")
+        }
+        if let creator = committee.creator, let deposit = committee.deposit {
+            lines.append("creator   \(names.short(creator.text)), deposit \(chain.text(deposit))")
+        } else {
+            let term = committee.termEndMs.map { "until \(WhenText.print(at: $0))" }
+            let tracks = ["people"] + committee.tracks.map(\.text).filter { $0 != "people" }
+            lines += [
+                "term      " + (term ?? "unlimited"),
+                "tracks    \(printable(tracks.joined(separator: ", "))), for votes on its members",
+            ]
+        }
+        if committee.frozen { lines.append("FROZEN    it has fewer members than its threshold") }
+        if committee.termEnded { lines.append("ENDED     it cannot act until it is seated again") }
+        return lines + [
+            "motions   " + (committee.queue.isEmpty ? "none open" : committee.queue.listed)
+        ]
+    }
+
+    func lines(_ motion: MotionJSON) -> [String] {
+        func list(_ members: [AddressJSON]) -> String {
+            members.map { names.short($0.text) }.joined(separator: ", ")
+        }
+        let duplicates = (motion.duplicates ?? []).listed
+        let rows: KeyValuePairs<String, String> = [
+            "committee": names.long(motion.committee.text),
+            "author": names.short(motion.author.text),
+            "status": motion.statusText, "approvals": motion.approvalsText,
+            "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
+            "awaiting": list(motion.awaiting),
+            "expires": motion.status == .open ? WhenText.print(at: motion.expiresMs) : "",
+            "ended": motion.endedHeight.map {
+                "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"
+            } ?? "",
+            "content hash": motion.contentHash.hex,
+            "DUPLICATES": duplicates.isEmpty ? "" : "the payments of motion \(duplicates)",
+        ]
+        return ["motion \(motion.id) “\(printable(motion.title))”"]
+            + rows.filter { !$1.isEmpty }.map { "  " + $0.padding(to: 13) + $1 }
+    }
+
+    /// For `account show`: a committee's members, or a member's committees and open motions.
+    static func lines(
+        of account: AccountJSON, _ names: NameBook, _ client: Client, _ chain: ChainInfo
+    )
+        async throws -> [String]
+    {
+        guard chain.revision.hasCommittees else { return [] }
+        let own = account.address
+        if account.isCommittee {
+            do {
+                let committee = try await client.get(Routes.committee, own.text).value
+                return await Self(chain: chain, names: names.adding(in: committee, client, chain))
+                    .lines(committee)
+            } catch let error as CommandError where error.exit == .notFound {
+                return ["DISSOLVED this committee can no longer act or receive transfers"]
+            }
+        }
+        let seats = try await client.list(
+            Routes.committees, query: [("member", own.text)], limit: tasksMax
+        )
+        .filter { $0.members.contains { $0.account == own && $0.active } }.map(\.address.text)
+        guard !seats.isEmpty else { return [] }
+        let names = await names.adding(in: seats, client, chain)
+        let motions = try await client.list(Routes.accountMotions, own.text, limit: tasksMax + 1)
+        let tasks = motions.prefix(tasksMax).map(\.value).map { motion in
+            let isAwaited = motion.awaiting.contains(own) && !motion.executable
+            return "motion    \(motion.id) “\(printable(motion.title))” of "
+                + "\(names.short(motion.committee.text)): "
+                + (isAwaited ? "awaits this member's vote" : motion.statusText)
+        }
+        return seats.map { "member of " + names.short($0) } + tasks
+            + (motions.count > tasksMax ? ["          `committee queue` lists the older ones"] : [])
+    }
+}
+
+extension CommitteeJSON {
+    var markedName: String {
+        elected ? "\(printable(name)) (elected)" : "\"\(printable(name))\" (self-declared)"
+    }
+
+    var resignationWarnings: [String] {
+        var warnings = queue.isEmpty ? [] : ["this voids the open motions: \(queue.listed)"]
+        if members.count == threshold {
+            warnings.append(
+                "this leaves fewer members than the threshold of \(threshold), which freezes the "
+                    + (elected
+                        ? "committee until a proposal seats it again"
+                        : "committee and its funds PERMANENTLY. Use `set-members` instead")
+            )
+        }
+        return warnings
+    }
+}
+
+extension Roster {
+    /// For a self-governed committee.
+    var warnings: [String] {
+        guard members.count > 1, threshold == members.count else { return [] }
+        return [
+            "all members must approve, so one resignation or lost key freezes the funds permanently"
+        ]
+    }
+}
+
+extension MotionJSON {
+    var statusText: String { executable ? "ready to execute" : printable(status.text) }
+
+    var approvalsText: String { "\(approvals.count)" + (threshold.map { " of \($0)" } ?? "") }
+}
+
+extension [MotionID] {
+    var listed: String { map(\.description).joined(separator: ", ") }
+}

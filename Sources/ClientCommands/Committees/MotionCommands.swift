@@ -1,0 +1,162 @@
+import API
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+extension CommitteeCommand {
+    struct Approve: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "approve",
+            abstract: "Review and approve a motion; the last approval executes it.",
+            discussion: "Example:\n  althing committee approve 1 --from bob")
+
+        @Argument(help: "The motion's number.") var id: UInt64
+        @Flag(help: "Only approve, and leave the execution for later.") var noExecute = false
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let desk = try await MotionDesk(id, options)
+            let (content, succeeds) = try await desk.review()
+            let approval = Action.committee(.approve(desk.id, contentHash: content.hash))
+            let both = [approval, .committee(.execute(desk.id, contentHash: content.hash))]
+            if !noExecute, succeeds, desk.isDecisive, try await desk.canSend(both) {
+                try await desk.send(both, "approve and execute", executing: content)
+            } else {
+                try await desk.send([approval], "approve")
+            }
+        }
+    }
+
+    struct Reject: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "reject", abstract: "Vote against a motion, or take back your approval.",
+            discussion: "Example:\n  althing committee reject 2 --from carol")
+
+        @Argument(help: "The motion's number.") var id: UInt64
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let desk = try await MotionDesk(id, options)
+            let hash = try await desk.review().content.hash
+            try await desk.send([.committee(.reject(desk.id, contentHash: hash))], "reject")
+        }
+    }
+
+    struct Execute: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "execute", abstract: "Execute a motion that has enough approvals.",
+            discussion: "Example:\n  althing committee execute 3 --from carol")
+
+        @Argument(help: "The motion's number.") var id: UInt64
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let desk = try await MotionDesk(id, options)
+            let content = try await desk.review().content
+            try await desk.send(
+                [.committee(.execute(desk.id, contentHash: content.hash))], "execute",
+                executing: content)
+        }
+    }
+
+    struct Withdraw: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "withdraw",
+            abstract: "Withdraw your open or voided motion, which refunds its deposit.",
+            discussion: "Example:\n  althing committee withdraw 2 --from alice")
+
+        @Argument(help: "The motion's number.") var id: UInt64
+        @OptionGroup var options: WriteOptions
+
+        func run() async throws {
+            let desk = try await MotionDesk(id, options)
+            try await desk.send([.committee(.withdraw(desk.id))], "withdraw")
+        }
+    }
+}
+
+/// What the commands share with which a member acts on a motion.
+private struct MotionDesk {
+    let id: MotionID
+    private let builder: TransactionBuilder
+    private let motion: MotionJSON
+    private let sender: String
+    private let member: Address
+
+    init(_ id: UInt64, _ options: WriteOptions) async throws {
+        try options.refuseCommittee()
+        self.id = MotionID(id)
+        builder = try await TransactionBuilder(options)
+        sender = try builder.onlySender(orElse: "motion.one_member")
+        member = try builder.account(of: sender)
+        motion = try await builder.client.get(Routes.motion, id).value
+    }
+
+    /// Whether the threshold is met once this member approves.
+    var isDecisive: Bool {
+        Set(motion.approvals.map(\.text) + [builder.chain.text(member)]).count >= motion.threshold
+            ?? .max
+    }
+
+    /// Shows the motion.
+    ///
+    /// - Returns: the content that was shown, and whether its dry run succeeds.
+    func review() async throws -> (content: MotionContent, succeeds: Bool) {
+        guard motion.status == .open, let content = try motion.checkedContent(builder.chain) else {
+            throw CommandError(
+                "motion.not_open",
+                "motion \(id) is no longer open: its status is \(motion.statusText)",
+                hint: "nothing was sent")
+        }
+        var review = MotionReview(
+            builder.names, builder.client, builder.chain, home: builder.options.client.home)
+        try await review.add(motion, executor: member)
+        builder.options.note(review.lines)
+        builder.warn(review.warnings)
+        return (content, review.dryRun?.code == "ok")
+    }
+
+    /// The motion's dry run does not show whether the member can pay for its gas.
+    func canSend(_ actions: [Action]) async throws -> Bool {
+        do {
+            _ = try await builder.planner.plan({ _, _ in actions }, of: member, named: sender)
+            return true
+        } catch let error as CommandError where error.exit == .failed {
+            builder.warn(["you cannot execute the motion now: " + error.message])
+            return false
+        }
+    }
+
+    func send(_ actions: [Action], _ verb: String, executing content: MotionContent? = nil)
+        async throws
+    {
+        builder.planner.memo = content?.title
+        let results = try await builder.send(
+            actions, summary: "\(verb) motion \(id) “\(printable(motion.title))”")
+        guard let events = results.first?.events, !builder.options.client.quiet else { return }
+        for case .contractCreated(let contract, _, _) in events {
+            builder.report("contract", printable(contract))
+        }
+        for case .tokenCreated(_, let symbol, _, _) in events {
+            builder.report("token", printable(symbol))
+        }
+        if content?.actions.contains(where: { $0.proposalDraft != nil }) == true {
+            for proposal in Set(JSON(sent: events).values(named: "proposal").compactMap(\.integer))
+                .sorted()
+            {
+                builder.report("proposal", "\(proposal)")
+            }
+        }
+        for case .motionEnded(id, _, let status) in events {
+            return Console.note("motion \(id) was \(printable(status.text))")
+        }
+        // Another member may have approved at the same time.
+        guard let now = try? await builder.client.get(Routes.motion, id).value else { return }
+        Console.note("motion \(id) is \(now.statusText), with \(now.approvalsText) approvals")
+        guard now.executable else { return }
+        Console.note(
+            "to execute it: " + NextCommand.text(["committee", "execute", "\(id)"], from: [sender]))
+    }
+}

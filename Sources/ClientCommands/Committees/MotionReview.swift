@@ -1,0 +1,116 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// What a member reads before approving: every action, a current dry run and the warnings.
+///
+/// The committee, title and actions come from a `MotionContent` whose hash the member signs, so a
+/// node cannot obtain an approval of anything else.
+struct MotionReview {
+    private(set) var lines: [String] = []
+    private(set) var warnings: [String] = []
+    /// Nil offline, and for a motion that has ended.
+    private(set) var dryRun: SimulationJSON?
+    private var names: NameBook
+    private let client: Client?
+    private let chain: ChainInfo
+    private let home: String?
+
+    init(_ names: NameBook, _ client: Client?, _ chain: ChainInfo, home: String?) {
+        (self.names, self.client, self.chain, self.home) = (names, client, chain, home)
+    }
+
+    mutating func add(_ motion: MotionJSON, executor: Address?) async throws {
+        let content = try motion.checkedContent(chain)
+        if let client { names = await names.adding(in: motion, client, chain) }
+        lines += CommitteeText(chain: chain, names: names).lines(motion)
+        guard let content else { return }
+        if let client, motion.status == .open {
+            let query = executor.map { [("executor", chain.text($0))] } ?? []
+            dryRun = try await client.get(Routes.motionDryRun, motion.id, query: query).value.second
+        }
+        try await add(content)
+    }
+
+    /// For a saved transaction that opens a motion.
+    mutating func add(draft content: MotionContent, by author: Address) async throws {
+        dryRun = try await client?.simulate(
+            MotionDraftJSON(content, executor: author, chain.description)
+        ).value
+        lines.append("motion “\(printable(content.title))”")
+        try await add(content)
+    }
+
+    /// For a saved approval or execution, which holds only the motion's number and hash.
+    mutating func add(_ id: MotionID, signedAs hash: Digest, by member: Address) async throws {
+        var reason = "you are offline"
+        do {
+            if let motion = try await client?.get(Routes.motion, id).value {
+                let content = try motion.checkedContent(chain)
+                if content?.hash == hash { return try await add(motion, executor: member) }
+                reason = content == nil ? "it has ended" : "the node has other content for it"
+            }
+        } catch let error as CommandError where error.exit == .notFound {
+            reason = "the node does not know it"
+        }
+        warnings.append(
+            "cannot show what motion \(id) does, because \(reason). Sign only if `committee motion "
+                + "\(id)` on a machine that you trust shows the content hash \(hash)")
+    }
+
+    private mutating func add(_ content: MotionContent) async throws {
+        let review = try await ActionReview(content.actions, names, client, chain)
+        lines += await ["the committee would:"] + review.lines().map { $0.isEmpty ? "" : "  " + $0 }
+        lines += totals(of: content.payments, review.book)
+        var lookAlikes = LookAlikes(chain, home: home, client)
+        warnings += await lookAlikes.warnings(about: content.actions, of: content.committee)
+        for case .committee(.setMembers(let roster)) in content.actions {
+            warnings += roster.warnings
+        }
+        if content.actions.contains(.committee(.dissolve)) {
+            warnings.append(CommitteeText.dissolutionWarning)
+        }
+        guard let dryRun, let client else { return }
+        // A payroll's movements would only repeat its rows.
+        if content.payments.count < content.actions.count {
+            lines += try await TransactionBuilder.movements(
+                dryRun.events, review.book, names, client)
+        }
+        warnings += (dryRun.warnings ?? []).map(printable)
+        lines.append("  dry run      " + printable(dryRun.code))
+        if let error = dryRun.error {
+            warnings.append("the motion would fail now: " + names.relabel(printable(error)))
+        }
+    }
+
+    private func totals(of payments: [TreasuryPayment], _ book: AssetBook) -> [String] {
+        guard payments.count > 1 else { return [] }
+        return Set(payments.map(\.asset)).sorted().flatMap { asset -> [String] in
+            let own = payments.filter { $0.asset == asset }.sorted { $0.amount > $1.amount }
+            let sum = Amount(own.reduce(0) { $0.advanced(clampingBy: $1.amount.value) })
+            let largest = own.prefix(3).filter { $0.amount > own[own.count / 2].amount }
+            let count = own.count == 1 ? "1 payment" : "\(own.count) payments"
+            return ["  total        \(book.text(sum, of: asset)) in \(count)"]
+                + largest.map {
+                    "  check first  \(book.text($0.amount, of: asset)) to "
+                        + names.long(chain.text($0.recipient))
+                }
+        }
+    }
+}
+
+extension MotionJSON {
+    /// Nil once the motion has ended.
+    func checkedContent(_ chain: ChainInfo) throws -> MotionContent? {
+        do {
+            return try content(chain.description)
+        } catch {
+            throw CommandError(
+                "motion.content_differs",
+                "cannot verify motion \(id): \(printable(error.place)): \(printable(error.detail))",
+                hint: "nothing was signed; update the CLI or use another node", exit: .refused)
+        }
+    }
+}

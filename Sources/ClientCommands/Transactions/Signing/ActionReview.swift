@@ -1,0 +1,56 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// Describes actions that somebody else wrote, from the bytes that are signed.
+struct ActionReview {
+    let book: AssetBook
+    private let actions: [Action]
+    private let told: [ActionJSON]
+    private let text: ActionText
+    private let rights: RightsText
+    private let client: Client?
+
+    /// - Parameter client: nil when offline.
+    init(_ actions: [Action], _ names: NameBook, _ client: Client?, _ chain: ChainInfo) async throws
+    {
+        (self.actions, self.client) = (actions, client)
+        told = actions.map { ActionJSON($0, chain.description) }
+        let interfaces = await client?.interfaces(for: told) ?? [:]
+        var book = AssetBook(chain)
+        if let client { book = try await book.adding(in: told, interfaces, client) }
+        self.book = book
+        text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
+        rights = RightsText(chain: chain, names: names, book: book)
+    }
+
+    /// Leaves a motion's actions to `MotionReview`.
+    func lines() async -> [String] {
+        let sentences = zip(actions, told).flatMap { action, json -> [String] in
+            if case .account(let change) = action { return rights.lines(change) }
+            if case .committee(.open) = action { return [text.headline(json)] }
+            return [text.sentence(json)] + ProposalView.bodyLines(action.proposalDraft?.body ?? "")
+        }
+        return await sentences + subjects(of: told)
+    }
+
+    /// What the node calls the proposals and validators that the bytes name by number and address.
+    private func subjects(of actions: [ActionJSON]) async -> [String] {
+        let json = JSON(sent: actions)
+        var lines: [String] = []
+        for id in Set(json.values(named: "proposal").compactMap(\.integer)).sorted() {
+            guard let found = try? await client?.get(Routes.proposal, id) else { continue }
+            lines.append("  proposal \(id)".padding(to: 14) + " “\(printable(found.value.title))”")
+        }
+        for address in Set(json.values(named: "validator").compactMap(\.text)).sorted() {
+            guard let found = try? await client?.get(Routes.validator, address),
+                let moniker = found.json["moniker"]?.text
+            else { continue }
+            lines.append(
+                "  validator    \(printable(address)) has the moniker \(printable(moniker))")
+        }
+        return lines
+    }
+}

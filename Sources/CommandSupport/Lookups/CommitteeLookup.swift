@@ -1,0 +1,101 @@
+import API
+import Chain
+import Cryptography
+import KeyTool
+import Terminal
+
+/// Finds the committee that a user wants to inspect or act in. Never use it for a recipient:
+/// anyone can list the user in a committee of any name.
+package struct CommitteeLookup {
+    package static let listMax = 1_000
+
+    private let client: Client
+    private let chain: ChainInfo
+    private let home: String?
+
+    package init(_ client: Client, _ chain: ChainInfo, home: String?) throws {
+        guard chain.revision.hasCommittees else {
+            throw CommandError(
+                "committee.unsupported", "committees need protocol version 4",
+                hint: "use a multisig until the chain has upgraded", exit: .refused)
+        }
+        (self.client, self.chain, self.home) = (client, chain, home)
+    }
+
+    /// Tries an address or contact, then an elected committee, then the user's memberships.
+    ///
+    /// - Parameter member: whose memberships count; by default, those of all local accounts.
+    package func find(_ text: String, of member: Address? = nil) async throws -> Answered<
+        CommitteeJSON
+    > {
+        let name = text.trimmingInvisible
+        guard Committee.isValid(name: name) else {
+            return try await committee(at: chain.address(name, home: home))
+        }
+        let local = try? Keystore.open(home: home).account(name, prefix: chain.prefix).address
+        for case let address? in [local, Committee.address(electedAs: name)] {
+            do {
+                return try await committee(at: address)
+            } catch let error as CommandError where error.code == ProblemKind.committeeNotFound.code
+            {
+                continue
+            }
+        }
+        let all = try await memberships(of: member)
+        let matches = all.filter { $0.name == name }
+        guard let match = matches.first else {
+            throw CommandError(
+                "committee.unknown", "`\(name)` is not an elected committee or one of yours",
+                hint: "use its address from `\(NextCommand.text(["committee", "list"]))`",
+                exit: .notFound)
+        }
+        // A full list may omit another match.
+        guard matches.count == 1, all.count < Self.listMax else { throw ambiguity(name, matches) }
+        return match
+    }
+
+    private func committee(at address: Address) async throws -> Answered<CommitteeJSON> {
+        let found = try await client.get(Routes.committee, chain.text(address))
+        guard found.address.text == chain.text(address) else {
+            throw CommandError(
+                "node.answer", "the node returned another committee", exit: .notReached)
+        }
+        return found
+    }
+
+    private func memberships(of member: Address?) async throws -> [Answered<CommitteeJSON>] {
+        let accounts = if let member { [member] } else { try await localAccounts() }
+        var found: [Answered<CommitteeJSON>] = []
+        for account in accounts {
+            found += try await client.list(
+                Routes.committees, query: [("member", chain.text(account))], limit: Self.listMax)
+        }
+        var seen: Set<String> = []
+        return found.filter { seen.insert($0.address.text).inserted }
+    }
+
+    /// Multisigs and recovered accounts are contacts for which a local key signs.
+    private func localAccounts() async throws -> [Address] {
+        let keystore = try Keystore.open(home: home)
+        let keys = try keystore.readableEntries()
+        var accounts = keys.map(\.address)
+        for address in try keystore.contacts.all().map(\.address) {
+            let account = try await client.trusting.get(Routes.account, chain.text(address)).value
+            if account.isSigned(by: keys.map(\.accountKey), at: address) {
+                accounts.append(address)
+            }
+        }
+        return accounts
+    }
+
+    private func ambiguity(_ name: String, _ matches: [Answered<CommitteeJSON>]) -> CommandError {
+        let names = NameBook(chain, home: home)
+        let lines = matches.prefix(8).map {
+            "\n  \(printable($0.address)), created by \(names.short($0.creator?.text ?? "-"))"
+        }
+        return CommandError(
+            "committee.ambiguous",
+            "`\(name)` does not identify one of your committees:" + lines.joined(),
+            hint: "use the address, or save it with `contacts add \(name) ADDRESS`", exit: .usage)
+    }
+}
