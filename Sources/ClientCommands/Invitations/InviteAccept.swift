@@ -48,6 +48,7 @@ extension InviteCommand {
         }
 
         func run() async throws {
+            try options.refuseCommittee()
             let link = try readLink()
             options.sender = name ?? options.sender
             guard (try? options.from()) != nil else {

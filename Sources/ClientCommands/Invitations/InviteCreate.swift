@@ -84,7 +84,8 @@ extension InviteCommand {
                 try people.record(file)
             }
             guard !options.dryRun else { return }
-            options.note(["the links are in \(to); send each one privately"])
+            let when = options.committee == nil ? "" : " once its motion is executed"
+            options.note(["the links are in \(to); send each one privately\(when)"])
         }
 
         /// Gives a new link to each guest who has none, or whose invitation was refunded.

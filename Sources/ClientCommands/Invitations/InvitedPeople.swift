@@ -67,6 +67,7 @@ struct InvitedPeople {
         var live: Set<Action> = []
         for batch in journal.batches where !wanted.isDisjoint(with: batch.actions.map(\.payee)) {
             if batch.stage == .signed, try await builder.stage(of: batch) == nil { continue }
+            if await builder.wasDiscarded(batch) { continue }
             live.formUnion(batch.actions.map(\.payee))
         }
         return others.map { $0.last { live.contains(.invitation($0.key)) }?.file }

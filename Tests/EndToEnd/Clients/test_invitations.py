@@ -66,6 +66,30 @@ class ListTests(ProxyTestCase):
         self.assertEqual(len(listed.split()), 101_000)
 
 
+class CommitteeTests(unittest.TestCase):
+    def test_a_committee_invites_once_and_cancels_but_cannot_accept(self) -> None:
+        def statuses() -> list[str]:
+            listed = run("invite list --from hosts").stdout.splitlines()
+            return [json.loads(line)["status"] for line in listed]
+
+        quiet("committee create hosts --members judy,ivan,bob --threshold 2 --from judy")
+        quiet("send hosts 20alt --from judy")
+        Path("guests.csv").write_text("email,amount\nguest@example.org,5\n")
+        create = "invite create --csv guests.csv --as hosts --from judy --to"
+        withdrawn = quiet(create, "guests-1.csv")
+        self.assertIn("already invited", run(create, "guests-2.csv", code=6).stderr)
+        quiet(f"committee withdraw {withdrawn} --from judy")
+        quiet(f"committee approve {quiet(create, 'guests-2.csv')} --from ivan")
+        self.assertIn("already invited", run(create, "guests-1.csv", code=6).stderr)
+        self.assertEqual(statuses(), ["open"])
+
+        refusal = run("invite accept --link-file guests-2.csv --as hosts --from judy", code=64)
+        self.assertIn("motion.action_not_allowed", refusal.stderr)
+        motion = quiet(f"invite cancel {quiet('invite list --from hosts')} --as hosts --from judy")
+        quiet(f"committee approve {motion} --from ivan")
+        self.assertEqual(statuses(), ["refunded"])
+
+
 class PauseTests(unittest.TestCase):
     def test_a_member_joins_without_stake_while_staking_is_paused(self) -> None:
         chain = self.enterContext(Devnet("paused-joining"))
