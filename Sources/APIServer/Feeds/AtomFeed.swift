@@ -21,12 +21,13 @@ struct AtomFeed {
             .sorted { $0.time < $1.time }.reversed()
         let query = source.account.map { "?account=" + $0.text } ?? ""
         let address = source.origin + Routes.feed.description.path + query
+        let subject = source.account == nil ? "proposals" : "proposals and motions"
         let updated = entries.first?.time ?? source.chain.genesisTime
         return """
             <?xml version="1.0" encoding="utf-8"?>
             <feed xmlns="http://www.w3.org/2005/Atom">
               <id>\(source.identifier(source.account?.text ?? "proposals"))</id>
-              <title>\(escaped(source.name)): proposals\(query.isEmpty ? "" : " and motions")</title>
+              <title>\(escaped(source.name)): \(subject)</title>
               <updated>\(TimeText.print(updated))</updated>
               <author><name>\(escaped(source.name))</name></author>
               <link rel="self" href="\(escaped(address))"/>

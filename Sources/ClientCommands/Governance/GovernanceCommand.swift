@@ -4,6 +4,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import KeyTool
+import Ledger
 import Terminal
 import Texts
 
@@ -300,7 +301,12 @@ package struct GovernanceCommand: ParsableCommand {
             try await builder.send(
                 [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)",
                 details: { simulation in
-                    simulation.events.compactMap { event in
+                    let held = builder.chain.text(ModuleAccounts.deposits)
+                    return simulation.events.compactMap { event in
+                        if case .transferred(let from, _, _, let amount) = event, from.text == held
+                        {
+                            return "  refund       \(builder.chain.text(amount)) for your candidacy"
+                        }
                         guard case .depositClaimed(_, _, let amount) = event else { return nil }
                         return "  refund       \(builder.chain.text(amount))"
                     }

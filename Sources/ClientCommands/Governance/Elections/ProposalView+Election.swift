@@ -37,8 +37,8 @@ extension ProposalView {
         var lines =
             rows + [
                 "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the Yes votes: \(minimum)",
-                "mandate   any \(tally.threshold) of the winners need \(chain.text(mandate.needed)); "
-                    + "\(held), \(mandate.met ? "met" : "not met")",
+                "mandate   any \(tally.threshold) of the winners need "
+                    + "\(chain.text(mandate.needed)); \(held), \(mandate.met ? "met" : "not met")",
             ]
         if !proposal.isOver {
             let label = proposal.status == .voting ? "projected " : "winners   "

@@ -45,13 +45,15 @@ extension GovernanceCommand {
             let proposal = try await builder.client.get(Routes.proposal, id).value
             let election = try proposal.requireElection()
             let subject = "election \(id): \(printable(proposal.title))"
+            let held = election.candidates.first { $0.account.text == sender }?.deposit
             guard !withdraw else {
                 try await builder.send(
                     [.committee(.withdrawCandidacy(proposal.id))],
-                    summary: "withdraw from " + subject)
+                    summary: "withdraw from " + subject,
+                    effects: ["refund       " + chain.text(held ?? .zero)])
                 return
             }
-            let isCandidate = election.candidates.contains { $0.account.text == sender }
+            let isCandidate = held != nil
             if isCandidate, deposit == nil, proposal.status == .draft {
                 throw CommandError(
                     "election.already_candidate", "you already stand in election \(id)",
