@@ -238,7 +238,7 @@ struct ProposeCommand: ParsableCommand {
                 throw CommandError(
                     "proposal.title", "a text proposal needs a question",
                     hint: NextCommand.text(
-                        ["gov", "propose", "text", "A logo?"], from: [try options.write.from()]),
+                        ["gov", "propose", "text", "A logo?"], from: [try options.write.actor()]),
                     exit: .usage)
             }
             try await proposer.submit([], title: title)

@@ -143,7 +143,8 @@ enum PrintedDraft {
     static func checkUnedited(
         _ json: JSON, _ draft: ProposalDraft, name: String, _ chain: ChainInfo
     ) throws {
-        guard let printed = json["simulation"]?["proposals"]?.items?.first else { return }
+        let simulation = json["motionSimulation"] ?? json["simulation"]
+        guard let printed = simulation?["proposals"]?.items?.first else { return }
         let encoded = JSON(sent: ActionJSON(.submitProposal(draft), chain.description))
         let shown = ["title", "body", "actions", "conditions"].filter { printed[$0] != nil }
         guard shown.allSatisfy({ agrees(printed[$0], with: encoded[$0] ?? .null) }),

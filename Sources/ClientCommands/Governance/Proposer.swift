@@ -79,8 +79,10 @@ struct Proposer {
             try await report(result, view, earliest)
         }
         if results.isEmpty, !documents.isEmpty, !options.write.dryRun {
+            let step =
+                options.write.committee == nil ? "transaction is final" : "motion is executed"
             Console.note(
-                "once the transaction is final, upload the documents: "
+                "once the \(step), upload the documents: "
                     + "\(attachments.command("NUMBER"))")
         }
     }
@@ -100,7 +102,7 @@ struct Proposer {
                 let plan = try? await planner.plan(
                     { _, _ in [.submitProposal(draft)] }, of: sender, named: "")
             else { continue }
-            let facts: [String: FactJSON]? = plan.simulation.value.facts
+            let facts: [String: FactJSON]? = plan.outcome.value.facts
             return Amount(facts?["needed"].flatMap { UInt64($0.value) } ?? 0)
         }
         return .zero

@@ -149,7 +149,13 @@ struct RepresentDesk {
 
     /// Shows how it is now.
     var listCommand: String {
-        NextCommand.text(["gov", "represent", "list", (try? builder.options.from()) ?? "NAME"])
+        NextCommand.text(["gov", "represent", "list", (try? account()) ?? "NAME"])
+    }
+
+    /// A self-governed committee's name resolves only for `--as`.
+    private func account() throws -> String {
+        let actor = try builder.options.actor()
+        return builder.options.committee == nil ? actor : try builder.address(of: actor)
     }
 
     func name(_ address: Address) -> String {

@@ -252,9 +252,17 @@ package final class TransactionBuilder {
         // The motion's review covers its deposits, whose refund goes to the author.
         for case .committee(.execute) in actions { return [] }
         for case .committee(.reject) in actions { return [] }
+        // A candidate's deposit is in the same account, but its commands explain it.
+        for case .claimDeposit in actions { return [] }
+        for case .committee(.withdrawCandidacy) in actions { return [] }
+        var events = plan.simulation.events[...]
+        if case .committee(.stand) = actions.last {
+            let profile = events.firstIndex { if case .profileChanged = $0 { true } else { false } }
+            events = events.prefix(profile ?? 0)
+        }
         let deposits = chain.text(ModuleAccounts.deposits)
         var lines: [String] = []
-        for case .transferred(let from, let to, _, let amount) in plan.simulation.events {
+        for case .transferred(let from, let to, _, let amount) in events {
             if to.text == deposits {
                 lines.append("  deposit      \(chain.text(amount)) for storage")
             } else if from.text == deposits {

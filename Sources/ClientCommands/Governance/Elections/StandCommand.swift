@@ -39,6 +39,7 @@ extension GovernanceCommand {
         }
 
         func run() async throws {
+            try options.refuseCommittee()
             let builder = try await TransactionBuilder(options)
             let chain = builder.chain
             let sender = try builder.address(of: builder.onlySender(orElse: "gov.one_account"))
