@@ -128,15 +128,17 @@ import Testing
         #expect(try net.proposal(id).vote?.tally.no == 0)
     }
 
-    @Test func `a representative with many sources is ranked by the first of them`() throws {
-        let net = try Mainnet(age: 0)
+    @Test func `dust lots cannot hide a representative's pools from ballot priority`() throws {
+        let attackers = Community.members[2...] + Community.newcomers[..<2]
+        let net = try Mainnet(age: 0) { $0.delegations.removeLast(4) }
         try delegateVotes(of: alice, to: bob, net)
-        for (index, owner) in Community.accounts[...5].enumerated() {
+        for (index, owner) in attackers.enumerated() {
+            try net.send(.transfer(to: owner, asset: .native, amount: .whole(100)))
             try delegateVotes(of: owner, to: bob, net)
             for source in [1, 2, 3].map({ Community.operators[(index + $0) % 6] }) {
                 for target in Community.operators.filter({ $0 != source }).prefix(4) {
                     try net.send(
-                        .staking(.delegate(validator: source, amount: .whole(1_000))), from: owner)
+                        .staking(.delegate(validator: source, amount: .whole(1))), from: owner)
                     try net.send(
                         .staking(.redelegate(from: .pool(source), to: target, amount: .all)),
                         from: owner)
@@ -146,12 +148,15 @@ import Testing
         }
         try net.wait(days: 2)
         try #require(net.state.entries(in: .lots, limit: .max).count > 64)
-        var ballot = net.chain.transaction(
-            [try net.ballot(on: net.propose([amendment]))], from: bob)
+        let id = try net.propose([amendment])
+        var ballot = net.chain.transaction([try net.ballot(on: id)], from: bob)
         ballot.gasLimit = 2_000_000
         let state = net.chain.state
         let power = Ledger.firstBallotPower(of: ballot, Rules(over: state), over: state)
-        #expect((164_000...175_000).contains(power / Community.token))
+        let whole = try #require(GovernanceQueries.weight(of: bob, on: id, over: state)).power
+        #expect(power > 200_000 * Community.token)
+        // Priority reads Alice's pool and 63 of the 72 lots.
+        #expect((whole - power) / Community.token == 9)
     }
 
     @Test func `a ranking is capped like any ballot`() throws {

@@ -1,0 +1,187 @@
+import Chain
+import Cryptography
+import StateTree
+import TestScale
+import Testing
+
+@testable import Ledger
+@testable import LedgerFixtures
+
+@Suite struct ElectionModelTests {
+    @Test func `counters equal a recount, and a quota guarantees a seat, as in the model`() throws {
+        var reached: Set<String> = []
+        for seed in 1...scaled(80, full: 2_000) as ClosedRange<UInt64> {
+            var run = try ElectionRun(seed: seed)
+            try run.nominate(isCrowded: seed % 20 == 0)
+            try run.vote()
+            try run.close()
+            reached.formUnion(run.reached)
+        }
+        let wanted: Set = [
+            "displacement", "changed ballot", "override", "representative after an override",
+            "remainder", "tie for the last seat", "extension for new winners", "extensions used up",
+            "quorum", "veto", "approval", "too few leaders", "mandate", "seated", "empty seat",
+            "quota", "forfeit",
+        ]
+        #expect(wanted.subtracting(reached) == [])
+    }
+}
+
+/// Holds the same random election on a chain and in the model, and compares them after each step.
+private struct ElectionRun {
+    private let seed: Comment
+    private let dice: Dice
+    private let world: ElectionWorld
+    private var model: ElectionModel
+    private(set) var reached: Set<String> = []
+
+    private var net: Mainnet { world.net }
+
+    init(seed: UInt64) throws {
+        let dice = Dice(seed: seed)
+        let seats = dice.pick([1, 2, 3, 3, 5, 5, 7])
+        var model = ElectionModel(seats: seats, threshold: dice.usually([seats / 2 + 1]) ?? seats)
+        let setup = Community.accounts.map { account -> [Action] in
+            model.stake[account] = 100_000 * Community.token
+            if dice.oneIn(3) {
+                let list = Community.accounts[..<3].filter { $0 != account && !dice.oneIn(3) }
+                    .sorted().map {
+                        Representative(account: $0, weight: dice.pick([2_500, 3_333]))
+                    }
+                for entry in list {
+                    model.delegations[account, default: [:]][entry.account] = UInt64(entry.weight)
+                }
+                return [
+                    .representation(RepresentationAction(group: .people, representatives: list))
+                ]
+            }
+            // Equal stakes produce ties, and odd ones remainders.
+            guard seed % 2 == 0 else { return [] }
+            let more = Community.token + dice.next() % (200_000 * Community.token)
+            model.stake[account]? += more
+            return [.staking(.delegate(validator: Community.operators[0], amount: Amount(more)))]
+        }
+        let plan = Decision.electing(seats: UInt8(seats), threshold: UInt8(model.threshold))
+        world = try ElectionWorld(plan) { net in
+            for (account, actions) in zip(Community.accounts, setup) {
+                for action in actions { try net.send(action, from: account) }
+            }
+        }
+        (self.seed, self.dice, self.model) = ("seed \(seed)", dice, model)
+    }
+
+    mutating func nominate(isCrowded: Bool) throws {
+        let (count, steps) = isCrowded ? (40, 140) : (model.seats + 3, 2 * model.seats + 8)
+        for step in 0..<steps {
+            if step == steps * 4 / 5 { try net.sendNext(at: world.lock) }
+            let (nominee, isLate) = (step < count ? step : dice.below(count), step >= steps * 4 / 5)
+            let (account, before) = (ElectionWorld.nominees[nominee], world.list)
+            if step >= count, model.candidates.count > model.threshold, dice.oneIn(8) {
+                let isAccepted = model.withdraw(account, isLate: isLate)
+                try #require(try (world.withdraw(nominee) == "ok") == isAccepted, seed)
+            } else {
+                let deposit = dice.pick(
+                    [100_000_000, 199_999_999, 200_000_000, 400_000_000] as [UInt64])
+                let isAccepted = model.stand(account, deposit: deposit, isLate: isLate)
+                let code = try world.stand(nominee, deposit: Amount(deposit))
+                try #require((code == "ok") == isAccepted, seed)
+                note(
+                    "displacement",
+                    if: before.candidates.count == 32 && before.hash != world.list.hash)
+            }
+            let expected = model.candidates.map { Nominee($0.account, deposit: Amount($0.deposit)) }
+            try #require(world.list.candidates == expected, seed)
+        }
+        try world.openVote()
+    }
+
+    mutating func vote() throws {
+        let day = Milliseconds.day
+        var end = try world.vote().openedAt.advanced(by: 7 * day)
+        let (latest, dissent) = (end.advanced(by: 5 * day), dice.pick([2, 8, 30]))
+        for _ in 0..<dice.pick([2, 4, 5, 12, 40]) {
+            if dice.oneIn(2), net.now < end.lowered(by: 2 * Milliseconds.hour) {
+                try net.sendNext(at: end.lowered(by: Milliseconds.hour))
+            }
+            let before = model.winners
+            try cast(dice.oneIn(dissent) ? dice.pick([.no, .abstain, .veto]) : split())
+            let (vote, winners) = (try world.vote(), model.winners)
+            if winners != before, net.now.advanced(by: day) > end {
+                note("extension for new winners", if: !before.isEmpty && !winners.isEmpty)
+                note("extensions used up", if: end == latest)
+                end = min(latest, net.now.advanced(by: day))
+            }
+            try #require(vote.election?.votes == model.votes, seed)
+            try #require(vote.tally.yes == model.yes, seed)
+            try #require(Set(vote.winners.map { model.candidates[$0].account }) == winners, seed)
+            try #require(vote.end == end, seed)
+        }
+    }
+
+    mutating func close() throws {
+        let (status, winners, votes) = (try net.skipToEnd(of: world.id), model.winners, model.votes)
+        let roster = try #require(world.board).roster
+        note(model.obstacle ?? "seated")
+        try #require((status == .executed) == !winners.isEmpty, seed)
+        if winners.isEmpty {
+            try #require(roster == CommitteeWorld.trio, seed)
+        } else {
+            try #require(
+                Set(roster.members) == winners && roster.threshold == model.threshold, seed)
+            note("empty seat", if: winners.count < model.seats)
+            let (yes, lowest) = (model.yes, model.leaders.map { votes[$0] }.min())
+            for (candidate, count) in zip(model.candidates.map(\.account), votes) {
+                note("tie for the last seat", if: count == lowest && !winners.contains(candidate))
+                guard count * UInt64(model.seats + 1) > yes else { continue }
+                try #require(roster.members.contains(candidate), seed)
+                note("quota")
+            }
+        }
+        for (nominee, account) in ElectionWorld.nominees.enumerated() {
+            var loss: UInt64 = 0
+            if let index = model.candidates.firstIndex(where: { $0.account == account }) {
+                try #require(try world.attempt(.claimDeposit(world.id), by: nominee) == "ok", seed)
+                loss = model.candidates[index].deposit - model.refund(of: index)
+                note("forfeit", if: loss > 0)
+            }
+            try #require(net.units(of: account) + loss == 10_000 * Community.token, seed)
+        }
+        try net.chain.audit()
+    }
+
+    private func split() -> ElectionModel.Choice {
+        let patterns: [[UInt64]] = [
+            [10_000], [5_000, 5_000], [7_001, 2_999], [3_333, 3_333, 3_334],
+            [2_000, 2_000, 2_000, 2_000, 2_000],
+        ]
+        var weights = model.candidates.map { _ in UInt64(0) }
+        for weight in dice.pick(patterns.filter { $0.count <= model.seats }) {
+            weights[dice.below(weights.count)] += weight
+        }
+        return .split(weights)
+    }
+
+    private mutating func cast(_ choice: ElectionModel.Choice) throws {
+        let voter = dice.pick(Community.accounts)
+        let action =
+            switch choice {
+            case .split(let weights): try world.ballot(weights: weights)
+            case .no: try net.ballot(on: world.id, .allNo)
+            case .abstain: try net.ballot(on: world.id, .allAbstain)
+            case .veto: try net.ballot(on: world.id, .allVeto)
+            }
+        try net.send(action, from: voter)
+        if let old = model.ballots.updateValue(choice, forKey: voter) {
+            return note("changed ballot", if: old != choice)
+        }
+        for case (let other, .split(let weights)) in model.ballots {
+            note("override", if: model.delegations[voter]?[other] != nil)
+            note("representative after an override", if: model.delegations[other]?[voter] != nil)
+            note("remainder", if: weights[0] * model.power(of: other) % 10_000 > 0)
+        }
+    }
+
+    private mutating func note(_ situation: String, if occurred: Bool = true) {
+        if occurred { reached.insert(situation) }
+    }
+}
