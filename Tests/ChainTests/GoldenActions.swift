@@ -14,6 +14,8 @@ enum GoldenActions {
     static let values =
         others + GoldenContractTests.actions + [
             ("closeStream", Action.community(.closeStream(StreamID(7)))),
+            ("withdrawMotion", Action.committee(.withdraw(MotionID(7)))),
+            ("electCommittee", Action.misplaced(.committee(.elect(GoldenCommitteeTests.plan)))),
             ("describe", Action.misplaced(.community(.describe(PublicProfile(name: "a"))))),
             (
                 "proposeWithDocuments",

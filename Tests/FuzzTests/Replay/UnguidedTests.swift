@@ -22,11 +22,16 @@ import Testing
             [book.multisigs, book.streams, book.invitations, book.contracts].allSatisfy {
                 !$0.isEmpty
             })
+        #expect(book.committees.contains { !$0.committee.queue.isEmpty })
+        var inMotions: Set<ActionKind> = []
         var missing = Set(ActionKind.allCases)
         for seed in 0..<UInt8(4) {
             let input = [seed] + Self.input(for: .ledger, seed: UInt64(seed)).dropFirst()
-            missing.subtract(try FuzzTarget.history(after: input).succeededActions)
+            let history = try FuzzTarget.history(after: input)
+            missing.subtract(history.succeededActions)
+            inMotions.formUnion(history.succeededInMotions)
         }
+        #expect(inMotions.count >= 10)
         #expect(missing.subtracting([.misplaced, .executeProposal, .claimReturn]) == [])
     }
 

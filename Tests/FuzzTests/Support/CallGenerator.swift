@@ -67,7 +67,11 @@ struct CallGenerator {
         case "address" where path.hasPrefix("/v1/contracts"), "contract":
             return dice.pick([history.pool, generator.contract().address]).text(
                 prefix: chain.genesis.prefix)
-        case "address", "account", "voter", "recipient": return address
+        case "address" where path.hasPrefix("/v1/committees"):
+            return generator.committee().address.text(prefix: chain.genesis.prefix)
+        case "id" where path.hasPrefix("/v1/motions"): return "\(generator.motionID())"
+        case "status" where path.hasSuffix("/motions"): return dice.pick(MotionStatus.allCases).name
+        case "address", "account", "voter", "recipient", "member", "executor": return address
         case "id" where path.hasPrefix("/v1/validators"): return dice.pick([address, "0"])
         case "id" where path.hasPrefix("/v1/blocks"):
             return dice.pick([block.hash.hex, "\(height)"])
@@ -131,6 +135,12 @@ struct CallGenerator {
                 "payments": dice.oneIn(2) ? [] : [payment],
             ]
             return json(query)
+        case "/v1/motions/dry-run":
+            let (content, author) = generator.motion(ActionKind(move.action))
+            let names = [content.committee, author].map { $0.text(prefix: chain.genesis.prefix) }
+            let fields = #""committee":"\#(names[0])","executor":"\#(names[1])","title":"t""#
+            let actions = content.actions.map { ActionJSON($0, ChainDescription(chain.genesis)) }
+            return Array(#"{\#(fields),"actions":"#.utf8) + json(actions) + "}".utf8
         case Routes.submitBatch.description.path: return [1] + (signed?.encoded() ?? [])
         default: return signed?.encoded() ?? []
         }

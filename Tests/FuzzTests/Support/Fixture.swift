@@ -211,6 +211,7 @@ enum Fixture {
         result.invitations = [
             GenesisInvitation(key: entry.networkKey, amount: Amount(5_000_000), lifetime: 1_000)
         ]
+        result.committees = [Appointment(name: "board", roster: Roster([address(1)], threshold: 1))]
         return result
     }
 

@@ -15,7 +15,34 @@ extension FuzzTarget {
         + voiceRecords + contractRecords
         // An input names its decoder by its place, so that a new one stands last.
         + [Decoder(VoteKind.self)] + documentRecords + rightsRecords + archiveRecords
-        + signerRecords + versionFourRecords
+        + signerRecords + versionFourRecords + committeeRecords
+
+    private static let committeeRecords: [Decoder] = [
+        Decoder(Committee.self, [Committee(name: "a", control: .elected(tracks: [.people]))]),
+        Decoder(Committee.Control.self), Decoder(Committee.Member.self),
+        Decoder(Committee.QueueEntry.self), Decoder(Roster.self), Decoder(Appointment.self),
+        Decoder(CommitteeAction.self, [.open(motion, lifetime: 1)]),
+        Decoder(CommitteeDecision.self), Decoder(CommitteeEvent.self),
+        Decoder(MembershipChange.self), Decoder(Motion.self), Decoder(Motion.Vote.self),
+        Decoder(Motion.End.self), Decoder(MotionStatus.self),
+        Decoder(MotionContent.self, [motion]) { _ = (try? $0.check(), $0.paymentsHash) },
+        Decoder(ElectionPlan.self), Decoder(Nominee.self), Decoder(CandidateList.self),
+        Decoder(VoteShare.self, [VoteShare(UInt8(1), weight: 1)]), Decoder(AllocationCast.self),
+        Decoder(
+            Allocation.self, [Allocation([VoteShare(0, weight: .max), VoteShare(1, weight: 1)])]
+        ) {
+            _ = $0.split(.max)
+        },
+        // Archives from peers and responses from nodes contain tallies that no ledger has checked.
+        Decoder(
+            ElectionTally.self, [ElectionTally(seats: 1, threshold: 2, votes: [.max, .max, 1])]
+        ) {
+            _ = ($0.winners(of: .max, minYes: Ratio(1, 2)), $0.mandate)
+        },
+    ]
+
+    private static let motion = MotionContent(
+        committee: Fixture.address(1), title: "t", actions: Array(Fixture.actions.prefix(3)))
 
     private static let versionFourRecords = [
         Decoder(ActivationIndex.self), Decoder(ActivationCheckpoint.self),

@@ -102,6 +102,19 @@ import Testing
         #expect((world.committee?.roster == others) == (status == .executed))
     }
 
+    @Test(arguments: [(500, .executed), (5_000, .failed)] as [(UInt64, ProposalStatus)])
+    func `members seated during a stricter funding vote get nothing`(
+        budget: UInt64, status: ProposalStatus
+    ) throws {
+        let net = try CommitteeWorld(term: 0).net
+        _ = try net.approve(.appointing(others))
+        try net.skip(days: 2)
+        let id = try net.approve(.budgeting(budget))
+        #expect(try net.skipToEnd(of: id) == status)
+        let reason = try net.proposal(id).steps.last?.told
+        #expect((reason?.code == "committee.seated_during_vote") == (status == .failed))
+    }
+
     @Test func `genesis funds, stake and vesting count as one spend`() throws {
         let third = Amount.whole(4_000)
         let world = try CommitteeWorld(term: 0) {

@@ -57,16 +57,20 @@ import Testing
         #expect(
             try world.stand(0, deposit: .whole(100).lowered(by: 1)) == "election.deposit_too_low")
         #expect(try world.withdraw(0) == "election.not_a_candidate")
-        for nominee in 0..<32 { try #require(try world.stand(nominee) == "ok") }
-        let full = net.chain
+        for nominee in 0..<31 { try #require(try world.stand(nominee) == "ok") }
+        let start = net.chain
         for (left, code) in [(1, "ok"), (UInt64(0), "election.candidates_locked")] {
             for displaces in [true, false] {
-                net.chain = full
+                net.chain = start
+                if displaces {
+                    try #require(try world.stand(31, deposit: .whole(101)) == "ok")
+                    #expect(try world.withdraw(30) == "election.candidates_locked")
+                }
                 try net.sendNext(at: world.lock.lowered(by: left))
                 #expect(
-                    try (displaces ? world.stand(32, deposit: .whole(200)) : world.withdraw(31))
+                    try (displaces ? world.stand(32, deposit: .whole(200)) : world.withdraw(30))
                         == code)
-                #expect(net.tokens(of: nominees[31]) == (code == "ok" ? 10_000 : 9_900))
+                #expect(net.tokens(of: nominees[30]) == (code == "ok" ? 10_000 : 9_900))
             }
         }
         #expect(try world.stand(0, deposit: .whole(101)) == "ok")
@@ -144,13 +148,21 @@ import Testing
     }
 
     /// Minimum Yes is 96,000 votes.
-    @Test(arguments: [(4_800, .executed), (4_799, .rejected)] as [(UInt64, ProposalStatus)])
-    func `the weakest winners need a mandate`(weight: UInt64, status: ProposalStatus) throws {
+    @Test(arguments: [(4_800, 3), (4_799, 2)] as [(UInt64, Int)])
+    func `a seat without a mandate stays empty`(weight: UInt64, seated: Int) throws {
         try world.openVote(candidates: 3)
         try world.cast(10_000, by: 0..<3)
         try world.cast(5_200 - weight, 4_800, weight, by: 3..<4)
-        #expect(try net.skipToEnd(of: id) == status)
-        #expect(try (net.proposal(id).steps.last?.told == .noMandate) == (status == .rejected))
+        try net.skipToEnd(of: id)
+        #expect(world.board?.roster.members == Array(nominees[..<seated]))
+    }
+
+    @Test func `with too few winners the sitting members stay`() throws {
+        try world.openVote(candidates: 3)
+        try world.cast(10_000, by: 0..<12)
+        #expect(try net.skipToEnd(of: id) == .rejected)
+        #expect(try net.proposal(id).steps.last?.told == .noMandate)
+        #expect(world.board?.roster == CommitteeWorld.trio)
     }
 
     @Test(arguments: PetitionKind.allCases)

@@ -39,14 +39,16 @@ struct ElectionModel {
     }
 
     mutating func withdraw(_ account: Address, isLate: Bool) -> Bool {
-        guard !isLate, candidates.contains(where: { $0.account == account }) else { return false }
+        guard !isLate, candidates.count < 32, candidates.contains(where: { $0.account == account })
+        else { return false }
         candidates.removeAll { $0.account == account }
         return true
     }
 
     func refund(of candidate: Int) -> UInt64 {
         let deposit = candidates[candidate].deposit
-        return winners.isEmpty || hasMinimumShare(candidate) ? deposit : deposit - deposit / 5
+        let forfeits = winners.isEmpty ? candidates.count == 32 : !hasMinimumShare(candidate)
+        return forfeits ? deposit - deposit / 5 : deposit
     }
 
     // MARK: Counting
@@ -90,22 +92,40 @@ struct ElectionModel {
         }
     }
 
-    /// Why nobody would be seated. The mandate is checked for every coalition of leaders.
+    /// The leaders who remain after weak ones have been dropped for lack of a mandate.
+    var survivors: [Int] {
+        let votes = votes
+        var rest = leaders.sorted { (votes[$0], $1) > (votes[$1], $0) }
+        while !hasMandate(rest), let weakest = rest.last, votes[weakest] * UInt64(seats + 1) <= yes
+        {
+            rest.removeLast()
+        }
+        return rest
+    }
+
+    /// Why nobody would be seated.
     var obstacle: String? {
-        let (total, votes, leaders) = (stake.values.reduce(0, +), votes, leaders)
         let decided = yes + power(for: .no) + power(for: .veto)
         guard 5 * (decided + power(for: .abstain)) >= total else { return "quorum" }
         guard 3 * power(for: .veto) <= decided else { return "veto" }
         guard 5 * yes > 3 * decided, 100 * yes >= 8 * total else { return "approval" }
         guard leaders.count >= threshold else { return "too few leaders" }
-        for coalition in 0..<1 << leaders.count where coalition.nonzeroBitCount == threshold {
-            let held = leaders.indices.filter { coalition >> $0 & 1 == 1 }.map {
-                votes[leaders[$0]]
-            }
-            guard 100 * held.reduce(0, +) >= 8 * total else { return "mandate" }
-        }
-        return nil
+        return survivors.count >= threshold && hasMandate(survivors) ? nil : "mandate"
     }
 
-    var winners: Set<Address> { obstacle == nil ? Set(leaders.map { candidates[$0].account }) : [] }
+    var winners: [Address] {
+        obstacle == nil ? survivors.sorted().map { candidates[$0].account } : []
+    }
+
+    private var total: UInt64 { stake.values.reduce(0, +) }
+
+    /// Tries every coalition that could pass a motion.
+    private func hasMandate(_ members: [Int]) -> Bool {
+        let votes = votes
+        return (0..<1 << members.count).filter { $0.nonzeroBitCount == threshold }.allSatisfy {
+            bits in
+            let held = members.indices.filter { bits >> $0 & 1 == 1 }.map { votes[members[$0]] }
+            return 100 * held.reduce(0, +) >= 8 * total
+        }
+    }
 }

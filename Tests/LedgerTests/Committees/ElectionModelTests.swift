@@ -21,7 +21,7 @@ import Testing
             "displacement", "changed ballot", "override", "representative after an override",
             "remainder", "tie for the last seat", "extension for new winners", "extensions used up",
             "quorum", "veto", "approval", "too few leaders", "mandate", "seated", "empty seat",
-            "quota", "forfeit",
+            "quota", "forfeit", "forfeit of a full list", "dropped leader",
         ]
         #expect(wanted.subtracting(reached) == [])
     }
@@ -113,7 +113,7 @@ private struct ElectionRun {
             }
             try #require(vote.election?.votes == model.votes, seed)
             try #require(vote.tally.yes == model.yes, seed)
-            try #require(Set(vote.winners.map { model.candidates[$0].account }) == winners, seed)
+            try #require(vote.winners.map { model.candidates[$0].account } == winners, seed)
             try #require(vote.end == end, seed)
         }
     }
@@ -127,9 +127,10 @@ private struct ElectionRun {
             try #require(roster == CommitteeWorld.trio, seed)
         } else {
             try #require(
-                Set(roster.members) == winners && roster.threshold == model.threshold, seed)
+                roster.members == winners && roster.threshold == model.threshold, seed)
+            note("dropped leader", if: winners.count < model.leaders.count)
             note("empty seat", if: winners.count < model.seats)
-            let (yes, lowest) = (model.yes, model.leaders.map { votes[$0] }.min())
+            let (yes, lowest) = (model.yes, model.survivors.map { votes[$0] }.min())
             for (candidate, count) in zip(model.candidates.map(\.account), votes) {
                 note("tie for the last seat", if: count == lowest && !winners.contains(candidate))
                 guard count * UInt64(model.seats + 1) > yes else { continue }
@@ -142,7 +143,7 @@ private struct ElectionRun {
             if let index = model.candidates.firstIndex(where: { $0.account == account }) {
                 try #require(try world.attempt(.claimDeposit(world.id), by: nominee) == "ok", seed)
                 loss = model.candidates[index].deposit - model.refund(of: index)
-                note("forfeit", if: loss > 0)
+                note(winners.isEmpty ? "forfeit of a full list" : "forfeit", if: loss > 0)
             }
             try #require(net.units(of: account) + loss == 10_000 * Community.token, seed)
         }

@@ -96,7 +96,8 @@ enum StoredRejections {
         case .termEnded: .seatedTwice(account)
         case .seatedTwice: .fundedBeforeCreation(account)
         case .fundedBeforeCreation: .rulesTightened(account)
-        case .rulesTightened: .title
+        case .rulesTightened: .seatedDuringVote(account)
+        case .seatedDuringVote: .title
         case .title: .lifetime
         case .lifetime: .actionNotAllowed("resign")
         case .actionNotAllowed: .dissolutionNotLast
