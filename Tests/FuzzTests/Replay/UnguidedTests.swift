@@ -1,6 +1,7 @@
 import API
 import Chain
 import Foundation
+import Ledger
 import Testing
 
 @testable import LedgerFixtures

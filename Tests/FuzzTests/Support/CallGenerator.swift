@@ -135,12 +135,9 @@ struct CallGenerator {
                 "payments": dice.oneIn(2) ? [] : [payment],
             ]
             return json(query)
-        case "/v1/motions/dry-run":
+        case Routes.motionDraftDryRun.description.path:
             let (content, author) = generator.motion(ActionKind(move.action))
-            let names = [content.committee, author].map { $0.text(prefix: chain.genesis.prefix) }
-            let fields = #""committee":"\#(names[0])","executor":"\#(names[1])","title":"t""#
-            let actions = content.actions.map { ActionJSON($0, ChainDescription(chain.genesis)) }
-            return Array(#"{\#(fields),"actions":"#.utf8) + json(actions) + "}".utf8
+            return json(MotionDraftJSON(content, executor: author, ChainDescription(chain.genesis)))
         case Routes.submitBatch.description.path: return [1] + (signed?.encoded() ?? [])
         default: return signed?.encoded() ?? []
         }

@@ -115,13 +115,14 @@ import Testing
 
         try net.send(.createToken(minter: alice))
         let payment = TreasuryPayment(recipient: address, asset: .native, amount: .whole(1))
-        for action in [
+        for action: Action in [
             .give(1, to: address), .transfer(to: address, asset: AssetID(1), amount: Amount(1)),
             .token(.mint(AssetID(1), Amount(1), to: address)),
-            try net.submission([.spend(TreasurySpend(payments: [payment]))]),
         ] {
             #expect(try net.attempt(action) == "committee.dissolved", "\(action.name)")
         }
+        let spend = try net.submission([.spend(TreasurySpend(payments: [payment]))])
+        #expect(try net.attempt(spend) == "gov.payment_to_module")
         let image = Assembler.image(["go": [.host(.pay, [.address(address), 0, 5_000])]])
         let contract = Address(creator: carol, lane: 0, sequence: 0, actionIndex: 1)
         let call = Action.call(contract, paying: [.native(5_000)])

@@ -1,7 +1,7 @@
 import Cryptography
 
 /// A naive model of one election on the *people* track, written from the specification. It shares
-/// no code with the ledger and keeps no counter: every result is a recount of all ballots.
+/// no code with the ledger and updates no counter: it recounts all ballots after each one.
 struct ElectionModel {
     enum Choice: Equatable {
         /// Basis points for each candidate, in nomination order.
@@ -16,7 +16,10 @@ struct ElectionModel {
     var stake: [Address: UInt64] = [:]
     /// Basis points, by delegator and representative.
     var delegations: [Address: [Address: UInt64]] = [:]
-    var ballots: [Address: Choice] = [:]
+    var ballots: [Address: Choice] = [:] {
+        didSet { votes = recount() }
+    }
+    private(set) var votes: [UInt64] = []
 
     // MARK: Nominations
 
@@ -54,10 +57,9 @@ struct ElectionModel {
     // MARK: Counting
 
     func power(of voter: Address) -> UInt64 {
-        stake.reduce(0) { sum, holder in
-            if holder.key == voter { return sum + holder.value }
-            guard ballots[holder.key] == nil else { return sum }
-            return sum + holder.value * (delegations[holder.key]?[voter] ?? 0) / 10_000
+        delegations.reduce(stake[voter] ?? 0) { sum, entry in
+            guard let weight = entry.value[voter], ballots[entry.key] == nil else { return sum }
+            return sum + stake[entry.key, default: 0] * weight / 10_000
         }
     }
 
@@ -65,7 +67,7 @@ struct ElectionModel {
         ballots.filter { $0.value == choice }.keys.map(power).reduce(0, +)
     }
 
-    var votes: [UInt64] {
+    private func recount() -> [UInt64] {
         var votes = candidates.map { _ in UInt64(0) }
         for case (let voter, .split(let weights)) in ballots {
             let power = power(of: voter)
@@ -80,13 +82,12 @@ struct ElectionModel {
     var yes: UInt64 { votes.reduce(0, +) }
 
     func hasMinimumShare(_ candidate: Int) -> Bool {
-        yes > 0 && votes[candidate] * 4 * UInt64(seats) >= yes
+        votes[candidate] * 4 * UInt64(seats) >= max(1, yes)
     }
 
     /// Candidates with the minimum share whom fewer than `seats` others beat.
     var leaders: [Int] {
-        let votes = votes
-        return votes.indices.filter { candidate in
+        votes.indices.filter { candidate in
             let ahead = votes.indices.count { (votes[$0], candidate) > (votes[candidate], $0) }
             return ahead < seats && hasMinimumShare(candidate)
         }
@@ -94,7 +95,6 @@ struct ElectionModel {
 
     /// The leaders who remain after weak ones have been dropped for lack of a mandate.
     var survivors: [Int] {
-        let votes = votes
         var rest = leaders.sorted { (votes[$0], $1) > (votes[$1], $0) }
         while !hasMandate(rest), let weakest = rest.last, votes[weakest] * UInt64(seats + 1) <= yes
         {
@@ -121,8 +121,7 @@ struct ElectionModel {
 
     /// Tries every coalition that could pass a motion.
     private func hasMandate(_ members: [Int]) -> Bool {
-        let votes = votes
-        return (0..<1 << members.count).filter { $0.nonzeroBitCount == threshold }.allSatisfy {
+        (0..<1 << members.count).filter { $0.nonzeroBitCount == threshold }.allSatisfy {
             bits in
             let held = members.indices.filter { bits >> $0 & 1 == 1 }.map { votes[members[$0]] }
             return 100 * held.reduce(0, +) >= 8 * total

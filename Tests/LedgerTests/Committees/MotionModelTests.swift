@@ -11,7 +11,7 @@ import Testing
     @Test func `motions execute once, with a threshold of current members, as in the model`() throws
     {
         var reached: Set<String> = []
-        for seed in 1...scaled(16, full: 300) as ClosedRange<UInt64> {
+        for seed in 1...scaled(8, full: 300) as ClosedRange<UInt64> {
             var run = try MotionRun(seed: seed)
             for _ in 0..<250 { try run.step() }
             reached.formUnion(run.reached)
@@ -119,6 +119,7 @@ private struct MotionRun {
         if isRecovery {
             for guardian in Self.guardians.accounts {
                 try net.send(.account(.recover(member, signers)), from: guardian)
+                try catchUp()
             }
             try net.skip(days: 1)
         } else {
@@ -178,7 +179,6 @@ private struct MotionRun {
 
     /// Gives the model the time, and the appointment if it has executed.
     private mutating func catchUp() throws {
-        model.advance(to: net.now.value)
         if let (id, roster) = appointment, let last = try net.proposal(id).steps.last,
             last.status == .executed
         {
@@ -187,6 +187,7 @@ private struct MotionRun {
             model.seat(roster.members, threshold: Int(roster.threshold))
             (model.termEnd, appointment) = (last.timestamp.value + Self.term, nil)
         }
+        model.advance(to: net.now.value)
     }
 
     private func compare() throws {

@@ -30,7 +30,7 @@ import Testing
         #expect(try open() == "ok")
         #expect(try open(String(repeating: "é", count: 128), count: 64, lifetime: month) == "ok")
         #expect(try world.finish(MotionID(2)) == "ok")
-        for title in ["", "a\nb", "a\u{202E}"] { #expect(try open(title) == "motion.title") }
+        for title in ["", "a\nb", "a\u{1B}"] { #expect(try open(title) == "motion.title") }
         for lifetime in [0, month + 1] {
             #expect(try open(lifetime: lifetime) == "motion.lifetime")
         }
@@ -174,13 +174,13 @@ import Testing
             try world.run(.staking(.delegate(validator: validator, amount: .whole(1_000)))) == "ok")
         let list = [Representative(account: world.address, weight: 10_000)]
         try net.send(.representation(RepresentationAction(group: .general, representatives: list)))
-        try net.wait(days: 8)
+        for _ in 0..<48 { try net.skip(hours: 6) }
         let poll = try net.propose([])
         let exit = Action.staking(.undelegate(from: .pool(validator), amount: .all))
         #expect(try world.run(net.ballot(on: poll), exit) == "ok")
         #expect(try net.proposal(poll).vote?.tally.yes ?? 0 >= 101_000 * Community.token)
         #expect(try world.run(.give(500)) == "bank.insufficient_funds")
-        try net.wait(days: 23)
+        for _ in 0..<480 { try net.skip(hours: 2) }
         #expect(net.units(of: world.address) == 0)
         #expect(try world.run(.give(500)) == "ok")
         let rest = Action.transfer(

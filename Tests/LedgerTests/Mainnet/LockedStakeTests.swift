@@ -138,7 +138,7 @@ import Testing
             for source in [1, 2, 3].map({ Community.operators[(index + $0) % 6] }) {
                 for target in Community.operators.filter({ $0 != source }).prefix(4) {
                     try net.send(
-                        .staking(.delegate(validator: source, amount: .whole(1))), from: owner)
+                        .staking(.delegate(validator: source, amount: .whole(2))), from: owner)
                     try net.send(
                         .staking(.redelegate(from: .pool(source), to: target, amount: .all)),
                         from: owner)
@@ -156,7 +156,7 @@ import Testing
         let whole = try #require(GovernanceQueries.weight(of: bob, on: id, over: state)).power
         #expect(power > 200_000 * Community.token)
         // Priority reads Alice's pool and 63 of the 72 lots.
-        #expect((whole - power) / Community.token == 9)
+        #expect((whole - power) / Community.token == 9 * 2)
     }
 
     @Test func `a ranking is capped like any ballot`() throws {
