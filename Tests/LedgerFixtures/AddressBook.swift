@@ -41,7 +41,7 @@ struct AddressBook {
                 Community.accounts, Community.newcomers + [Address(words: Digest.zero.words)],
                 multisigs,
                 Community.dormant, streams, invitations, contracts,
-                numbered, committees.map(\.address) + [Committee.address(electedAs: "board")],
+                numbered, committees.map(\.address) + [Committee.address(electedAs: "council")],
             ].filter { !$0.isEmpty } + (ModuleAccounts.all + [ModuleAccounts.deposits]).map { [$0] }
     }
 

@@ -34,6 +34,11 @@ extension Generator {
         Appointment(name: electedName(), roster: roster(), term: term())
     }
 
+    private func isUnused(_ view: CommitteeView) -> Bool {
+        !view.committee.isElected && !view.committee.isFrozen && view.committee.queue.isEmpty
+            && Queries.balance(of: view.address, over: state) == .zero
+    }
+
     private func member(of committee: Committee?) -> Address {
         dice.usually(committee?.roster.members ?? []) ?? account()
     }
@@ -52,11 +57,7 @@ extension Generator {
 
     /// A motion of the committee that is most likely to be entitled to its first action.
     func motion(_ kind: ActionKind) -> (content: MotionContent, author: Address) {
-        var found = committee {
-            !$0.committee.isFrozen
-                && (kind != .dissolveCommittee
-                    || Queries.balance(of: $0.address, over: state) == .zero)
-        }
+        var found = kind == .dissolveCommittee ? committee(where: isUnused) : committee()
         var own = self
         own.actors = [found.address]
         let move = own.action(kind)

@@ -31,7 +31,7 @@ extension RandomHistory {
         let dice = Dice(seed: 1)
         // These would leave later steps less to do.
         let actions = ActionKind.allCases.filter {
-            ![.leave, .closeStream, .cancelProposal, .dissolveCommittee, .resign].contains($0)
+            ![.leave, .closeStream, .cancelProposal, .resign].contains($0)
         }
         let decisions = DecisionKind.allCases.filter {
             ![.pause, .setParameter, .upgrade].contains($0)
@@ -50,10 +50,14 @@ extension RandomHistory {
                 ].map { chain.signed($0) })
         }
         for _ in 0..<32 { try append(ticks: 4) }
+        try holdElection(dice)
         for kind in actions { try perform(.act(kind), dice) }
         try append(evidence: chain.doubleSigning(by: 0))
         for kind in decisions + [.stream, .budget, .grant, .vesting] {
-            try perform(.propose(kind), dice)
+            let last = GovernanceQueries.lastProposal(over: chain.state)
+            for _ in 0..<3 where GovernanceQueries.lastProposal(over: chain.state) == last {
+                try perform(.propose(kind), dice)
+            }
             try append()
             try append(ballots(dice))
             try append(ticks: 15)
@@ -61,6 +65,30 @@ extension RandomHistory {
         for kind in actions + [.createInvitation, .createInvitation, .openMotion, .openMotion] {
             try perform(.act(kind), dice)
         }
+    }
+
+    /// Elects a board, so that later decisions can fund it and seat it again.
+    private mutating func holdElection(_ dice: Dice) throws(AuditFailure) {
+        guard chain.parameters.revision.hasCommittees else { return }
+        let (id, base) = (
+            GovernanceQueries.lastProposal(over: chain.state).advanced(by: 1),
+            chain.parameters.depositBase
+        )
+        let plan = ElectionPlan(name: "board", seats: 3, threshold: 2)
+        let draft = ProposalDraft(
+            title: "t", body: "", decisions: [.committee(.elect(plan))],
+            deposit: Amount(3 * base.value))
+        let proposal = CommunityAction.propose(
+            ProposalSubmission(draft), discussion: chain.parameters.row(.text).period)
+        let all =
+            [chain.transaction([.community(proposal)], from: Community.operators[0])]
+            + Community.members.map {
+                chain.transaction([.committee(.stand(id, deposit: base))], from: $0)
+            }
+        try append(all.map { chain.signed($0) })
+        try perform(.act(.withdrawCandidacy), dice)
+        for ticks: UInt64 in [120, 1] { try append(ticks: ticks) }
+        try append(ballots(dice))
     }
 
     /// Passes an upgrade to the newest version under mainnet rules. It activates one to two epochs
@@ -120,14 +148,21 @@ extension RandomHistory {
         let generator = Generator(
             chain: chain, dice: dice, actors: everyone, addressBook: book
         )
+        let kinds = dice.pick([
+            theme.kinds, ActionKind.allCases,
+            [.setMembers, .payFromStream, .castBallot, .undelegate],
+        ])
         // First in the block, where the motion's ID is predictable.
-        var all = try passage(dice.pick(dice.pick([theme.kinds, ActionKind.allCases])), generator)
+        var all = try passage(dice.pick(kinds), generator)
         if dice.oneIn(2) { all += ballots(dice) }
         // Streams and elections come only from proposals, and many actions need one.
         let needed: [DecisionKind] = [.stream, .budget, .grant, .vesting, .electCommittee]
         let proposal = generator.propose(dice.pick(dice.oneIn(2) ? DecisionKind.allCases : needed))
         if let signed = generator.transaction(proposal, from: generator.account()) {
             all.append(signed)
+        }
+        for move in (0..<3).map({ _ in generator.stand() }) {
+            all.append(chain.signed(chain.transaction([move.action], from: move.sender)))
         }
         all += topUps(everyone)
         for _ in 0..<8 {

@@ -106,6 +106,8 @@ struct RandomHistory {
     }
 
     private mutating func passMotion(_ kind: ActionKind, _ dice: Dice) throws(AuditFailure) {
+        // Only an unused committee can dissolve.
+        if kind == .dissolveCommittee { try perform(.act(.createCommittee), dice) }
         try append(sequenced(passage(kind, Generator(chain: chain, dice: dice))))
     }
 

@@ -24,6 +24,7 @@ import Testing
                 !$0.isEmpty
             })
         #expect(book.committees.contains { !$0.committee.queue.isEmpty })
+        #expect(book.committees.contains { $0.committee.isElected })
         var inMotions: Set<ActionKind> = []
         var missing = Set(ActionKind.allCases)
         for seed in 0..<UInt8(4) {

@@ -99,7 +99,10 @@ private struct ElectionRun {
         let day = Milliseconds.day
         var end = try world.vote().openedAt.advanced(by: 7 * day)
         let (latest, dissent) = (end.advanced(by: 5 * day), dice.pick([2, 8, 30]))
-        for _ in 0..<dice.pick([2, 4, 5, 12, 40]) {
+        // With a quorum of abstentions and few Yes votes, the mandate decides.
+        let isApathetic = dice.oneIn(3)
+        if isApathetic { for _ in 0..<3 { try cast(.abstain) } }
+        for _ in 0..<dice.pick(isApathetic ? [1, 2, 2] : [2, 4, 5, 12, 40]) {
             if dice.oneIn(2), net.now < end.lowered(by: 2 * Milliseconds.hour) {
                 try net.sendNext(at: end.lowered(by: Milliseconds.hour))
             }
@@ -152,7 +155,7 @@ private struct ElectionRun {
 
     private func split() -> ElectionModel.Choice {
         let patterns: [[UInt64]] = [
-            [10_000], [5_000, 5_000], [7_001, 2_999], [3_333, 3_333, 3_334],
+            [10_000], [5_000, 5_000], [7_001, 2_999], [6_000, 2_000, 2_000], [3_333, 3_333, 3_334],
             [2_000, 2_000, 2_000, 2_000, 2_000],
         ]
         var weights = model.candidates.map { _ in UInt64(0) }

@@ -37,7 +37,7 @@ private struct MotionRun {
     private static let guarded = [0, 2, 4].map { Community.members[$0] }
     private static let guardians = Guardians(
         accounts: Community.operators.prefix(2).sorted(), needed: 2, delay: Milliseconds.day)
-    private static let term = 25 * Milliseconds.day
+    private static let term = 18 * Milliseconds.day
 
     private let seed: Comment
     private let dice: Dice
@@ -73,15 +73,19 @@ private struct MotionRun {
         let id = dice.usually(dice.oneIn(5) ? recent : model.open.suffix(3))
         switch (dice.below(100), id) {
         case (0..<30, let id?): try perform(.vote(id, approves: dice.oneIn(2)), by: sender)
-        case (30..<55, let id?): try perform(.execute(id), by: sender)
-        case (55..<60, let id?):
+        case (30..<55, let id?):
+            try perform(.execute(id), by: sender)
+            guard failed.contains(id), dice.oneIn(2) else { break }
+            try net.send(.give(9, to: world.address))
+            model.balance += 9
+            try catchUp()
+            try perform(.execute(id), by: sender)
+        case (55..<60, _?):
+            let id = dice.pick(recent)
             try perform(.withdraw(id), by: dice.pick([sender, model.motions[id].author]))
         case (60..<68, _): try changeKeys(of: sender)
-        case (68..<75, _): try net.skip(hours: dice.pick([5, 30, 100]))
-        case (75..<80, _):
-            try net.send(.give(5, to: world.address))
-            model.balance += 5
-        case (80..<84, _) where model.isElected && appointment == nil:
+        case (68..<78, _): try net.skip(hours: dice.pick([5, 30, 100]))
+        case (78..<84, _) where model.isElected && appointment == nil:
             let roster = roster()
             appointment = (try net.approve(.appointing(roster, term: Self.term)), roster)
         // A frozen self-governed committee would waste the rest of the run.
@@ -103,7 +107,7 @@ private struct MotionRun {
 
     private mutating func open(by author: Address) throws {
         let effects = (0...dice.below(2)).map { _ -> MotionModel.Effect in
-            guard dice.oneIn(8) else { return .pay(dice.pick([1, 2, 9])) }
+            guard dice.oneIn(8) else { return .pay(dice.pick([1, 4, 9])) }
             let roster = roster()
             return .setMembers(roster.members, threshold: Int(roster.threshold))
         }

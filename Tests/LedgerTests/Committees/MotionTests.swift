@@ -180,7 +180,7 @@ import Testing
         #expect(try world.run(net.ballot(on: poll), exit) == "ok")
         #expect(try net.proposal(poll).vote?.tally.yes ?? 0 >= 101_000 * Community.token)
         #expect(try world.run(.give(500)) == "bank.insufficient_funds")
-        for _ in 0..<480 { try net.skip(hours: 2) }
+        try net.wait(days: 23)
         #expect(net.units(of: world.address) == 0)
         #expect(try world.run(.give(500)) == "ok")
         let rest = Action.transfer(
