@@ -9,7 +9,7 @@ import Testing
     /// Two files run at a time. The validators of more would starve the commands, and a vote of 20
     /// seconds could end between two steps.
     private static let queues = [
-        ["decisions.txt", "devnet.txt", "recovery.txt", "dao.txt"],
+        ["decisions.txt", "devnet.txt", "recovery.txt", "dao.txt", "committees.txt"],
         ["stake.txt", "contracts.txt", "genesis.txt", "accounts.txt", "elections.txt"],
     ]
     private static let files = queues.flatMap(\.self)
