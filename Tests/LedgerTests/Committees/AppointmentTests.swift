@@ -69,6 +69,18 @@ import Testing
         #expect(!vote.allowsSecondCall)
     }
 
+    @Test func `more than 256 open streams take the constitution track`() throws {
+        let world = try CommitteeWorld(term: 0)
+        for _ in 0..<32 {
+            let id = try world.net.propose(Array(repeating: .budgeting(1), count: 8))
+            try world.net.vote(.allYes, on: id, by: Community.operators[..<3])
+            for days: UInt64 in [7, 2] { try world.net.skip(days: days) }
+        }
+        #expect(world.committee?.tracks == [.spendSmall])
+        try world.net.enactQuickly(.budgeting(1))
+        #expect(world.committee?.tracks == [.spendSmall, .constitution])
+    }
+
     @Test func `a payment, a review and a contract each record their track`() throws {
         let image = Assembler.image(["go": []])
         let payment = TreasuryPayment(recipient: board, asset: .native, amount: .whole(20_000))

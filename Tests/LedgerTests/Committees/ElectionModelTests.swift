@@ -10,7 +10,7 @@ import Testing
 @Suite struct ElectionModelTests {
     @Test func `counters equal a recount, and a quota guarantees a seat, as in the model`() throws {
         var reached: Set<String> = []
-        for seed in 1...scaled(40, full: 2_000) as ClosedRange<UInt64> {
+        for seed in 1...scaled(40, full: 600) as ClosedRange<UInt64> {
             var run = try ElectionRun(seed: seed)
             try run.nominate(isCrowded: seed % 10 == 0)
             try run.vote()

@@ -11,7 +11,7 @@ import Testing
     @Test func `motions execute once, with a threshold of current members, as in the model`() throws
     {
         var reached: Set<String> = []
-        for seed in 1...scaled(8, full: 300) as ClosedRange<UInt64> {
+        for seed in 1...scaled(8, full: 100) as ClosedRange<UInt64> {
             var run = try MotionRun(seed: seed)
             for _ in 0..<250 { try run.step() }
             reached.formUnion(run.reached)

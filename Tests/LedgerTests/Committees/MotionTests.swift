@@ -174,7 +174,7 @@ import Testing
             try world.run(.staking(.delegate(validator: validator, amount: .whole(1_000)))) == "ok")
         let list = [Representative(account: world.address, weight: 10_000)]
         try net.send(.representation(RepresentationAction(group: .general, representatives: list)))
-        for _ in 0..<48 { try net.skip(hours: 6) }
+        try net.wait(days: 8)
         let poll = try net.propose([])
         let exit = Action.staking(.undelegate(from: .pool(validator), amount: .all))
         #expect(try world.run(net.ballot(on: poll), exit) == "ok")
