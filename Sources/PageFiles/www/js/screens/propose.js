@@ -67,7 +67,7 @@ export async function load(page) {
   const data = { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items),
     committees: seatsCommittee(page.id) && hasCommittees(chain)
-      ? await list('committees', { elected: true }) : [],
+      ? await list('committees', { elected: 1 }) : [],
     draft: page.id === 'revise' ? await revisableDraft(page.query.get('id')) : null };
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
