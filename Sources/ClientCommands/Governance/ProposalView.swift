@@ -32,7 +32,7 @@ struct ProposalView {
         let time = { (time: Timestamp?) in WhenText.print(at: time, isFixed: isFixed) }
         switch proposal.status.value {
         case .draft:
-            return (proposal.election == nil ? "draft" : "nominations")
+            return proposal.draftPhase
                 + " until \(time(proposal.discussion?.untilMs))"
         case .deposit: return "deposit, " + deposit(proposal)
         case .voting:
@@ -152,7 +152,8 @@ struct ProposalView {
                     + (failure.attempts == 1 ? "once." : "\(failure.attempts) times."))
         }
         lines += proposal.history.map { step in
-            "history   \(WhenText.print(at: step.timeMs))  \(printable(step.status))  block "
+            let phase = step.status == .draft ? proposal.draftPhase : printable(step.status)
+            return "history   \(WhenText.print(at: step.timeMs))  \(phase)  block "
                 + "\(step.height)"
                 + (step.reason.isEmpty ? "" : "  \(names.relabel(printable(step.reason)))")
         }
@@ -483,6 +484,8 @@ extension ProposalView {
 extension ProposalJSON {
     /// Whether nothing can happen to it any more.
     var isOver: Bool { status.value?.isFinal == true }
+
+    fileprivate var draftPhase: String { election == nil ? "draft" : "nominations" }
 }
 
 extension TallyJSON {

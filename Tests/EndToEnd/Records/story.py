@@ -77,6 +77,6 @@ MEMBER_CHAPTERS = (
 
 if __name__ == "__main__":
     with DAO("members") as net:
-        play(MEMBER_CHAPTERS, net)
+        play(MEMBER_CHAPTERS, net, long={committees.report_an_election_and_its_term})
     with DAO("records") as net:
         play(CHAPTERS, net, long=LONG)

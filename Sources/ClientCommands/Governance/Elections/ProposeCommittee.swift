@@ -56,19 +56,23 @@ extension ProposeCommand {
             guard options.discuss == nil else {
                 throw ValidationError("for an election, use --nominations instead of --discuss")
             }
-        }
-
-        func run() async throws {
-            let plan = ElectionPlan(
-                name: seating.name, seats: seats, threshold: seating.threshold(of: Int(seats)),
-                term: try seating.termMilliseconds())
-            guard plan.hasValidSeats else {
+            guard plan(term: 0).hasValidSeats else {
                 throw ValidationError(
                     "--seats must be 1 to \(Roster.membersMax), and --threshold a majority of them")
             }
+        }
+
+        func run() async throws {
+            let plan = plan(term: try seating.termMilliseconds())
             try await Proposer(options).submit(
                 [.committee(.elect(plan))], title: "Elect the committee \(plan.name)",
                 nominations: nominations.map { try DurationHint.parse($0, "--nominations") })
+        }
+
+        private func plan(term: UInt64) -> ElectionPlan {
+            ElectionPlan(
+                name: seating.name, seats: seats, threshold: seating.threshold(of: Int(seats)),
+                term: term)
         }
     }
 
@@ -97,9 +101,10 @@ extension ProposeCommand {
             }
             let roster = Roster(accounts, threshold: seating.threshold(of: accounts.count))
             guard roster.isWellFormed else {
-                throw ValidationError(
+                throw CommandError(
+                    "committee.members",
                     "--members needs 1 to \(Roster.membersMax) different accounts, and "
-                        + "--threshold must be between 1 and their number")
+                        + "--threshold must be between 1 and their number", exit: .usage)
             }
             let appointment = Appointment(
                 name: seating.name, roster: roster, term: try seating.termMilliseconds())
