@@ -76,7 +76,7 @@ function memberForm(page) {
       {
         title: 'Change the members',
         back: [`committees/${address}?members`, 'Back to the form'],
-        command: `committee set-members ${rosterFlags(roster)}`,
+        command: `committee set-members ${address} ${rosterFlags(roster)}`,
         done: 'Members changed',
       },
     );
@@ -121,7 +121,7 @@ function memberActions(committee, membership) {
           'Claim its proposal deposits and hand over its tokens and contracts first.',
           'The chain cannot check those, and they would be lost.',
         ],
-        command: 'committee dissolve',
+        command: `committee dissolve ${address}`,
         done: 'Committee dissolved',
       },
     );
