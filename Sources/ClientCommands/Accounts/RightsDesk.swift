@@ -48,7 +48,7 @@ struct RightsDesk {
                     + "expire.")
         }
         try await builder.send(rights: [.stop, .setAuthority(custody)])
-        let gone = (account.authority.signers?.keys ?? []).filter {
+        let gone = ((try? signers())?.keys ?? []).filter {
             !custody.signers.contains($0.key)
         }
         guard !gone.isEmpty, builder.options.sends else { return }

@@ -70,13 +70,11 @@ struct CommitteeText {
         guard chain.revision.hasCommittees else { return [] }
         let own = account.address
         if account.isCommittee {
-            do {
-                let committee = try await client.get(Routes.committee, own.text).value
-                return await Self(chain: chain, names: names.adding(in: committee, client, chain))
-                    .lines(committee)
-            } catch let error as CommandError where error.exit == .notFound {
+            guard let committee = try await client.find(Routes.committee, own.text) else {
                 return ["DISSOLVED this committee can no longer act or receive transfers"]
             }
+            let names = await names.adding(in: committee, client, chain)
+            return Self(chain: chain, names: names).lines(committee)
         }
         let seats = try await client.list(
             Routes.committees, query: [("member", own.text)], limit: tasksMax
@@ -101,27 +99,9 @@ extension CommitteeJSON {
         elected ? "\(printable(name)) (elected)" : "\"\(printable(name))\" (self-declared)"
     }
 
+    /// The dry run adds a warning if the committee would freeze.
     var resignationWarnings: [String] {
-        var warnings = queue.isEmpty ? [] : ["this voids the open motions: \(queue.listed)"]
-        if members.count == threshold {
-            warnings.append(
-                "this leaves fewer members than the threshold of \(threshold), which freezes the "
-                    + (elected
-                        ? "committee until a proposal seats it again"
-                        : "committee and its funds PERMANENTLY. Use `set-members` instead")
-            )
-        }
-        return warnings
-    }
-}
-
-extension Roster {
-    /// For a self-governed committee.
-    var warnings: [String] {
-        guard members.count > 1, threshold == members.count else { return [] }
-        return [
-            "all members must approve, so one resignation or lost key freezes the funds permanently"
-        ]
+        queue.isEmpty ? [] : ["this voids the open motions: \(queue.listed)"]
     }
 }
 

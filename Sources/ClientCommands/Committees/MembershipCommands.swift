@@ -138,7 +138,6 @@ extension CommitteeCommand {
         @Option(help: "1 to 16 comma-separated accounts.") var members: String
         @Option(help: "How many members must approve a motion.") var threshold: UInt8
 
-        /// Resolves the members, and warns about a threshold that can freeze the committee.
         func review(_ builder: TransactionBuilder) throws -> (roster: Roster, lines: [String]) {
             let accounts = try members.split(separator: ",").map {
                 try builder.address(named: "\($0)")
@@ -151,7 +150,6 @@ extension CommitteeCommand {
                         "list 1 to \(Roster.membersMax) distinct accounts, and a threshold "
                         + "from 1 to their number", exit: .usage)
             }
-            builder.warn(roster.warnings)
             let names = builder.names
             let lines = accounts.map { "member       " + names.long(builder.chain.text($0)) }
             return (roster, lines + ["threshold    \(threshold) of \(accounts.count)"])

@@ -39,21 +39,16 @@ struct MotionReview {
         dryRun = try await client?.simulate(
             MotionDraftJSON(content, executor: author, chain.description)
         ).value
-        lines.append("motion “\(printable(content.title))”")
         try await add(content)
     }
 
     /// For a saved approval or execution, which holds only the motion's number and hash.
     mutating func add(_ id: MotionID, signedAs hash: Digest, by member: Address) async throws {
-        var reason = "you are offline"
-        do {
-            if let motion = try await client?.get(Routes.motion, id).value {
-                let content = try motion.checkedContent(chain)
-                if content?.hash == hash { return try await add(motion, executor: member) }
-                reason = content == nil ? "it has ended" : "the node has other content for it"
-            }
-        } catch let error as CommandError where error.exit == .notFound {
-            reason = "the node does not know it"
+        var reason = client == nil ? "you are offline" : "the node does not know it"
+        if let motion = try await client?.find(Routes.motion, id) {
+            let content = try motion.checkedContent(chain)
+            if content?.hash == hash { return try await add(motion, executor: member) }
+            reason = content == nil ? "it has ended" : "the node has other content for it"
         }
         warnings.append(
             "cannot show what motion \(id) does, because \(reason). Sign only if `committee motion "
@@ -66,9 +61,6 @@ struct MotionReview {
         lines += totals(of: content.payments, review.book)
         var lookAlikes = LookAlikes(chain, home: home, client)
         warnings += await lookAlikes.warnings(about: content.actions, of: content.committee)
-        for case .committee(.setMembers(let roster)) in content.actions {
-            warnings += roster.warnings
-        }
         if content.actions.contains(.committee(.dissolve)) {
             warnings.append(CommitteeText.dissolutionWarning)
         }

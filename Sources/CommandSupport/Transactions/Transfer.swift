@@ -20,9 +20,12 @@ package struct Transfer {
             return
         }
         // Only a name that the keystore does not know is worth a request for the committees.
-        let mayBeCommittee =
-            Committee.isValid(name: to.trimmingInvisible)
-            && (try? Keystore.open(home: options.client.home).account(to)) == nil
+        let mayBeCommittee = [to, options.sender, options.committee].contains { text in
+            guard let name = text?.trimmingInvisible, Committee.isValid(name: name) else {
+                return false
+            }
+            return (try? Keystore.open(home: options.client.home).account(name)) == nil
+        }
         if !mayBeCommittee, let last = try LastTransaction(before: options) {
             do {
                 try await send(TransactionBuilder(options, after: last))

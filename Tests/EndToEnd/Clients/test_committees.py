@@ -81,7 +81,7 @@ class CommitteeTests(ProxyTestCase):
         self.assertEqual(tokens(solo), 150)
         quiet("committee create solo --members erin --threshold 1 --from frank")
         self.assertEqual(quiet("committee show solo"), solo)
-        quiet("contacts remove solo")
+        run("contacts remove solo")
         self.assertIn("committee.ambiguous", run("committee show solo", code=64).stderr)
 
     @long

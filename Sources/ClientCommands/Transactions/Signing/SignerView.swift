@@ -123,8 +123,7 @@ struct SignerView {
             case .resign(let address):
                 let committee = try? await client?.get(Routes.committee, chain.text(address))
                 warnings += committee?.value.resignationWarnings ?? []
-            case .create(_, let roster): warnings += roster.warnings
-            case .setMembers, .dissolve, .reject, .withdraw, .stand, .withdrawCandidacy,
+            case .create, .setMembers, .dissolve, .reject, .withdraw, .stand, .withdrawCandidacy,
                 .castAllocation:
                 continue
             }
