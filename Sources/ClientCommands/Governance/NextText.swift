@@ -32,7 +32,8 @@ struct NextText {
         if let threshold = proposal.election?.threshold {
             return [
                 "nominations end at \(WhenText.print(at: discussion.untilMs))" + funding,
-                "it expires unless at least \(threshold) stand, which costs a fifth of its deposit",
+                "with fewer candidates than its threshold of \(threshold), it expires and loses a "
+                    + "fifth of its deposit",
                 "no candidate can withdraw or be displaced after "
                     + WhenText.print(at: discussion.revisableUntilMs),
             ]
@@ -193,7 +194,7 @@ struct NextText {
         if refund == "none" { return ["the deposit is forfeited"] }
         guard let depositors, !depositors.isEmpty else { return [] }
         let cause =
-            if proposal.result?.code == "election.too_few_candidates" {
+            if proposal.election != nil, proposal.totalPower == nil, proposal.status == .expired {
                 "too few candidates stood"
             } else if proposal.totalPower == nil, proposal.status == .cancelled {
                 "the draft was withdrawn"
