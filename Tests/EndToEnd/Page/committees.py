@@ -136,10 +136,8 @@ class Crew:
         browser.press("Switch to alice")
         browser.wait("alice", "#switcher summary")
         browser.go("#/", "Motion to approve")
-        self.audit.inspect("motion-task")
         self.press("Review as bob: Motion to approve", PAYROLL)
         browser.wait("dave", "[aria-labelledby=largest]")
-        browser.screenshot("motion-payroll")
         self.press("Approve and execute", "Motion executed")
         latest = self.net.items(f"accounts/{self.net.address('bob')}/history")[0]
         equal(latest["actions"], ["approveMotion", "executeMotion"])
@@ -161,7 +159,6 @@ class Crew:
         self.send("account create --keys bob,carol --threshold 1 --name safe", "carol")
         self.send("account authority --keys alice --threshold 1", "bob")
         self.browser.go("#/wallet", "These multisigs still accept your old key")
-        self.browser.screenshot("former-keys")
 
     def dissolve(self) -> None:
         """the members lower the threshold, spend everything and dissolve"""

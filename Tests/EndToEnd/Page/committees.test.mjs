@@ -145,6 +145,20 @@ test('a payroll cannot hide another action or a large payment, and its hash is c
   assert.equal(contentHash, await motionHash(motion));
 });
 
+test('a review flags a split payment, and a lookalike of the committee’s earlier payee', async () => {
+  const known = `${address(9).slice(0, -1)}x`;
+  const events = [{ type: 'streamPaid', manager: crew, recipient: known }];
+  responses[`accounts/${crew}/history`] = {
+    items: [{ sender, actions: ['executeMotion'], events }],
+  };
+  const actions = [1, 2, 1, 1, 9].map((to) => pay(to));
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'April', actions });
+  assert.match(
+    mainText(terms(rows)),
+    new RegExp(`3 ALT in 3 payments to ${address(1)}.*Similar address.*${known}`),
+  );
+});
+
 test('a file cannot approve or execute a motion without a proof', async () => {
   const motion = { id: 7, status: 'open', committee: crew, title: 'March', actions: [pay(1)] };
   responses['motions/7'] = motion;

@@ -130,7 +130,9 @@ export const simulateMotion = (content, executor) =>
  * @type {(membership: any, actions: object[], options: any) => Promise<any>}
  */
 async function planMotion({ address: committee, member }, actions, { memo, feePayer }) {
-  const title = memo || `${actions.length} action${actions.length === 1 ? '' : 's'}`;
+  const noun = actions[0].type === 'createInvitation' ? 'invitation' : 'payment';
+  // Only a list without a note is signed with the default title.
+  const title = memo || `${actions.length} ${noun}${actions.length === 1 ? '' : 's'}`;
   const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
   const [run, { threshold }] =
     await Promise.all([simulateMotion(opening, member), get(`committees/${committee}`)]);

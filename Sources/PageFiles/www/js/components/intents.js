@@ -162,9 +162,10 @@ export const intents = (actions) => actions.flatMap((action) => {
 export async function likenesses(sender, recipients) {
   const past = await list(`accounts/${sender}/history`, { kind: 'transfers' }, 300).catch(() => []);
   // What came in does not count: that is how thieves get into a history.
-  const paid = past.flatMap((item) => (item.sender === sender ? item.events : []))
-    .filter(({ type, from }) =>
-      type === 'streamPaid' || (type === 'transferred' && from === sender))
+  const paid = past.flatMap((item) =>
+    (item.sender === sender || item.actions?.includes('executeMotion') ? item.events : []))
+    .filter(({ type, from, manager }) =>
+      ['streamPaid', 'transferred'].includes(type) && (manager ?? from) === sender)
     .map((each) => each.to ?? each.recipient);
   return recipients.map((recipient) => similarity(recipient.toLowerCase(), paid));
 }

@@ -48,6 +48,20 @@ const sourceText = (stream) =>
   stream === undefined ? 'the committee’s balance' : fill('{stream}', { stream });
 
 /**
+ * Splitting a payment over several rows would keep it out of the largest payments.
+ * @param {import('./say.js').Payment[]} payments
+ */
+function repeatedRecipients(payments) {
+  const lines = [...new Set(payments.map(({ recipient }) => recipient))].flatMap((address) => {
+    const own = payments.filter(({ recipient }) => recipient === address);
+    return own.length > 1
+      ? paragraph([totals(own), ` in ${own.length} payments to `, inFull(address)])
+      : [];
+  });
+  return lines.length > 0 && ['Paid more than once', lines];
+}
+
+/**
  * A payroll becomes a list. Every other action keeps its sentence, so that none hides among rows.
  * @param {Fields[]} actions
  */
@@ -69,6 +83,7 @@ function describe(actions) {
     total,
     sentences: [
       ['Paid from', paragraphs(sources.map(sourceText)), 'Every payment is listed below.'],
+      repeatedRecipients(payments),
       ...intents(actions.filter((action) => !isPlainPayment(action))),
     ],
     largest: largestPayments(rows),

@@ -31,6 +31,7 @@ import {
   terms,
   userText,
   who,
+  whoAt,
 } from '../components/parts.js';
 import { streamTable } from '../components/stream-table.js';
 import { requireCommittees } from '../components/unavailable.js';
@@ -172,7 +173,7 @@ function motionRow(motion) {
       : [capital(status), endedAtMs && date(endedAtMs)];
   return html`<b>${sure(motion, standing)}</b>
     <div><p>${link(`motions/${id}`, [`Motion ${id}: `, userText(title)])}</p>
-      ${small(['By ', who(author)])}</div><span class="small soft">${when}</span>`;
+      ${small(['By ', whoAt(author, null)])}</div><span class="small soft">${when}</span>`;
 }
 
 /** @param {Fields} data */
@@ -228,6 +229,8 @@ export function view(page) {
     ),
     section('queue', 'Open motions', [
       open.length ? listed('voices', open, motionRow) : soft('No motions are open.'),
+      small(html`Follow its motions with the <a href="v1/gov/feed.atom?account=${address}">feed</a>
+      or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
       membership &&
         !inactivityNotice(committee) && [
           paragraph(button('Act as this committee', act)),
@@ -243,8 +246,6 @@ export function view(page) {
         listed('voices', ended, motionRow),
         small('The last 12 executed motions, and 12 others.'),
       ),
-    small(html`Follow its motions with the <a href="v1/gov/feed.atom?account=${address}">feed</a>
-      or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
     terminal(`committee show ${address}`, `committee queue ${address}`),
   ];
 }

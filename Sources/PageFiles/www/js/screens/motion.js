@@ -139,7 +139,7 @@ const voteRows = ({ approvals, rejections, awaiting }) =>
   }).map(([name, members]) => members.length > 0 && [name, paragraphs(members.map(who))]);
 
 /** @param {Fields} page */
-function otherSteps({ data: { record, steps, deed }, state, query, reload }) {
+function otherSteps({ data: { record, steps, deed }, state, query }) {
   const path = `motions/${record.id}`;
   if (state.step) {
     // Two members may approve at the same moment, and neither as the last.
@@ -162,7 +162,7 @@ function otherSteps({ data: { record, steps, deed }, state, query, reload }) {
         steps.includes('reject') && link(`${path}?do=reject`, 'Reject', 'button plain slim'),
         steps.includes('withdraw') && link(`${path}?do=withdraw`, refund, 'button plain slim'),
         others.map(({ id, name }) =>
-          button(`Review as ${name}`, () => actAs(id).then(reload), 'plain slim'),
+          button(`Review as ${name}`, () => actAs(id).then(() => location.reload()), 'plain slim'),
         ),
       ],
       'row',
@@ -182,10 +182,15 @@ export function view(page) {
       link(`committees/${committee}`, 'Back to the committee'),
     ),
     review?.warning,
-    terms([['Committee', inFull(committee)], statusRow(record), ...(review?.rows ?? [])]),
+    terms([
+      ['Committee', inFull(committee)],
+      statusRow(record),
+      ...(review?.rows ?? []),
+      ...(deed ? signingRows(page) : []),
+    ]),
     !review && soft('The chain no longer stores the actions of this motion.'),
     review?.largest,
-    deed && [terms(signingRows(page)), signingControls(page)],
+    deed && signingControls(page),
     otherSteps(page),
     terms(voteRows(record)),
     review?.details,
