@@ -3,11 +3,13 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module } from './app.mjs';
+import { recorded, verify } from './recorded.mjs';
 
 const { addressText } = await module('client/address');
 const { allocationProblem, minimumDeposit, sharesFrom, withBallot } =
   await module('client/election');
 const { candidateRefund, countElection } = await module('client/governance');
+const check = await module('client/light/answers');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/tally');
 const { candidateList } = await module('components/candidates');
@@ -107,4 +109,57 @@ test('the list flags copied names and discloses a tie', () => {
   const text = mainText(candidateList(election([50, 90, 50, 70], ['Ada', 'Bob', 'Cleo', 'B0b ✓'])));
   assert.equal(text.match(/Another candidate has a similar name/g).length, 2);
   assert.match(text, /Tie for the last seat.*in this order: “Ada” \S+ and “Cleo”/);
+});
+
+test('the count equals a real node’s', () => {
+  const proposal = recorded('election');
+  const count = countElection(proposal);
+  for (const field of ['leaders', 'winners', 'tied'])
+    assert.deepEqual(count[field], proposal.election[field]);
+});
+
+test('a forged election contradicts its proof, also in the archive', async () => {
+  for (const name of ['election', 'archivedElection']) {
+    await verify(recorded(name));
+    const { candidates } = recorded(name).election;
+    for (const [path, value] of [
+      ['', undefined],
+      ['.seats', '3'],
+      ['.threshold', 3],
+      ['.committee', people[0]],
+      ['.candidatesHash', '11'.repeat(32)],
+      ['.candidates', candidates.slice(0, -1)],
+      ['.candidates', [...candidates, candidates[0]]],
+      ['.candidates', candidates.toReversed()],
+      ['.candidates.3.seated', true],
+      ['.candidates.0.deposit', '1'],
+      ['.candidates.0.profile', undefined],
+      ['.candidates.0.profile.statement', 'I withdraw.'],
+    ])
+      await assert.rejects(verify(recorded(name, { [`election${path}`]: value })), check.Lie, path);
+  }
+  await assert.rejects(
+    verify(recorded('election', { 'election.candidates.0.votes': '1' })),
+    check.Lie,
+  );
+});
+
+test('a forged allocation contradicts its proof', async () => {
+  const ballots = (changes) => verify(recorded('allocations', changes), check.votes(1));
+  await ballots();
+  for (const [path, value] of [
+    ['', undefined],
+    ['.0.weight', 1],
+    ['.0.candidate', people[0]],
+  ])
+    await assert.rejects(ballots({ [`items.0.allocation${path}`]: value }), check.Lie, path);
+});
+
+test('a bare receipt shows who was seated, and no count', () => {
+  const { candidates } = recorded('archivedElection').election;
+  const text = mainText(
+    candidateList(recorded('archivedElection', { archive: undefined, election: { candidates } })),
+  );
+  assert.equal(text.match(/Seated/g).length, 3);
+  assert.doesNotMatch(text, /Yes votes|Tie/);
 });

@@ -1,4 +1,4 @@
-// A real node's responses, recorded by debate.py and records.py, and the light client's checks.
+// A real node's responses, recorded by the browser journeys, and the light client's checks.
 
 import { readFileSync } from 'node:fs';
 import { module } from './app.mjs';
@@ -6,7 +6,7 @@ import { module } from './app.mjs';
 const check = await module('client/light/answers');
 const { ProvenState } = await module('client/light/state');
 const read = (name) => JSON.parse(readFileSync(new URL(`${name}-vectors.json`, import.meta.url)));
-const vectors = { ...read('debate'), ...read('archive') };
+const vectors = { ...read('debate'), ...read('archive'), ...read('election') };
 
 /** A fresh copy of a response, with `changes` applied by dotted path. */
 export function recorded(name, changes = {}) {

@@ -194,9 +194,9 @@ class Browser:
         self.focus(name, "a, button, summary")
         self.type(Keys.ENTER)
 
-    def tap(self, name):
+    def tap(self, name, kind=CONTROLS):
         point = wait_for(lambda: f"No “{name}”:\n{self.text()}",
-                         lambda: self.run(REACH, name, CONTROLS))
+                         lambda: self.run(REACH, name, kind))
         for kind, points in (("touchStart", [point]), ("touchEnd", [])):
             self.driver.execute_cdp_cmd(
                 "Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})

@@ -452,7 +452,9 @@ export function view(page) {
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}
       ${outcome(page)}${data.electionViews?.candidateList(proposal)}
       ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
-        ${chain.staked(weight.power)}</a></p>`}</div>
+        ${chain.staked(weight.power)}</a></p>`}
+      ${proposal.election && proposal.status === 'draft' && html`<p class="jump"><a class="button"
+        href="#ballot">Your candidacy</a></p>`}</div>
     <aside class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}" id="ballot"
       aria-label="Actions">${actionPanel(page)}</aside>
     <div class="main">${when(data)}${!proposal.election && revisionHistory(page)}
