@@ -41,8 +41,9 @@ export const voteBar = (votes, [, approval]) =>
   );
 
 /** @type {(proposal: Record<string, any>, threshold: Threshold) => unknown} */
-const thresholdRow = (proposal, { name, share, of, threshold, isMet, state }) =>
-  html`<p class="threshold"><span><b>${name}:</b> ${share} of ${of},
+const thresholdRow = (proposal, { id, name, share, of, threshold, isMet, state }) =>
+  html`<p class="threshold"><span><b>${name}:</b>
+      ${id === 'mandate' ? archived(proposal, share) : share} of ${of},
       ${archived(proposal, threshold)}</span>
     <span>${icon(isMet ? 'check' : 'ring')}
       ${archived(proposal, isMet ? 'Met' : state)}</span></p>`;

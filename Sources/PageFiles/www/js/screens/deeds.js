@@ -341,8 +341,11 @@ export const elect = about('castAllocation', async (proposal, { id, shares: text
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
   const problem = allocationProblem(proposal, shares);
   if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
-  const rows = shares.map(({ candidate, weight }) =>
-    [`${weight / 100}%`, inFull(candidate), candidateIdentity(proposal, candidate).warning]);
+  const rows = shares.map(({ candidate, weight }) => {
+    const { warning: imitation } = candidateIdentity(proposal, candidate);
+    return [`${weight / 100}%`,
+      [inFull(candidate), imitation && caution('care', `${imitation}.`, 'Check the address.')]];
+  });
   const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
   const warning = spreadWarning(proposal.election, shares);
   return {
