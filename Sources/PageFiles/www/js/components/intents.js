@@ -142,11 +142,12 @@ const words = {
   rejectMotion: 'Rejects {motion}',
   executeMotion: 'Executes {motion}',
   withdrawMotion: 'Withdraws {motion}',
-  stand: `Stands for election in {proposal}, with a total deposit of {deposit}. A candidate below the
-    minimum share of the votes can lose a fifth of it.`,
+  stand: `Stands for election in {proposal}, with a total deposit of {deposit}. A candidate below
+    the minimum share of the votes can lose a fifth of it.`,
   withdrawCandidacy: 'Withdraws its candidacy in {proposal}',
-  castAllocation: (each) => [['Votes', [fill('in the election of {proposal} for:', each), paragraphs(
-    each.shares.map(({ candidate, weight }) => [`${weight / 100}%: `, inFull(candidate)]))],
+  castAllocation: (each) => [['Votes', [fill('in the election of {proposal} for:', each),
+    paragraphs(each.shares.map(({ candidate, weight }) =>
+      [`${weight / 100}%: `, inFull(candidate)]))],
   each.reason && userText(each.reason)]],
 };
 

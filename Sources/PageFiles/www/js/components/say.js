@@ -293,8 +293,8 @@ const decisions = {
     : 'The community’s profile is removed.'),
   appointCommittee: `The committee {name} is seated with {members}, for {term}. Its approval
     threshold is {threshold}. They replace any sitting members.`,
-  electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of the
-    committee {name}, for {term}. Its approval threshold is {threshold}. The winners replace any
+  electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of
+    the committee {name}, for {term}. Its approval threshold is {threshold}. The winners replace any
     sitting members.`, each),
   createAsset: assetText,
   mint: 'The chain mints {amount} for {recipient}.',
