@@ -389,7 +389,7 @@ export const deposit = about('addDeposit', async ({
 
 const claimDeposit = about('claimDeposit', (proposal) => ({
   title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${proposal.id}`,
-  warning: !candidateRefund(proposal, me.address) && depositLoss(proposal)
+  warning: !candidateRefund(proposal, me?.address) && depositLoss(proposal)
     && caution('care', depositLoss(proposal)),
 }));
 
