@@ -48,7 +48,8 @@ def execute(net: Community, proposal: str) -> None:
 def hold_election(net: Community, election: str, winners: list[str], runner_up: str) -> None:
     net.run("devnet warp 25h")
     net.wait_for_vote(election)
-    number, losers = net.proposals[election], [n for n in CANDIDATES if n not in winners]
+    number = net.proposals[election]
+    losers = [net.address(name) for name in CANDIDATES if name not in winners]
     ballots = {f"validator{node}": winners for node in (1, 2, 3)}
     ballots["validator4"] = [*winners[:2], runner_up]
     ballots |= {member.sender: losers for member in net.members[:20]}
