@@ -8,11 +8,13 @@ import { recorded, verify } from './recorded.mjs';
 const { addressText } = await module('client/address');
 const { allocationProblem, minimumDeposit, sharesFrom, withBallot } =
   await module('client/election');
+const { splitStorageCosts } = await module('client/fees');
 const { candidateRefund, countElection } = await module('client/governance');
 const check = await module('client/light/answers');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/tally');
 const { candidateList } = await module('components/candidates');
+const { taskList } = await module('components/tasks');
 
 const people = Array.from({ length: 32 }, (_, index) =>
   addressText(new Uint8Array(32).fill(index), 'alth'),
@@ -162,4 +164,18 @@ test('a bare receipt shows who was seated, and no count', () => {
   );
   assert.equal(text.match(/Seated/g).length, 3);
   assert.doesNotMatch(text, /Yes votes|Tie/);
+});
+
+test('a review does not count a candidate’s deposit as storage', () => {
+  const [from, to] = people;
+  const paid = (amount) => ({ type: 'transferred', from, to, amount });
+  const events = [paid('100'), { type: 'nominated' }, paid('3')];
+  const transaction = { sender: from, actions: [{ type: 'stand' }, { type: 'setProfile' }] };
+  assert.equal(splitStorageCosts(events, transaction, { depositAccount: to }).deposit, 3n);
+});
+
+test('Home offers a candidate’s deposit without the account’s history', () => {
+  const agenda = { owner: { id: 'a', address: people[0] }, wallet: null, votes: [], motions: [] };
+  const ended = { ...election([0]), id: 7, status: 'executed' };
+  assert.match(mainText(taskList([agenda], [ended])), /Candidate deposit in election 7/);
 });

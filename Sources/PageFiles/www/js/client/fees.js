@@ -64,6 +64,8 @@ export function splitStorageCosts(events, { sender, actions }, { depositAccount,
   for (const event of withoutStreamTransfers(events)) {
     const { type, from, to, amount = 0 } = event;
     const isPayment = type === 'transferred' && from === sender;
+    // A candidate's deposit shares the account of storage deposits, but has its own event.
+    if (isPayment && events[events.indexOf(event) + 1]?.type === 'nominated') continue;
     if (isPayment && to === depositAccount) costs.deposit += BigInt(amount);
     else if (isPayment && to === treasury && onlySetsKeys) costs.fee += BigInt(amount);
     else costs.events.push(event);

@@ -56,6 +56,16 @@ export const dueMilestones = (reviewer, streams) =>
 
 /** @typedef {{text: string, path: string, amount?: string, asset?: number}} Claim */
 
+/** @type {(proposals: Record<string, any>[], address: string) => Claim[]} */
+export const candidateClaims = (proposals, address) =>
+  proposals
+    .map((each) => ({
+      text: `Candidate deposit in election ${each.id}`,
+      path: `do/claim-deposit?id=${each.id}`,
+      amount: `${candidateRefund(each, address)}`,
+    }))
+    .filter(({ amount }) => amount !== '0');
+
 /**
  * Vested stream payments, and refundable deposits for the proposals in the recent history.
  * @param {string} address
@@ -88,14 +98,7 @@ export async function claimsOf(address, recent, streams) {
       claims.push({ text: `Proposal ${id}`, path: `do/claim-deposit?id=${id}` });
     }
   }
-  for (const id of proposals('nominated')) {
-    const amount = candidateRefund(await get(`gov/proposals/${id}`), address);
-    if (amount)
-      claims.push({
-        text: `Candidate deposit in election ${id}`,
-        path: `do/claim-deposit?id=${id}`,
-        amount: `${amount}`,
-      });
-  }
+  for (const id of proposals('nominated'))
+    claims.push(...candidateClaims([await get(`gov/proposals/${id}`)], address));
   return claims;
 }

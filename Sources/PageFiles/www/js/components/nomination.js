@@ -28,8 +28,9 @@ const PROFILE = [
   },
 ].map((each) => ({ ...each, type: 'text', fallback: '' }));
 
-const REFUND = `Claim it back after the election. You lose a fifth if others are seated and you miss
-  the minimum share, or if an election with ${CANDIDATES_MAX} candidates is rejected or vetoed.`;
+const REFUND = `Claim your deposit after the election. You lose a fifth if others are seated and
+  you miss the minimum share, or if an election with ${CANDIDATES_MAX} candidates is
+  rejected or vetoed.`;
 
 /** @param {Fields} proposal */
 const isFull = ({ election }) => election.candidates.length >= CANDIDATES_MAX;

@@ -443,9 +443,9 @@ const byField = ({ type, ...rest }) => html`${type}: ${Object.entries(rest)
 function sentenceFor({ type, from, to }) {
   if (type !== 'transferred') return sentences[type];
   const { depositAccount } = chain;
-  if (to === depositAccount) return '{from} paid a storage deposit of {amount}';
+  if (to === depositAccount) return '{from} paid a deposit of {amount}';
   // Not always a refund: the recipient may not be the account that paid the deposit.
-  if (from === depositAccount) return 'A storage deposit of {amount} was released to {to}';
+  if (from === depositAccount) return 'A deposit of {amount} was released to {to}';
   return sentences.transferred;
 }
 

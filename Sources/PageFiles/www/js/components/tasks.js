@@ -6,7 +6,7 @@ import { candidacyOf, stakeVotes } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
+import { candidateClaims, claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
 import { hasCommittees } from '../client/protocol.js';
 import {
   accounts,
@@ -189,29 +189,41 @@ function row({ owner, task: [subject, detail, label, path] }) {
     ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
 }
 
-/**
- * Standing is optional, so only the active account is invited.
- * @type {(drafts: Fields[]) => Task[]}
- */
-const nominationTasks = (drafts) =>
-  drafts
-    .filter((each) => each.election && me && !me.member && !candidacyOf(each, me.address))
-    .map((each) => [
-      'Nominations open',
-      [userText(titleOf(each)), `, ${left(each.discussion.untilMs)}`],
-      'Stand',
-      `proposals/${each.id}`,
-    ]);
+/** @type {(election: Fields) => Task} */
+const nominationTask = (election) => [
+  'Nominations open',
+  [userText(titleOf(election)), `, ${left(election.discussion.untilMs)}`],
+  'Stand',
+  `proposals/${election.id}`,
+];
+
+/** @type {(agenda: Agenda, proposals: Fields[]) => Task[]} */
+function electionTasks({ owner, wallet }, proposals) {
+  // A pruning node has dropped the nomination from the history by the time the election ends.
+  const known = [...(wallet?.claims ?? [])].map(({ path }) => path);
+  const claims = candidateClaims(proposals, owner.address).filter(
+    ({ path }) => !known.includes(path),
+  );
+  // Standing is optional, so only the active account is invited.
+  const open =
+    owner.id !== me?.id || owner.member
+      ? []
+      : proposals.filter(
+          (each) => each.election && each.status === 'draft' && !candidacyOf(each, owner.address),
+        );
+  return [...claims.map(claimTask), ...open.map(nominationTask)];
+}
 
 /**
  * @param {Agenda[]} agendas from `loadTasks`
- * @param {Fields[]} [drafts]
+ * @param {Fields[]} [proposals] drafts and recent proposals
  */
-export function taskList(agendas, drafts = []) {
-  const entries = TASK_KINDS.flatMap((tasksOf) =>
+export function taskList(agendas, proposals = []) {
+  /** @type {typeof TASK_KINDS} */
+  const kinds = [...TASK_KINDS, (agenda) => electionTasks(agenda, proposals)];
+  const entries = kinds.flatMap((tasksOf) =>
     agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
   );
-  entries.push(...nominationTasks(drafts).map((task) => ({ owner: me, task })));
   const failed = agendas.filter(
     ({ wallet, votes, motions }) => !wallet || !votes || motions === null,
   );

@@ -113,7 +113,7 @@ export function view(page) {
     heading([bdi(communityName()), !community.name && ' governance'],
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
       profileStatement(community)),
-    taskList(tasks, drafts.items),
+    taskList(tasks, [...drafts.items, ...recent]),
     section('open', 'Open votes', [open.length ? proposalList(open) : soft('No votes are open.'),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       paragraph([link('propose', 'New proposal', 'button plain slim'),
