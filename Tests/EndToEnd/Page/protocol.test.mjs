@@ -125,7 +125,7 @@ test('storage costs are labelled and listed once', async () => {
     fees.splitStorageCosts(events, { sender: account, actions: [{ type }] }, chain);
   assert.deepEqual(split('transfer'), { deposit: 4n, fee: 0n, events: [events[1]] });
   assert.deepEqual(split('setAuthority'), { deposit: 4n, fee: 4n, events: [] });
-  assert.match(text(eventText(events[0])), /paid a storage deposit/);
+  assert.match(text(eventText(events[0])), /paid a deposit of/);
   assert.match(text(eventText(transfer(deposits, account))), /was released/);
 });
 
