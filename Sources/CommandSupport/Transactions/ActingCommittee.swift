@@ -63,6 +63,14 @@ package struct ActingCommittee {
 
     /// `Pay from stream (40 actions)`. A command's own summary would publish private contact names.
     static func title(of actions: [Action]) -> String {
+        for draft in actions.compactMap(\.proposalDraft) {
+            let title = "Propose: \(draft.title)"
+            if isPlainText(title, bytesMax: MotionContent.titleBytesMax) { return title }
+        }
+        let vote = { (id: ProposalID) in "Vote on proposal \(id)" }
+        for case .castBallot(let cast) in actions { return vote(cast.proposal) }
+        for case .community(.castRanking(let cast)) in actions { return vote(cast.proposal) }
+        for case .committee(.castAllocation(let cast)) in actions { return vote(cast.proposal) }
         let words = (actions.first?.name ?? "").map {
             $0.isUppercase ? " \($0.lowercased())" : "\($0)"
         }.joined()
