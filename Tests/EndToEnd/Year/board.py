@@ -1,13 +1,15 @@
 """An elected board runs a payroll through a lost phone and a second election."""
 
 import hashlib
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 import phones
 import web
 from community import Community
-from harness.dao import ALT, in_parallel
+from harness.api import Json
+from harness.dao import ALT, PRUNED, in_parallel
 from harness.expect import equal
 
 CANDIDATES = "ada bjorn cleo dagny emil freya gunnar hilda ingrid".split()
@@ -98,6 +100,16 @@ def approve_by_phone(net: Community, name: str, month: str, result: str = "appro
     phones.approve(net, net.phones[name], review, f"Motion {result}")
 
 
+def submit_directly(net: Community, name: str) -> Json:
+    """Clients refuse a replaced key themselves, so this sends a signed file to the node."""
+    file = json.loads((net.directory / name).read_text())
+    (signature,) = file["signatures"]
+    signed = bytes.fromhex(file["transaction"] + "01" + signature[2:])  # Without the key's kind.
+    headers = {"Content-Type": "application/octet-stream"}
+    with net.request("txs", PRUNED, data=signed, headers=headers) as response:
+        return json.load(response)
+
+
 def elect_five_of_nine(net: Community) -> None:
     for name in CANDIDATES:
         net.run(f"keys import {name} --unencrypted --seed {seed(name)}")
@@ -131,7 +143,7 @@ def recover_from_a_lost_phone(net: Community) -> None:
             net.run(f"account recover ada --keys replacement --from {guardian}")
         net.run("devnet warp 25h")
         phones.fail_to_approve(net, lost, motion)
-        net.expect_error("tx submit old-key.json", "tx.wrong_signers")
+        equal(submit_directly(net, "old-key.json")["code"], "tx.wrong_signers")
         equal(net.get(f"motions/{motion}")["approvals"], [net.address(TREASURER)])
 
         phones.add_account(net, net.phones["ada"], "ada")
