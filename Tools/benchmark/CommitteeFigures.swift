@@ -163,12 +163,14 @@ struct CommitteeFigures {
         let id = GovernanceQueries.lastProposal(over: chain.state)
         let nominations = block { _ in .committee(.stand(id, deposit: Self.deposit)) }
         if !isWorstCase { time("stand", nominations) }
-        chain.append(nominations)
+        // Nobody can withdraw from a full list.
+        chain.append(nominations.dropLast())
+        time("withdrawCandidacy", block { _ in .committee(.withdrawCandidacy(id)) }.dropLast())
+        chain.append(nominations.suffix(1))
         if isWorstCase {
             let double = Amount(2 * Self.deposit.value)
             time("stand", block(seat: Self.count) { _ in .committee(.stand(id, deposit: double)) })
         }
-        time("withdrawCandidacy", block { _ in .committee(.withdrawCandidacy(id)) })
         chain.append(after: Milliseconds.second)
         chain.append()
 
@@ -226,9 +228,10 @@ struct CommitteeFigures {
     private mutating func time(_ name: String, _ block: [SignedTransaction], after: UInt64 = 1) {
         let cost = chain.cost(of: block, after: after, times: report.isQuick ? 3 : 15)
         let empty = chain.cost(of: [], times: 3)
+        let count = Int64(block.isEmpty ? Self.count : block.count)
         report.add(
             "\(name), \(isWorstCase ? "worst case" : "typical")",
-            thousandths: (cost.time - empty.time) / Int64(Self.count), digits: 1, "µs",
-            "CPU time with fee and tree, without signatures; \(cost.gas / Int64(Self.count)) gas")
+            thousandths: (cost.time - empty.time) / count, digits: 1, "µs",
+            "CPU time with fee and tree, without signatures; \(cost.gas / count) gas")
     }
 }
