@@ -7,7 +7,7 @@ import Testing
 @testable import LedgerFixtures
 
 /// Recounts from every holder's effective ballot, and finds strongest paths by trying all paths.
-private struct ElectionModel {
+private struct RankedModel {
     enum Vote { case ranks([UInt8]), abstain, veto }
 
     let count: Int
@@ -80,10 +80,10 @@ private struct ElectionModel {
         let powers = try people.map {
             try #require(GovernanceQueries.weight(of: $0, on: id, over: net.chain.state)).own
         }
-        var model = ElectionModel(count: count, powers: powers, lends: lends)
+        var model = RankedModel(count: count, powers: powers, lends: lends)
         for _ in 0..<30 {
             let voter = dice.below(people.count)
-            let choice: ElectionModel.Vote =
+            let choice: RankedModel.Vote =
                 dice.oneIn(6)
                 ? dice.pick([.abstain, .veto]) : .ranks(dice.ranking(of: count).ranks)
             switch choice {
@@ -99,7 +99,7 @@ private struct ElectionModel {
         #expect(payees.map { net.tokens(of: $0) } == (0..<count).map { $0 == winner ? 900 : 0 })
     }
 
-    private func compare(_ vote: ProposalVote, with model: ElectionModel) throws {
+    private func compare(_ vote: ProposalVote, with model: RankedModel) throws {
         let ranked = try #require(vote.ranked)
         for a in 0...model.count {
             for b in 0...model.count {
