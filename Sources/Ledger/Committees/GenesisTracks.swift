@@ -2,7 +2,7 @@ import Chain
 
 extension Genesis {
     /// The track that a committee records for starting with these funds; nil without any.
-    package func track(ofCommitteeFunds funds: Amount) -> Track? {
+    public func track(ofCommitteeFunds funds: Amount) -> Track? {
         guard funds > .zero else { return nil }
         let spend = TreasuryPayment(
             recipient: ModuleAccounts.treasury, asset: .native, amount: funds)

@@ -13,7 +13,8 @@ public struct SlateView: Hashable, Sendable {
 enum Slates {
     static func record(of content: ProposalContent, in state: inout State) {
         for account in accounts(in: content) {
-            state.write(.community(.slate(content.id, account)), signers(of: account, in: state))
+            let hash = signers(of: account, in: state) ?? members(of: account, in: state)
+            state.write(.community(.slate(content.id, account)), hash)
         }
     }
 
@@ -26,7 +27,11 @@ enum Slates {
     static func views(of content: ProposalContent, in state: State) -> [SlateView] {
         accounts(in: content).map {
             let recorded: Digest? = state.read(.community(.slate(content.id, $0)))
-            return SlateView(account: $0, hasChangedSigners: recorded != signers(of: $0, in: state))
+            // Only a committee has a hash without rights. Older nodes prove no committee records.
+            let current =
+                signers(of: $0, in: state)
+                ?? (recorded == .zero ? .zero : members(of: $0, in: state))
+            return SlateView(account: $0, hasChangedSigners: recorded != current)
         }
     }
 
@@ -42,11 +47,16 @@ enum Slates {
         return accounts
     }
 
+    /// Zero unless the account is a committee.
+    private static func members(of account: Address, in state: State) -> Digest {
+        Committees.find(account, in: state).map { Digest(.signers, encoding: $0.roster) } ?? .zero
+    }
+
     /// Covers scheduled key changes too, which could take effect just after the vote. Zero for an
-    /// account with only its first key.
-    private static func signers(of account: Address, in state: State) -> Digest {
-        guard let rights: Rights = state.read(.rights(account)),
-            !rights.signerSets.flatMap(\.keys).allSatisfy({ $0.key.isFirst(of: account) })
+    /// account with only its first key, and nil for one without a rights record.
+    private static func signers(of account: Address, in state: State) -> Digest? {
+        guard let rights: Rights = state.read(.rights(account)) else { return nil }
+        guard !rights.signerSets.flatMap(\.keys).allSatisfy({ $0.key.isFirst(of: account) })
         else { return .zero }
         return Digest(.signers, rights.signerSets.flatMap { $0.encoded() })
     }

@@ -6,7 +6,7 @@ import test from 'node:test';
 import { module } from './app.mjs';
 
 const { fromHex, toHex } = await module('client/bytes');
-const { slateHash } = await module('client/light/rights-record');
+const { hasSlateChanged, slateHash } = await module('client/light/rights-record');
 
 const hash = (tag, hex) =>
   createHash('sha256').update(tag.padEnd(16, '\0')).update(hex, 'hex').digest('hex');
@@ -27,3 +27,20 @@ for (const [name, record, sets] of [
     assert.equal(toHex(found), sets ? hash('alt.signers.v1', sets) : '00'.repeat(32));
   });
 }
+
+test('a committee is compared by its members and threshold', async () => {
+  const member = '33'.repeat(32);
+  const changed = (recorded, threshold) => {
+    const records = {
+      [`010003${owner}`]: null,
+      [`050080${owner}`]: threshold && fromHex(`0161010001${member}01${threshold}00000000`),
+    };
+    const bytes = async (key) => (records[key] === undefined ? assert.fail(key) : records[key]);
+    return hasSlateChanged(owner, fromHex(recorded), { bytes });
+  };
+  const recorded = hash('alt.signers.v1', `01${member}01`);
+  assert.equal(await changed(recorded, '01'), false);
+  assert.equal(await changed(recorded, '02'), true);
+  assert.equal(await changed(recorded, null), true);
+  assert.equal(await changed('00'.repeat(32), undefined), false);
+});

@@ -161,6 +161,19 @@ import Testing
         #expect(try world.net.chain.simulate(last).failure == .committee(.inUse(by: use)))
     }
 
+    @Test func `a committee that swaps its members while it is a slate is flagged`() throws {
+        let world = try CommitteeWorld()
+        let id = try world.net.submit(.of([world.address, bob].map { [.budgeting(9, for: $0)] }))
+        func flags() -> [Bool]? {
+            GovernanceQueries.proposal(id, over: world.net.chain.state)?.slates.map(
+                \.hasChangedSigners)
+        }
+        #expect(try world.run(.give(1)) == "ok")
+        #expect(flags() == [false, false])
+        #expect(try world.run(.committee(.setMembers(Roster([bob], threshold: 1)))) == "ok")
+        #expect(flags() == [true, false])
+    }
+
     @Test func `version 3 refuses committees, even inside a proposal, until the upgrade`() throws {
         let net = try Mainnet(.three, age: 0)
         let actions: [Action] = [

@@ -126,6 +126,9 @@ const dryRunReport = (proposal) => [
 
 function slate(account) {
   const { address, authority, change, recovery } = account;
+  if (authority.module === 'committee') {
+    return paragraph([who(address), ' is a committee. Its page lists the current members.']);
+  }
   return [paragraph(sure(account, ['Current signers of ', who(address), ':'])),
     signersShown(signersOf(authority)), (change || (recovery?.authority && !recovery.stopped))
       && caution('care', 'This account has a pending key change or recovery.')];

@@ -4,7 +4,7 @@
 import { candidatesHash, contentBytes, contentHash, documentBytes, publicProfile, topicNames,
   upgradePlan } from '../actions.js';
 import { addressBytes, addressText, electedAddress } from '../address.js';
-import { Reader, fromHex, isEqual, toHex } from '../bytes.js';
+import { Reader, fromHex, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
 import { countVote, hasPart, petitionThreshold } from '../governance.js';
@@ -14,7 +14,7 @@ import { answers } from '../tally.js';
 import { refuseUnless } from './blocks.js';
 import { readParameters, readValue } from './genesis.js';
 import { readProposal, readStoredCode, statuses } from './proposal-record.js';
-import { slateHash } from './rights-record.js';
+import { hasSlateChanged } from './rights-record.js';
 
 /** Something that a node says otherwise than the validators have signed it. */
 export class Lie extends Error {
@@ -331,9 +331,9 @@ async function ranked(answer, { vote }, state) {
   sameJSON(`the slates of ${name} are`, slates.map((slate) => slate.account),
     isRanked(answer) ? slatesIn(answer.actions) : []);
   for (const { account: slate, signersChanged } of slates) {
-    const hash = await slateHash(digits(slate), await state.bytes(`010003${digits(slate)}`));
+    const recorded = await state.bytes(`050079${key(id)}${digits(slate)}`);
     same(`the signers of ${whoText(slate)} changed:`, Boolean(signersChanged),
-      !isEqual(hash, await state.bytes(`050079${key(id)}${digits(slate)}`)));
+      await hasSlateChanged(digits(slate), recorded, state));
   }
 }
 

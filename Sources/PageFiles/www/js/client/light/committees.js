@@ -7,7 +7,6 @@ import {
   choice,
   decoded,
   list,
-  oneOf,
   optional,
   struct,
   text,
@@ -18,40 +17,15 @@ import {
 import { chain, short } from '../session.js';
 import { motionContent } from '../wire.js';
 import { digits, key, same, sameFields } from './answers.js';
-import { rights } from './rights-record.js';
+import { committeeRecord, flag, rights } from './rights-record.js';
 import { proven } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('./state.js').ProvenState} ProvenState */
 /** @typedef {(response: Fields, state: ProvenState, header: {time: number}) => Promise<void>} Check */
 
-const flag = choice(false, true);
-const track = choice(
-  'text',
-  'fast',
-  'spend-S',
-  'spend-M',
-  'spend-L',
-  'param',
-  'people',
-  'protocol',
-  'constitution',
-);
 const motionStatus = choice('open', 'executed', 'rejected', 'withdrawn', 'expired', 'voided');
 
-const committeeRecord = struct({
-  name: text,
-  control: oneOf({
-    selfGoverned: [[0], { creator: address, deposit: u64 }],
-    elected: [[1], { tracks: list(track) }],
-  }),
-  members: list(struct({ account: address, active: flag })),
-  threshold: u8,
-  termEnd: optional(u64),
-  queue: list(struct({ motion: u64, author: u8 })),
-  executed: list(u64),
-  discarded: list(u64),
-});
 const motionRecord = struct({
   id: u64,
   committee: address,

@@ -1,16 +1,20 @@
-// The state record of an account's signers, guardians and scheduled key changes.
+// The state records of who acts for an account: its keys and guardians, or a committee's members.
 
+import { roster } from '../actions.js';
 import { addressOfKey } from '../address.js';
-import { digest, fromHex, toHex } from '../bytes.js';
+import { digest, fromHex, isEqual, toHex } from '../bytes.js';
 import {
   address,
   both,
   bytes,
+  choice,
   decoded,
   encoded,
   list,
+  oneOf,
   optional,
   struct,
+  text,
   u64,
   u8,
 } from '../codec.js';
@@ -30,6 +34,32 @@ const suffix = both(
 );
 export const rights = struct({ ...authority, change, votes, agreed, suffix });
 
+export const flag = choice(false, true);
+const track = choice(
+  'text',
+  'fast',
+  'spend-S',
+  'spend-M',
+  'spend-L',
+  'param',
+  'people',
+  'protocol',
+  'constitution',
+);
+export const committeeRecord = struct({
+  name: text,
+  control: oneOf({
+    selfGoverned: [[0], { creator: address, deposit: u64 }],
+    elected: [[1], { tracks: list(track) }],
+  }),
+  members: list(struct({ account: address, active: flag })),
+  threshold: u8,
+  termEnd: optional(u64),
+  queue: list(struct({ motion: u64, author: u8 })),
+  executed: list(u64),
+  discarded: list(u64),
+});
+
 /**
  * The hash of a slate's current and scheduled signers; zero if it has only its first key.
  * @param {string} owner the address in hexadecimal
@@ -48,4 +78,19 @@ export async function slateHash(owner, stored) {
     );
   }
   return new Uint8Array(32);
+}
+
+/**
+ * @param {string} owner the address in hexadecimal
+ * @param {Uint8Array} recorded the slate's hash at submission
+ * @param {import('./state.js').ProvenState} state
+ */
+export async function hasSlateChanged(owner, recorded, state) {
+  const stored = await state.bytes(`010003${owner}`);
+  // Only a committee has a hash without rights.
+  const record = !stored && recorded.some(Boolean) && (await state.bytes(`050080${owner}`));
+  if (!record) return !isEqual(recorded, await slateHash(owner, stored));
+  const { members, threshold } = decoded(committeeRecord, toHex(record), chain.prefix);
+  const current = { members: [...members].map(({ account }) => account), threshold };
+  return !isEqual(recorded, await digest('alt.signers.v1', encoded(struct(roster), current)));
 }
