@@ -79,6 +79,9 @@ extension Sentences {
         election.seats
             An election needs 1 to 16 seats, and a threshold that is a majority of them.
             - For example, use 5 seats and a threshold of 3.
+        election.lowers_threshold
+            An election cannot lower a funded committee's threshold, which is {threshold}.
+            - Keep the threshold, or lower it with an appointment first.
         election.not_alone
             An election must be its proposal's only action, and cannot be a ranked option.
             - Submit the other actions in a separate proposal.

@@ -30,6 +30,7 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case belowThreshold(MotionID, missing: UInt64)
 
     case seats
+    case lowersThreshold(current: UInt64)
     case electionNotAlone
     case nominationPeriod
     case electionNotRevisable(ProposalID)
@@ -84,6 +85,8 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
                 "motion.below_threshold",
                 ["motion": .number(id.value), "missing": .number(missing)])
         case .seats: Reason("election.seats")
+        case .lowersThreshold(let current):
+            Reason("election.lowers_threshold", ["threshold": .number(current)])
         case .electionNotAlone: Reason("election.not_alone")
         case .nominationPeriod: Reason("election.nomination_period")
         case .electionNotRevisable(let id):

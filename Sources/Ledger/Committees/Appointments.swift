@@ -58,14 +58,19 @@ extension CommitteeDecision: DecisionRules {
 
     /// The vote must be as strict as one that opened now.
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
-        guard let tracks = Committees.find(committee, in: state)?.tracks else {
+        guard let sitting = Committees.find(committee, in: state) else {
             // No record has the tracks of streams that were granted to the bare address.
             let isFunded = state.firstEntry(in: .streams(of: committee)) != nil
             return isFunded ? .committee(.fundedBeforeCreation(committee)) : nil
         }
+        // With one seat, the largest minority would win sole control of the funds.
+        if case .elect(let plan) = self, plan.threshold < sitting.threshold, !sitting.tracks.isEmpty
+        {
+            return .committee(.lowersThreshold(current: UInt64(sitting.threshold)))
+        }
         guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
         else { return nil }
-        return voted.covers(tracks + [.people], context.parameters)
+        return voted.covers(sitting.tracks + [.people], context.parameters)
             ? nil : .committee(.rulesTightened(committee))
     }
 

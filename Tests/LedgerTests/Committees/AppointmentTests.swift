@@ -127,6 +127,18 @@ import Testing
         #expect((reason?.code == "committee.seated_during_vote") == (status == .failed))
     }
 
+    @Test func `an election cannot hand a funded committee to a single winner`() throws {
+        let net = try CommitteeWorld(term: 0).net
+        func propose(_ election: Decision) throws -> String {
+            try net.attempt(
+                .propose(.of([[election]]), discussion: Milliseconds.day), by: Mainnet.alice)
+        }
+        #expect(try propose(.electing(seats: 1, threshold: 1)) == "ok")
+        try net.enactQuickly(.budgeting(1))
+        #expect(try propose(.electing(seats: 1, threshold: 1)) == "election.lowers_threshold")
+        #expect(try propose(.electing()) == "ok")
+    }
+
     @Test func `genesis funds, stake and vesting count as one spend`() throws {
         let third = Amount.whole(4_000)
         let world = try CommitteeWorld(term: 0) {

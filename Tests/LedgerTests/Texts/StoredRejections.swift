@@ -108,7 +108,8 @@ enum StoredRejections {
         case .contentDiffers: .notAuthor(motion)
         case .notAuthor: .belowThreshold(motion, missing: 2)
         case .belowThreshold: .seats
-        case .seats: .electionNotAlone
+        case .seats: .lowersThreshold(current: 3)
+        case .lowersThreshold: .electionNotAlone
         case .electionNotAlone: .nominationPeriod
         case .nominationPeriod: .electionNotRevisable(id)
         case .electionNotRevisable: .notElection(id)
