@@ -22,7 +22,7 @@ enum CommitteeRoles {
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
             let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
             let new = try add(tracks, to: address, in: &state)
-            // Otherwise a shorter, cheaper vote could swap the members just before the funds arrive.
+            // Otherwise a shorter, cheaper vote could swap the members before the funds arrive.
             let parameters = context.parameters
             let row = old.reduce(parameters.row(.people)) { $0.strictest(parameters.row($1)) }
             if let vote, seated > vote.openedHeight, !row.covers(new, parameters) {
