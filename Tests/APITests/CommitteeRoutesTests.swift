@@ -180,10 +180,10 @@ struct CommitteeRoutesTests {
             let pair = Roster([alice.address, bob.address], threshold: 2)
             #expect(
                 try await warning(open(motion([.committee(.setMembers(pair))]))).contains("equals"))
-            #expect(try await warning(resign) == "")
+            #expect(try await warning(resign).contains("every remaining member"))
             try await chain.run([resign], from: carol)
             #expect(try await client.get("/v1/motions/1").string("status") == "voided")
-            #expect(try await warning(resign).contains("permanently"))
+            #expect(try await warning(resign).contains("its funds permanently"))
             try await chain.run([resign], from: bob)
             #expect(
                 try await warning(.transfer(to: crew, asset: .native, amount: Amount(1))).contains(

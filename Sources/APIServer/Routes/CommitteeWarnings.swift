@@ -43,9 +43,14 @@ extension Handlers {
         transaction.actions.compactMap { action in
             guard case .committee(.resign(let address)) = action,
                 let committee = CommitteeQueries.committee(address, over: state)?.committee,
-                committee.members.count == committee.threshold,
                 committee.roster.members.contains(transaction.sender)
             else { return nil }
+            let spare = committee.members.count - Int(committee.threshold)
+            if spare == 1, !committee.isElected {
+                return "After you resign, every remaining member must approve each motion. One "
+                    + "more resignation or lost account would lock the funds permanently."
+            }
+            guard spare == 0 else { return nil }
             return "Your resignation leaves fewer members than the threshold, which freezes the "
                 + (committee.isElected
                     ? "committee until a proposal seats it again."

@@ -83,9 +83,13 @@ extension Handlers {
         -> [String]
     {
         actions.compactMap {
-            guard case .community(.propose(_, let discussion)) = $0,
+            guard case .community(.propose(let submission, let discussion)) = $0,
                 discussion > Queries.parameters(over: state).warmUp
             else { return nil }
+            if submission.draft.decisions.election != nil {
+                return "Nominations last longer than the stake warm-up, so people can stake "
+                    + "after the election is announced and still vote in it."
+            }
             return "The discussion is longer than the stake warm-up, so people can stake after "
                 + "reading the draft and still vote on it."
         }

@@ -103,11 +103,14 @@ extension ProposeCommand {
 }
 
 extension PublicProfile {
-    var lines: [String] {
-        (name.isEmpty ? [] : ["name      \(printable(name)) (self-declared)"])
+    var lines: [String] { lines(labelWidth: 10) }
+
+    func lines(labelWidth: Int) -> [String] {
+        func row(_ label: String, _ text: String) -> String { label.padding(to: labelWidth) + text }
+        return (name.isEmpty ? [] : [row("name", "\(printable(name)) (self-declared)")])
             + statement.split(whereSeparator: \.isNewline).map {
-                "statement > \(printable(String($0)))"
+                row("statement", "> \(printable(String($0)))")
             }
-            + (link.isEmpty ? [] : ["link      \(printable(link))"])
+            + (link.isEmpty ? [] : [row("link", printable(link))])
     }
 }

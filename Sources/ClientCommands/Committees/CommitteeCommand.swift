@@ -121,6 +121,9 @@ package struct CommitteeCommand: ParsableCommand {
             try await review.add(motion.value, executor: nil)
             options.output.show(motion, id: "\(id)") { review.lines }
             for warning in review.warnings { Console.note("warning: " + warning) }
+            guard motion.status == .executed, options.showsNames else { return }
+            let history = ["account", "history", chain.text(try chain.address(motion.committee))]
+            Console.note("to see any payments, under its title: " + NextCommand.text(history))
         }
     }
 }

@@ -29,10 +29,14 @@ struct CommitteeText {
             let tracks = ["people"] + committee.tracks.map(\.text).filter { $0 != "people" }
             lines += [
                 "term      " + (term ?? "unlimited"),
-                "tracks    \(printable(tracks.joined(separator: ", "))), for votes on its members",
+                "tracks    a proposal to change its members must meet the voting rules of: "
+                    + printable(tracks.joined(separator: ", ")),
             ]
         }
         if committee.frozen { lines.append("FROZEN    it has fewer members than its threshold") }
+        if !committee.elected, committee.members.count == committee.threshold {
+            lines.append("AT RISK   one resignation or lost account freezes its funds permanently")
+        }
         if committee.termEnded { lines.append("ENDED     it cannot act until it is seated again") }
         return lines + [
             "motions   " + (committee.queue.isEmpty ? "none open" : committee.queue.listed)

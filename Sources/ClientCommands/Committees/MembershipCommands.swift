@@ -142,18 +142,28 @@ extension CommitteeCommand {
             let accounts = try members.split(separator: ",").map {
                 try builder.address(named: "\($0)")
             }
-            let roster = Roster(accounts, threshold: threshold)
-            guard roster.isWellFormed else {
-                throw CommandError(
-                    "committee.members", "the members or the threshold are invalid",
-                    hint:
-                        "list 1 to \(Roster.membersMax) distinct accounts, and a threshold "
-                        + "from 1 to their number", exit: .usage)
-            }
+            let roster = try Roster.checked(accounts, threshold: threshold)
             let names = builder.names
             let lines = accounts.map { "member       " + names.long(builder.chain.text($0)) }
             return (roster, lines + ["threshold    \(threshold) of \(accounts.count)"])
         }
+    }
+}
+
+extension Roster {
+    /// - Throws: an error that says whether `--members` or `--threshold` is wrong.
+    static func checked(_ accounts: [Address], threshold: UInt8) throws -> Roster {
+        let roster = Roster(accounts, threshold: threshold)
+        if roster.isWellFormed { return roster }
+        let problem =
+            if !(1...membersMax).contains(accounts.count) {
+                "--members needs 1 to \(membersMax) accounts, but has \(accounts.count)"
+            } else if Set(accounts).count < accounts.count {
+                "--members lists an account twice"
+            } else {
+                "--threshold must be from 1 to \(accounts.count), the number of members"
+            }
+        throw CommandError("committee.members", problem, exit: .usage)
     }
 }
 

@@ -18,11 +18,14 @@ extension CommitteeCommand {
 
         func run() async throws {
             let desk = try await MotionDesk(id, options)
+            try await desk.requireMembership()
             let (content, succeeds) = try await desk.review()
             let approval = Action.committee(.approve(desk.id, contentHash: content.hash))
             let both = [approval, .committee(.execute(desk.id, contentHash: content.hash))]
             if !noExecute, succeeds, desk.isDecisive, try await desk.canSend(both) {
                 try await desk.send(both, "approve and execute", executing: content)
+            } else if desk.hasApproved, options.save == nil, !options.dryRun {
+                desk.reportStandingApproval()
             } else {
                 try await desk.send([approval], "approve")
             }
@@ -39,6 +42,7 @@ extension CommitteeCommand {
 
         func run() async throws {
             let desk = try await MotionDesk(id, options)
+            try await desk.requireMembership()
             let hash = try await desk.review().content.hash
             try await desk.send([.committee(.reject(desk.id, contentHash: hash))], "reject")
         }
@@ -54,6 +58,7 @@ extension CommitteeCommand {
 
         func run() async throws {
             let desk = try await MotionDesk(id, options)
+            try desk.refuseIfOnlyOwnApprovalIsMissing()
             let content = try await desk.review().content
             try await desk.send(
                 [.committee(.execute(desk.id, contentHash: content.hash))], "execute",
@@ -72,6 +77,7 @@ extension CommitteeCommand {
 
         func run() async throws {
             let desk = try await MotionDesk(id, options)
+            try desk.refuseIfEnded()
             try await desk.send([.committee(.withdraw(desk.id))], "withdraw")
         }
     }
@@ -98,6 +104,48 @@ private struct MotionDesk {
     var isDecisive: Bool {
         Set(motion.approvals.map(\.text) + [builder.chain.text(member)]).count >= motion.threshold
             ?? .max
+    }
+
+    /// The node lists only the approvals that are still valid.
+    var hasApproved: Bool { isListed(in: motion.approvals) }
+
+    private func isListed(in accounts: [AddressJSON]) -> Bool {
+        accounts.map(\.text).contains(builder.chain.text(member))
+    }
+
+    func reportStandingApproval() {
+        Console.note("you have already approved motion \(id); nothing was sent")
+        // Scripts still get a result.
+        let client = builder.options.client
+        guard !client.showsNames, !client.quiet else { return }
+        client.output.show(JSON(sent: motion)) { [] }
+    }
+
+    func requireMembership() async throws {
+        guard motion.status == .open else { return }
+        let committee = try await builder.client.get(Routes.committee, motion.committee.text).value
+        guard isListed(in: committee.members.map(\.account)) else {
+            throw CommandError(
+                "committee.not_member", "\(sender) is not a member of \(committee.markedName)",
+                hint: "name a member with --from; nothing was sent")
+        }
+    }
+
+    func refuseIfOnlyOwnApprovalIsMissing() throws {
+        guard motion.status == .open, motion.approvals.count + 1 == Int(motion.threshold ?? 0),
+            isListed(in: motion.awaiting + motion.rejections)
+        else { return }
+        throw CommandError(
+            "motion.below_threshold", "motion \(id) needs one more approval",
+            hint: "to approve and execute it: "
+                + NextCommand.text(["committee", "approve", "\(id)"], from: [sender]))
+    }
+
+    func refuseIfEnded() throws {
+        guard motion.endedHeight != nil else { return }
+        throw CommandError(
+            "motion.not_open", "motion \(id) has already ended: its status is \(motion.statusText)",
+            hint: "its deposit was refunded; nothing was sent")
     }
 
     /// Shows the motion.

@@ -121,7 +121,7 @@ package struct GovernanceCommand: ParsableCommand {
         }
 
         func run() async throws {
-            let weights = try choice.map(BallotText.parse)
+            let weights = try await parsedChoice()
             let builder = try await TransactionBuilder(options)
             let proposal = try await builder.client.get(Routes.proposal, id).value
             let ballot =
@@ -140,6 +140,19 @@ package struct GovernanceCommand: ParsableCommand {
                 effects: try await actions + ballot.lines
                     + effects(of: ballot.action, on: proposal, view, builder),
                 excuse: { results in try await excuse(results, builder.client) })
+        }
+
+        /// In an election, an unknown choice is probably a candidate.
+        private func parsedChoice() async throws -> BallotWeights? {
+            do {
+                return try choice.map(BallotText.parse)
+            } catch let error as CommandError {
+                let proposal = try? await options.client.client().find(Routes.proposal, id)
+                guard proposal?.election != nil else { throw error }
+                throw CommandError(
+                    error.code, "proposal \(id) is an election", hint: Self.electionHint,
+                    exit: error.exit)
+            }
         }
 
         private static let electionHint =
@@ -302,10 +315,14 @@ package struct GovernanceCommand: ParsableCommand {
                 [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)",
                 details: { simulation in
                     let held = builder.chain.text(ModuleAccounts.deposits)
+                    let proposal = try? await builder.client.find(Routes.proposal, id)
+                    let penalized = proposal?.penalizedCandidates ?? []
                     return simulation.events.compactMap { event in
-                        if case .transferred(let from, _, _, let amount) = event, from.text == held
+                        if case .transferred(let from, let to, _, let amount) = event,
+                            from.text == held
                         {
                             return "  refund       \(builder.chain.text(amount)) for your candidacy"
+                                + (penalized.contains(to) ? ", after forfeiting a fifth" : "")
                         }
                         guard case .depositClaimed(_, _, let amount) = event else { return nil }
                         return "  refund       \(builder.chain.text(amount))"

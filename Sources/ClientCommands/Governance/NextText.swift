@@ -30,10 +30,14 @@ struct NextText {
         let missing = proposal.deposit.missing
         let funding = missing > .zero ? "; the vote needs \(view.chain.text(missing)) more" : ""
         if let threshold = proposal.election?.threshold {
+            let absent = Int(threshold) - proposal.candidates.count
+            let candidates =
+                absent > 0
+                ? "\(absent) more must stand, or the election expires and a fifth of the "
+                    + "proposal's deposit is forfeited" : "enough candidates stand for a vote"
             return [
                 "nominations end at \(WhenText.print(at: discussion.untilMs))" + funding,
-                "with fewer candidates than its threshold of \(threshold), it expires and loses a "
-                    + "fifth of its deposit",
+                candidates,
                 "no candidate can withdraw or be displaced after "
                     + WhenText.print(at: discussion.revisableUntilMs),
             ]

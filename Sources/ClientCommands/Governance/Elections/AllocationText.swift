@@ -45,16 +45,18 @@ struct AllocationText {
             return candidates[index]
         }
         guard let named, candidates.contains(named) else {
-            throw invalid("`\(printable(word))` does not identify a candidate")
+            throw invalid(
+                "`\(printable(word))` does not identify a candidate",
+                note: "; profile names are not accepted, because anyone can copy one")
         }
         return named
     }
 
-    private func invalid(_ message: String) -> CommandError {
+    private func invalid(_ message: String, note: String = "") -> CommandError {
         CommandError(
             "vote.invalid", message,
             hint: "write 1,3 or 1=60%,3=40% with the numbers from `gov show`, addresses or "
-                + "contacts; profile names are not accepted, because anyone can copy one",
+                + "contacts" + note,
             exit: .usage)
     }
 }

@@ -7,14 +7,16 @@ extension ProposalView {
     func candidateLines(_ proposal: ProposalJSON) -> [String] {
         guard let election = proposal.election else { return [] }
         guard !election.candidates.isEmpty else { return ["candidate none"] }
+        let penalized = proposal.penalizedCandidates
         return election.candidates.enumerated().flatMap { index, candidate in
             let profile = [candidate.profile?.statement, candidate.profile?.link]
             // A statement of many short lines must not push its rivals off the screen.
             let words = profile.flatMap { $0?.split(whereSeparator: \.isWhitespace) ?? [] }
+            let loss = penalized.contains(candidate.account) ? " after forfeiting a fifth" : ""
             return [
                 "candidate \(index + 1)  \(names.long(candidate.account.text))"
                     + (candidate.deposit > .zero
-                        ? ", deposit " + chain.text(candidate.deposit) : "")
+                        ? ", deposit \(chain.text(candidate.deposit))\(loss)" : "")
             ] + Self.bodyLines(words.joined(separator: " ")).filter { !$0.isEmpty }
         }
     }
@@ -32,13 +34,13 @@ extension ProposalView {
         }
         let minimum = chain.text(Amount(tally.minimumVotes))
         let held =
-            mandate.votes.map { "at best they hold " + chain.text($0) }
+            mandate.votes.map { "at best they have " + chain.text($0) }
             ?? "too few candidates have the minimum"
         var lines =
             rows + [
                 "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the Yes votes: \(minimum)",
-                "mandate   any \(tally.threshold) of the winners need "
-                    + "\(chain.text(mandate.needed)); \(held), \(mandate.met ? "met" : "not met")",
+                "mandate   \(mandate.met ? "met" : "not met"): any \(tally.threshold) of the "
+                    + "winners together need \(chain.text(mandate.needed)) in votes; \(held)",
             ]
         if !proposal.isOver {
             let label = proposal.status == .voting ? "projected " : "winners   "

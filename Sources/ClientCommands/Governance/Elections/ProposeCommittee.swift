@@ -1,3 +1,4 @@
+import API
 import ArgumentParser
 import Chain
 import CommandSupport
@@ -26,6 +27,17 @@ extension ProposeCommand {
 
         func termMilliseconds() throws -> UInt64 {
             try term.map { try PeriodText.parse($0, "--term") } ?? 0
+        }
+
+        func warnIfTermIsDropped(_ builder: TransactionBuilder) async throws {
+            let address = builder.chain.text(Committee.address(electedAs: name))
+            guard term == nil, builder.chain.revision.hasCommittees,
+                try await builder.client.find(Routes.committee, address)?.termEndMs != nil
+            else { return }
+            builder.warn([
+                "\(name) has a limited term, but this proposal makes it unlimited; "
+                    + "add --term to keep a limit"
+            ])
         }
     }
 
@@ -64,7 +76,9 @@ extension ProposeCommand {
 
         func run() async throws {
             let plan = plan(term: try seating.termMilliseconds())
-            try await Proposer(options).submit(
+            let proposer = try await Proposer(options)
+            try await seating.warnIfTermIsDropped(proposer.builder)
+            try await proposer.submit(
                 [.committee(.elect(plan))], title: "Elect the committee \(plan.name)",
                 nominations: nominations.map { try DurationHint.parse($0, "--nominations") })
         }
@@ -99,13 +113,9 @@ extension ProposeCommand {
             let accounts = try members.split(separator: ",").map {
                 try proposer.builder.address(named: String($0))
             }
-            let roster = Roster(accounts, threshold: seating.threshold(of: accounts.count))
-            guard roster.isWellFormed else {
-                throw CommandError(
-                    "committee.members",
-                    "--members needs 1 to \(Roster.membersMax) different accounts, and "
-                        + "--threshold must be between 1 and their number", exit: .usage)
-            }
+            let roster = try Roster.checked(
+                accounts, threshold: seating.threshold(of: accounts.count))
+            try await seating.warnIfTermIsDropped(proposer.builder)
             let appointment = Appointment(
                 name: seating.name, roster: roster, term: try seating.termMilliseconds())
             try await proposer.submit(

@@ -74,13 +74,13 @@ extension GovernanceCommand {
                     "candidacy    a deposit of \(chain.text(amount)) in total",
                     "at risk      a fifth, if you miss the minimum share of the votes, or if the "
                         + "election fails with all \(CandidateList.countMax) places taken",
-                    "binding      from "
+                    "binding      you cannot withdraw after "
                         + WhenText.print(at: proposal.discussion?.revisableUntilMs)
-                        + ", and while all places are taken",
+                        + ", or while all places are taken",
                 ]
                     + (shown.isEmpty
                         ? ["WARNING      voters see only your address; add --name and --statement"]
-                        : shown.lines),
+                        : shown.lines(labelWidth: 13)),
                 details: { simulation in
                     for case .candidacyEnded(_, let other, true) in simulation.events {
                         return ["  displaces    " + builder.names.long(other.text)]
@@ -93,6 +93,17 @@ extension GovernanceCommand {
 
 extension ProposalJSON {
     var candidates: [AddressJSON] { election?.candidates.map(\.account) ?? [] }
+
+    /// The candidates who lost a fifth of their deposits, as far as the node still has the count.
+    var penalizedCandidates: [AddressJSON] {
+        guard let election else { return [] }
+        if election.candidates.contains(where: \.seated) {
+            let minimum = election.minimumVotes ?? .zero
+            return election.candidates.filter { $0.votes < minimum }.map(\.account)
+        }
+        let isFull = candidates.count == CandidateList.countMax
+        return isFull && (status == .rejected || status == .vetoed) ? candidates : []
+    }
 
     func requireElection() throws -> ElectionJSON {
         guard let election else {
