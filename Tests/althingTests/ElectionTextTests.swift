@@ -90,6 +90,21 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
         #expect(try view().standingLines(election(votes)).contains { $0.contains(text) })
     }
 
+    @Test(arguments: [([50, 50, 0], true), ([50, 50, 50], false), ([500, 1, 1], false)])
+    func `empty seats that force unanimity get a warning`(votes: [Int], warns: Bool) throws {
+        let (shown, proposal) = try (view(), election(votes))
+        for lines in [shown.standingLines(proposal), shown.ballotLines([], by: [], on: proposal)] {
+            #expect(lines.joined().contains("every member must approve") == warns)
+        }
+    }
+
+    @Test(arguments: [nil, 2, 3] as [UInt8?])
+    func `an election discloses a change of the threshold`(sitting: UInt8?) throws {
+        var shown = try view()
+        shown.sittingThreshold = sitting
+        #expect(try shown.thresholdLines(election([0])).isEmpty == (sitting != 3))
+    }
+
     @Test func `the deposit follows the committee's strictest track`() throws {
         let parameters = try TestChain.info().parameters
         let decision = CommitteeDecision.elect(ElectionPlan(name: "board", seats: 1, threshold: 1))

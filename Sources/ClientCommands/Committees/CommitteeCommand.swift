@@ -63,7 +63,9 @@ package struct CommitteeCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let found = try await CommitteeLookup(client, chain, home: options.home).find(committee)
+            // A script might use the address from -q as a recipient.
+            let found = try await CommitteeLookup(client, chain, home: options.home)
+                .find(committee, requiresActive: options.quiet)
             let account = try await client.get(Routes.account, found.address.text)
             let names = await options.names(in: found.value, client, chain)
             options.output.show(found, id: printable(found.address)) {

@@ -44,18 +44,20 @@ extension CommitteeCommand {
                     "`\(name)` already names another account; use the new committee's address"
                 ])
             }
+            // An address from the node's events could redirect later payments to the contact.
+            var created: Address?
+            builder.willRelease = {
+                created = Address(
+                    creator: $0.sender, lane: $0.lane, sequence: $0.sequence, actionIndex: 0)
+            }
             let results = try await builder.send(
                 [.committee(.create(name: name, roster))],
                 summary: "create the self-governed committee \(name)", effects: lines)
-            for case .membersChanged(let address, _, _, _, _, _, _, _, _) in results.flatMap(
-                \.events)
-            {
-                builder.report("committee", printable(address), isID: true)
-                guard isFree else { continue }
-                try builder.keystore.contacts.add(
-                    Contacts.Contact(name: name, address: builder.chain.address(address)))
-                options.note(["saved as the contact \(name)"])
-            }
+            guard !results.isEmpty, let address = created else { return }
+            builder.report("committee", builder.chain.text(address), isID: true)
+            guard isFree else { return }
+            try builder.keystore.contacts.add(Contacts.Contact(name: name, address: address))
+            options.note(["saved as the contact \(name)"])
         }
     }
 

@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
+import Ledger
 import Terminal
 
 /// What a member reads before approving: every action, a current dry run and the warnings.
@@ -69,12 +70,24 @@ struct MotionReview {
         if content.payments.count < content.actions.count {
             lines += try await TransactionBuilder.movements(
                 dryRun.events, review.book, names, client)
+        } else {
+            lines += balanceDeposits(in: dryRun.events)
         }
         warnings += (dryRun.warnings ?? []).map(printable)
         lines.append("  dry run      " + printable(dryRun.code))
         if let error = dryRun.error {
             warnings.append("the motion would fail now: " + names.relabel(printable(error)))
         }
+    }
+
+    private func balanceDeposits(in events: [EventJSON]) -> [String] {
+        let deposits = chain.text(ModuleAccounts.deposits)
+        var sum = Amount.zero
+        for case .transferred(_, let to, _, let amount) in events where to.text == deposits {
+            sum = sum.advanced(by: amount.value)
+        }
+        guard sum > .zero else { return [] }
+        return ["  deposits     \(chain.text(sum)) for new token balances, paid by the executor"]
     }
 
     private func totals(of payments: [TreasuryPayment], _ book: AssetBook) -> [String] {

@@ -18,6 +18,8 @@ struct ProposalView {
     /// What the proposed protocol upgrades change.
     var upgradeLines: [String] = []
     var slateSigners: [AddressJSON: SignerSet] = [:]
+    /// The threshold of the committee that an unfinished election would replace.
+    var sittingThreshold: UInt8?
 
     var text: ActionText {
         ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
@@ -141,7 +143,7 @@ struct ProposalView {
         lines += proposal.archiveLines
         lines += debateLines(proposal)
         lines += Self.bodyLines(proposal.body ?? "") + documents
-        lines += actionLines(proposal) + candidateLines(proposal)
+        lines += actionLines(proposal) + thresholdLines(proposal) + candidateLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
         if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
@@ -453,6 +455,10 @@ extension ProposalView {
         view.interfaces = await client.interfaces(for: proposal.actions)
         view.book = try await book.adding(in: proposal.actions, view.interfaces, client)
             .adding(in: proposal, client)
+        if !proposal.isOver, let committee = proposal.election?.committee {
+            view.sittingThreshold = try? await client.get(Routes.committee, committee.text)
+                .value.threshold
+        }
         for slate in proposal.slates ?? [] {
             view.slateSigners[slate.account] = try await client.get(
                 Routes.account, slate.account.text

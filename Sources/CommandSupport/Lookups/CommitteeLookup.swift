@@ -23,11 +23,14 @@ package struct CommitteeLookup {
     }
 
     /// Tries an address or contact, then an elected committee, then the user's memberships.
+    /// Active memberships take precedence, because a third party cannot create one.
     ///
-    /// - Parameter member: whose memberships count; by default, those of all local accounts.
-    package func find(_ text: String, of member: Address? = nil) async throws -> Answered<
-        CommitteeJSON
-    > {
+    /// - Parameters:
+    ///   - member: whose memberships count; by default, those of all local accounts.
+    ///   - requiresActive: whether to refuse a membership in which the user has never acted.
+    package func find(_ text: String, of member: Address? = nil, requiresActive: Bool = false)
+        async throws -> Answered<CommitteeJSON>
+    {
         let name = text.trimmingInvisible
         guard Committee.isValid(name: name) else {
             return try await committee(at: chain.address(name, home: home))
@@ -41,8 +44,14 @@ package struct CommitteeLookup {
                 continue
             }
         }
-        let all = try await memberships(of: member)
-        let matches = all.filter { $0.name == name }
+        let accounts = if let member { [member] } else { try await localAccounts() }
+        let own: [String] = accounts.map { chain.text($0) }
+        let all = try await memberships(of: accounts)
+        let listed = all.filter { $0.name == name }
+        let active = listed.filter { committee in
+            committee.members.contains { $0.active && own.contains($0.account.text) }
+        }
+        let matches = active.isEmpty ? listed : active
         guard let match = matches.first else {
             throw CommandError(
                 "committee.unknown", "`\(name)` is not an elected committee or one of yours",
@@ -51,6 +60,13 @@ package struct CommitteeLookup {
         }
         // A full list may omit another match.
         guard matches.count == 1, all.count < Self.listMax else { throw ambiguity(name, matches) }
+        if requiresActive, active.isEmpty {
+            throw CommandError(
+                "committee.unknown",
+                "you have never acted in `\(name)`, and anyone can list you under that name",
+                hint: "confirm its address with the other members, then save it with "
+                    + "`contacts add \(name) ADDRESS`", exit: .notFound)
+        }
         return match
     }
 
@@ -63,8 +79,7 @@ package struct CommitteeLookup {
         return found
     }
 
-    private func memberships(of member: Address?) async throws -> [Answered<CommitteeJSON>] {
-        let accounts = if let member { [member] } else { try await localAccounts() }
+    private func memberships(of accounts: [Address]) async throws -> [Answered<CommitteeJSON>] {
         var found: [Answered<CommitteeJSON>] = []
         for account in accounts {
             found += try await client.list(

@@ -21,6 +21,12 @@ extension ProposalView {
         }
     }
 
+    func thresholdLines(_ proposal: ProposalJSON) -> [String] {
+        guard let old = sittingThreshold, let new = proposal.election?.threshold, old != new
+        else { return [] }
+        return ["warning   this election changes the committee's threshold from \(old) to \(new)"]
+    }
+
     /// Each candidate's votes, and the rules that decide the seats.
     func standingLines(_ proposal: ProposalJSON) -> [String] {
         guard let count = ElectionForecast(proposal), let mandate = proposal.election?.mandate
@@ -49,6 +55,9 @@ extension ProposalView {
         if !winners.isEmpty, winners.count < tally.leaders.count {
             lines.append("vacant    the weakest seats stay empty to meet the mandate")
         }
+        if !proposal.isOver || proposal.status == .executed {
+            lines += unanimity(in: count).map { "warning   " + $0 }
+        }
         return lines + tie(in: count).map { "tie       " + $0 }
     }
 
@@ -69,6 +78,7 @@ extension ProposalView {
         lines += new.filter { !old.contains($0) }.map { "gains a seat " + candidate($0, in: after) }
         lines += old.filter { !new.contains($0) }.map { "loses a seat " + candidate($0, in: after) }
         lines += tie(in: after).map { "tie          " + $0 }
+        lines += unanimity(in: after).map { "WARNING      " + $0 }
         if !shares.isEmpty, shares.count < after.tally.threshold {
             lines.append(
                 "WARNING      you back fewer than the \(after.tally.threshold) members who can "
@@ -81,6 +91,15 @@ extension ProposalView {
         guard !count.winners.isEmpty else { return "nobody is seated, for lack of a mandate" }
         return "\(count.winners.count) of \(count.tally.seats) seats go to "
             + numbers(count.winners) + (isCertain ? "" : ", if the proposal passes")
+    }
+
+    private func unanimity(in count: ElectionForecast) -> [String] {
+        let filled = count.winners.count
+        guard filled == count.tally.threshold, filled < count.tally.seats else { return [] }
+        return [
+            "with \(filled) of \(count.tally.seats) seats filled, every member must approve: any "
+                + "one can block motions, or freeze the committee by resigning"
+        ]
     }
 
     private func tie(in count: ElectionForecast) -> [String] {

@@ -71,6 +71,7 @@ extension BulkSender {
     }
 
     /// Forgets the batches whose motions can no longer execute, so that their rows are sent again.
+    /// Names the open motions, which an interrupted run may never have reported.
     private func reconcileMotions(in journal: inout BulkJournal) async throws {
         guard let member = builder.planner.acting?.member else { return }
         let (count, payees) = (journal.batches.count, Set(rows.map(\.action.payee)))
@@ -81,7 +82,14 @@ extension BulkSender {
             guard batch.stage != .signed || batch.attempts.last?.sender == member else {
                 throw CommandError.unfinishedList
             }
-            if await builder.wasDiscarded(batch) { journal.batches.remove(at: index) }
+            guard let motion = await builder.motion(of: batch) else { continue }
+            if motion.wasDiscarded { journal.batches.remove(at: index) }
+            guard motion.status == .open else { continue }
+            let (verb, signer) =
+                motion.executable ? ("execute", try builder.options.from()) : ("approve", "MEMBER")
+            Console.note(
+                "motion \(motion.id) is still open, so its rows are not paid yet. To \(verb) it: "
+                    + NextCommand.text(["committee", verb, "\(motion.id)"], from: [signer]))
         }
         guard journal.batches.count < count else { return }
         for index in overlap(in: journal) where journal.batches[index].stage == .finished {
@@ -156,17 +164,21 @@ extension TransactionBuilder {
     /// Whether a batch's motion ended without executing. False if the node cannot tell any more,
     /// because paying twice is the greater harm.
     func wasDiscarded(_ batch: BulkJournal.Batch) async -> Bool {
+        await motion(of: batch)?.wasDiscarded ?? false
+    }
+
+    fileprivate func motion(of batch: BulkJournal.Batch) async -> MotionJSON? {
         for attempt in batch.attempts where attempt.openedMotion != nil {
             let copy = SignedTransaction(transaction: attempt, signatures: [])
             guard let found = try? await client.status(of: copy).value, found.status == .succeeded,
                 let hash = found.hash,
                 let id = try? await client.trusting.get(Routes.transaction, hash).value
                     .openedMotion,
-                let status = try? await client.get(Routes.motion, id).value.status.value
+                let motion = try? await client.get(Routes.motion, id).value
             else { continue }
-            return [.rejected, .withdrawn, .expired, .voided].contains(status)
+            return motion
         }
-        return false
+        return nil
     }
 
     /// Nil if none of its attempts can execute any more.
@@ -193,6 +205,12 @@ extension TransactionBuilder {
             throw CommandError.unfinishedList
         }
         return statuses.contains { $0.status == .pending || $0.unused } ? .signed : nil
+    }
+}
+
+extension MotionJSON {
+    fileprivate var wasDiscarded: Bool {
+        [.rejected, .withdrawn, .expired, .voided].contains(status.value)
     }
 }
 
