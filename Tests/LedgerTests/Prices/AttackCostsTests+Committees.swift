@@ -73,9 +73,32 @@ extension AttackCostsTests {
         #expect(board.isCaptured == (budget > 100))
     }
 
+    @Test(arguments: budgets)
+    func `winning a larger board that honest votes do not fill`(budget: UInt64) throws {
+        var larger = try board("Propose seven seats", budget)
+        larger.plan = ElectionPlan(name: "board", seats: 7, threshold: 4)
+        try contest(larger, favourites: 3)
+        #expect(larger.members.count == (budget > 100 ? 7 : 6))
+        #expect(larger.isCaptured == (budget > 100))
+    }
+
+    @Test(arguments: budgets)
+    func `freezing a board from its third seat`(budget: UInt64) throws {
+        let board = try board("Win the third seat", budget)
+        let id = try board.holdElection(favourites: 2)
+        try board.net.send(board.ballot(in: id, for: [Mainnet.alice]))
+        #expect(try board.net.outcome(of: id) == (budget > 100 ? .executed : .rejected))
+        guard budget > 100 else { return }
+
+        #expect(board.members == ContestedBoard.voters + [Mainnet.alice])
+        #expect(board.committee?.isFrozen == false)
+        try board.net.send(.committee(.resign(committee: ContestedBoard.address)))
+        #expect(board.committee?.isFrozen == true)
+    }
+
     private func contest(_ board: ContestedBoard, favourites: Int) throws {
         let id = try board.holdElection(favourites: favourites)
-        try board.net.send(board.ballot(in: id, for: ContestedBoard.puppets))
+        try board.net.send(board.ballot(in: id, for: board.slate))
         try board.net.outcome(of: id)
     }
 

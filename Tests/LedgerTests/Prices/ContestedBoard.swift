@@ -15,6 +15,8 @@ struct ContestedBoard {
         .appoint(Appointment(name: "board", roster: Roster(puppets, threshold: 3))))
 
     let net: Mainnet
+    /// What the next election proposes.
+    var plan = ElectionPlan(name: "board", seats: 5, threshold: 3)
 
     /// - Parameter funds: the board's tokens. The treasury has 1,000,000.
     init(stake: UInt64, funds: UInt64 = 1, members: [Address] = Array(Community.operators[..<5]))
@@ -32,12 +34,18 @@ struct ContestedBoard {
         try net.wait(days: 15)
     }
 
-    var members: [Address] {
-        CommitteeQueries.committee(Self.address, over: net.chain.state)?.committee.roster.members
-            ?? []
+    var committee: Committee? {
+        CommitteeQueries.committee(Self.address, over: net.chain.state)?.committee
     }
 
-    var isCaptured: Bool { members.count { !Community.operators.contains($0) } >= 3 }
+    var members: [Address] { committee?.roster.members ?? [] }
+
+    var isCaptured: Bool {
+        members.count { !Community.operators.contains($0) } >= Int(plan.threshold)
+    }
+
+    /// Just enough of the attacker's candidates to reach the proposed threshold.
+    var slate: [Address] { Array(Community.members.prefix(Int(plan.threshold))) }
 
     func candidates(in id: ProposalID) -> CandidateList {
         CommitteeQueries.candidates(of: id, over: net.chain.state)
@@ -45,8 +53,7 @@ struct ContestedBoard {
 
     /// Nominations stay open for a day.
     func callElection(_ candidates: some Sequence<Address>) throws -> ProposalID {
-        let decision = Decision.committee(
-            .elect(ElectionPlan(name: "board", seats: 5, threshold: 3)))
+        let decision = Decision.committee(.elect(plan))
         let draft = ProposalDraft(
             title: "t", body: "", decisions: [decision], deposit: .whole(2_000))
         try net.send(
@@ -73,7 +80,7 @@ struct ContestedBoard {
 
     /// Opens a vote in which the honest voters divide their power among their favourites.
     func holdElection(favourites: Int) throws -> ProposalID {
-        let id = try callElection(Community.operators + Self.puppets)
+        let id = try callElection(Community.operators + slate)
         try net.wait(hours: 25)
         for voter in Self.voters {
             try net.send(ballot(in: id, for: Community.operators.prefix(favourites)), from: voter)
