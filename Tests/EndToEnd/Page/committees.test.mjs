@@ -134,6 +134,19 @@ test('a list needs another review if a colleague has opened the same payments', 
   await assert.rejects(sendBatch(...batch), { code: 'page.changed' });
 });
 
+test('a dry run shows only the effects of the actions, as simulated', async () => {
+  const moved = (amount) => ({ type: 'transferred', from: crew, to: other, asset: 0, amount });
+  const ended = { type: 'motionEnded', motion: 7, committee: crew, status: 'executed' };
+  responses['motions/7/dry-run'] = {
+    ...dryRun,
+    events: [moved('9000000'), ended, moved('1000000')],
+  };
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'May', actions: [pay(1)] });
+  const text = mainText(rows.at(-1)[1]);
+  assert.match(text, /Simulated result.*1 ALT/);
+  assert.doesNotMatch(text, /9 ALT|executed/);
+});
+
 test('a payroll cannot hide another action or a large payment, and its hash is computed', async () => {
   const actions = Array.from({ length: 40 }, (_, at) => pay(at, at === 30 ? 500e6 : 0));
   actions[20] = { type: 'setMembers', members: [impostor], threshold: 1 };

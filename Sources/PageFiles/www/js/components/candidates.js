@@ -77,12 +77,13 @@ export const tieNotice = (proposal, { tied }) =>
 /** @type {(proposal: Fields, count: Count) => unknown} */
 function countingRules(proposal, { winners }) {
   const { seats, threshold } = proposal.election;
+  const mark = proposal.tally.yes === '0' ? '' : ', marked on each bar';
   return [
     proposal.status === 'voting' &&
       paragraph(`Projected: ${winners.length} of ${seats} seats filled, if the election passes.`),
-    small(`A winner needs the minimum share, marked on each bar: ${percent(1, 4 * seats)} of
-      the Yes votes. Any ${threshold} winners together must also hold the mandate, or the weakest
-      seats stay empty.`),
+    small(`A winner needs the minimum share${mark}: ${percent(1, 4 * seats)} of the Yes votes.
+      Any ${threshold} of the winners can approve a motion, so their combined votes must reach
+      the minimum support. This is the mandate. Without it, the weakest seats stay empty.`),
   ];
 }
 

@@ -94,11 +94,15 @@ function describe(actions) {
 /** @type {(run: Fields, actions: Fields[]) => unknown} */
 function dryRunView(run, actions) {
   if (run.code !== 'ok') return trouble({ ...run, message: run.error }, 'It cannot execute now.');
-  const events = paragraphs(withoutStreamTransfers(run.events).map(eventText));
+  // The ledger refunds the deposit and ends the motion before it runs the actions.
+  const start = [...run.events].findIndex(({ type }) => type === 'motionEnded') + 1;
+  const events = paragraphs(withoutStreamTransfers(run.events.slice(start)).map(eventText));
   const proposed = actions.filter(({ conditions }) => conditions);
   return [
-    paragraph([icon('seal', 'good'), ' The dry run succeeded.']),
-    events.length > INLINE_MAX ? folded('Simulated result', events) : events,
+    paragraph([icon('seal', 'good'), ' The dry run succeeded. It is only a simulation.']),
+    events.length > INLINE_MAX
+      ? folded('Simulated result', events)
+      : events.length > 0 && [small('Simulated result:'), events],
     [...run.proposals].map(({ dryRun }, index) => changes(dryRun, proposed[index]?.actions)),
   ];
 }
@@ -147,7 +151,7 @@ export async function reviewMotion(content, executor) {
       ['If executed now', dryRunView(run, actions)],
     ],
     largest,
-    details: id && [list, allFields(motionContent, content, 'All fields of the motion')],
+    details: id && [list, allFields(motionContent, content, 'Raw motion content')],
   };
 }
 

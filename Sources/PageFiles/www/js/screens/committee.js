@@ -204,6 +204,16 @@ const inactivityNotice = ({ frozen, termEnded, elected }) =>
       : 'It can never spend again. Do not send it tokens.',
   );
 
+/** @param {Fields} committee */
+const unanimityNotice = ({ members, threshold, elected }) =>
+  !elected &&
+  members.length === threshold &&
+  caution(
+    'care',
+    'Every member must approve each motion.',
+    'One resignation or lost account freezes this committee and its funds permanently.',
+  );
+
 /** @param {Fields} page */
 export function view(page) {
   const { committee } = page.data;
@@ -225,7 +235,11 @@ export function view(page) {
         link('committees', 'Committees'),
         html`<span>${elected ? 'Elected' : 'Self-governed, with a self-declared name'}</span>`,
       ],
-      [paragraph([mono(address), copy(address)], 'row'), inactivityNotice(committee)],
+      [
+        paragraph([mono(address), copy(address)], 'row'),
+        inactivityNotice(committee),
+        unanimityNotice(committee),
+      ],
     ),
     section('queue', 'Open motions', [
       open.length ? listed('voices', open, motionRow) : soft('No motions are open.'),
@@ -244,7 +258,7 @@ export function view(page) {
         'history',
         'History',
         listed('voices', ended, motionRow),
-        small('The last 12 executed motions, and 12 others.'),
+        small('The chain keeps only recent motions: at most 12 executed and 12 others.'),
       ),
     terminal(`committee show ${address}`, `committee queue ${address}`),
   ];

@@ -189,6 +189,14 @@ export function view(page) {
       ...(deed ? signingRows(page) : []),
     ]),
     !review && soft('The chain no longer stores the actions of this motion.'),
+    record.status === 'executed' &&
+      paragraph([
+        'Find any payments under its title in the ',
+        link(`statements/${committee}`, 'committee’s statement'),
+        ', or see all effects in ',
+        numbered('block', record.endedHeight),
+        '.',
+      ]),
     review?.largest,
     deed && signingControls(page),
     otherSteps(page),

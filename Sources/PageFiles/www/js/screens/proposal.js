@@ -276,8 +276,9 @@ function waits({ deposit, depositUntilMs }, delay) {
 function story(proposal, canReopen, delay) {
   const { status, etaMs, failure, result, election } = proposal;
   if (status === 'draft' && election) {
+    const absent = election.threshold - election.candidates.length;
     return [`Candidates can stand until ${date(proposal.discussion.untilMs)}.`,
-      `The election expires unless at least ${election.threshold} stand.
+      `${absent > 0 ? `${absent} more must stand, or the election expires.` : ''}
       ${depositText(proposal.deposit)}`];
   }
   if (status === 'executed' && election) return ['The winners were seated.'];
