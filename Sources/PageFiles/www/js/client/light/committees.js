@@ -12,7 +12,6 @@ import {
   text,
   u32,
   u64,
-  u8,
 } from '../codec.js';
 import { chain, short } from '../session.js';
 import { motionContent } from '../wire.js';
