@@ -27,6 +27,7 @@ class CommitteeTests(ProxyTestCase):
         crew = create("crew", f"erin,frank,{nora}")
         motion = quiet(f"send {address(900)} 50alt --memo Rent --as crew --from erin")
         self.assertEqual(quiet("committee queue crew --home nora"), motion)
+        self.assertIn("never acted", run("committee show crew -q --home nora", code=3).stderr)
         self.assertIn(
             "keys.not_found", run("send crew 1alt --from nora --home nora", code=3).stderr
         )
@@ -45,6 +46,7 @@ class CommitteeTests(ProxyTestCase):
             self.assertIn(text, approved.stderr)
         self.assertEqual(value("tx show", json.loads(approved.stdout)["hash"])["memoText"], "Rent")
         self.assertEqual(tokens(crew), 150)
+        self.assertEqual(quiet("committee show crew --home nora"), crew)
         for command in ("account stop", "validator unjail", "gov execute 1"):
             refused = run(f"{command} --as crew --from erin", code=64)
             self.assertIn("motion.action_not_allowed", refused.stderr)
@@ -56,8 +58,11 @@ class CommitteeTests(ProxyTestCase):
         Path("payers.csv").write_text("address,amount\n" + rows)
         pay = "send --csv payers.csv --memo May --as payers --from erin"
         first, second = quiet(pay).split()
-        self.assertIn("bulk.already_paid", run(pay, code=6).stderr)
-        quiet(f"committee approve {first} --from frank")
+        quiet(f"committee approve {first} --no-execute --from frank")
+        repeated = run(pay, code=6).stderr
+        for text in ("bulk.already_paid", f"execute {first}", f"approve {second}"):
+            self.assertIn(text, repeated)
+        quiet(f"committee execute {first} --from frank")
         quiet(f"committee withdraw {second} --from erin")
         (third,) = quiet(pay).split()
         quiet(f"committee approve {third} --from frank")
@@ -82,7 +87,31 @@ class CommitteeTests(ProxyTestCase):
         quiet("committee create solo --members erin --threshold 1 --from frank")
         self.assertEqual(quiet("committee show solo"), solo)
         run("contacts remove solo")
+        self.assertEqual(quiet("committee show solo"), solo)
+        quiet("committee create solo --members erin --threshold 1 --from erin")
+        run("contacts remove solo")
         self.assertIn("committee.ambiguous", run("committee show solo", code=64).stderr)
+
+    @long
+    def test_node_cannot_choose_the_contact_of_a_new_committee(self) -> None:
+        def redirect(body: bytes) -> bytes:
+            return re.sub(rb'(?<="committee":")\w+', address(901).encode(), body)
+
+        forger = self.serve(lambda request: relay(request, edit=redirect))
+        created = run(
+            "committee create guild --members erin --threshold 1 --from erin --node", forger
+        )
+        self.assertIn(address(901), created.stdout)
+        self.assertEqual(value("account show guild")["address"], quiet("committee show guild"))
+
+    @long
+    def test_review_of_payments_sums_the_balance_deposits(self) -> None:
+        create("minters", "erin,frank")
+        quiet("token create scrip 1000 --from erin")
+        quiet("send minters 10scrip --from erin")
+        motion = quiet(f"send {address(902)} 1scrip --as minters --from erin")
+        review = run(f"committee approve {motion} --from frank").stderr
+        self.assertRegex(review, r"deposits +[\d.]+ ALT for new token balances")
 
     @long
     def test_printed_command_removes_an_old_key_from_a_multisig(self) -> None:

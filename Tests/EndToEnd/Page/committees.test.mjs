@@ -1,18 +1,26 @@
 // Acting as a committee, its names, and the review of its motions. committees.py covers proofs.
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import { clearSiteData, mainText, module, responses } from './app.mjs';
+import { clearSiteData, mainText, markup, module, responses } from './app.mjs';
 import { address, sender } from './payer.mjs';
 
-const { electedAddress } = await module('client/address');
+const { addressText, createdCommittee, electedAddress } = await module('client/address');
 const { savedRun } = await module('client/bulk/journal');
 const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
+const { concat, fromHex } = await module('client/bytes');
+const { address: addressType, encoded, text, u64 } = await module('client/codec');
 const { loadLabels } = await module('client/labels');
+const { follow, fromGenesis } = await module('client/light/chain');
+const { startFrom } = await module('client/light/seal');
+const { ProvenState } = await module('client/light/state');
 const session = await module('client/session');
 const { executeAtOnce, plan } = await module('client/transaction');
 const { motionHash } = await module('client/wire');
 const { motionsIn, reviewMotion } = await module('components/motions');
+const { receipt } = await module('components/outcome');
 const { terms } = await module('components/parts');
 const { eventText } = await module('components/say');
 const { stepsFor } = await module('screens/motion');
@@ -106,27 +114,83 @@ async function reviewedList() {
   return [id, 0, await planBatch(savedRun(id), savedRun(id).batches[0])];
 }
 
-for (const [status, stage] of [
+/** An ended motion in a finalized block. light.test.mjs covers the Merkle proofs. */
+async function provenMotion(context, status) {
+  const vectors = JSON.parse(
+    readFileSync(new URL('../../LightClientTests/Vectors/proofs.json', import.meta.url)),
+  );
+  const genesis = await fromGenesis(fromHex(vectors.genesis));
+  startFrom((await follow(genesis, fromHex(vectors.epochs))).known);
+  const zeros = (count) => new Uint8Array(count);
+  const record = concat(
+    encoded(u64, 7),
+    encoded(addressType, crew),
+    encoded(addressType, sender),
+    encoded(text, 'March'),
+    zeros(62), // From the content hash to the votes.
+    [1, { rejected: 2, voided: 5 }[status]],
+    zeros(16),
+  );
+  context.mock.method(ProvenState.prototype, 'bytes', async (key) =>
+    key.startsWith('050084') ? record : null,
+  );
+  return {
+    id: 7,
+    committee: crew,
+    author: sender,
+    title: 'March',
+    status,
+    contentHash: '00'.repeat(32),
+    committeeName: '',
+    elected: false,
+    executable: false,
+    approvals: [],
+    rejections: [],
+    awaiting: [],
+    deposit: '0',
+    openedHeight: 0,
+    expiresMs: 0,
+    endedHeight: 0,
+    endedAtMs: 0,
+    proof: vectors.valid[0],
+  };
+}
+
+for (const [status, stage, shown = status] of [
   ['open', 'paid'],
   ['executed', 'paid'],
-  [null, 'paid'],
+  [null, 'paid', 'unknown'],
+  ['rejected', 'paid', 'unverified'],
   ['rejected', 'unsigned'],
   ['voided', 'unsigned'],
 ]) {
-  test(`an interrupted list whose motion is ${status ?? 'pruned'} is ${stage}`, async () => {
+  test(`an interrupted list whose motion is ${shown} is ${stage}`, async (context) => {
     const batch = await reviewedList();
     responses.txs = null;
     await assert.rejects(sendBatch(...batch));
     Object.assign(responses, {
       'txs/status': { status: 'succeeded', hash: 'aa' },
       'txs/aa': opened,
-      'motions/7': status && { status },
+      'motions/7':
+        stage === 'unsigned' ? await provenMotion(context, status) : status && { status },
     });
-    assert.deepEqual((await runStatus(batch[0])).statuses, [
-      { stage, motionStatus: status ?? 'unknown' },
-    ]);
+    assert.deepEqual((await runStatus(batch[0])).statuses, [{ stage, motionStatus: shown }]);
   });
 }
+
+test('a receipt links to the committee that the signed transaction creates', async () => {
+  const actions = [pay(1), { type: 'createCommittee' }];
+  const created = await createdCommittee({ sender, lane: 2, sequence: 3, actions }, 'alth');
+  const hash = createHash('sha256')
+    .update('alt.address.v1\0\0')
+    .update(`${'c8'.repeat(32)}020003000000000000000100`, 'hex');
+  assert.equal(created, addressText(hash.digest(), 'alth'));
+  const events = [{ type: 'membersChanged', committee: impostor }];
+  const shown = markup(
+    receipt({ ...opened, height: 1, fee: '1', events, createdCommittee: created }, {}),
+  );
+  assert.deepEqual([shown.includes(created), shown.includes(impostor)], [true, false]);
+});
 
 test('a list needs another review if a colleague has opened the same payments', async () => {
   const batch = await reviewedList();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module } from './app.mjs';
+import { mainText, module, responses } from './app.mjs';
 import { recorded, verify } from './recorded.mjs';
 
 const { addressText } = await module('client/address');
@@ -13,7 +13,7 @@ const { candidateRefund, countElection } = await module('client/governance');
 const check = await module('client/light/answers');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/tally');
-const { candidateList } = await module('components/candidates');
+const { candidateList, loadThresholdNotice } = await module('components/candidates');
 const { taskList } = await module('components/tasks');
 
 const people = Array.from({ length: 32 }, (_, index) =>
@@ -68,6 +68,23 @@ for (const [rule, votes, winners, tied, mandate] of [
     assert.equal(!verdict(election(votes)).failing, winners.length > 0);
   });
 }
+
+test('empty seats that force unanimity get a warning', () => {
+  const warns = (...votes) => /every member must/.test(mainText(candidateList(election(votes))));
+  assert.deepEqual([warns(50, 50, 0), warns(50, 50, 50), warns(500, 1, 1)], [true, false, false]);
+});
+
+test('an election discloses a change of the threshold', async () => {
+  const proposal = election([0]);
+  proposal.election.committee = people[9];
+  const notice = async (address, threshold) => {
+    responses.committees = { items: [{ address, threshold }] };
+    return mainText(await loadThresholdNotice(proposal));
+  };
+  assert.match(await notice(people[9], 3), /threshold from 3 to 2/);
+  assert.equal(await notice(people[9], 2), '');
+  assert.equal(await notice(people[8], 3), '');
+});
 
 test('points become shares that the ledger accepts', () => {
   const from = (...points) => sharesFrom(points.map((each, index) => [people[index], each]));

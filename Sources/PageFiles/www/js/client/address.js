@@ -52,6 +52,17 @@ export const numberedAccount = (module, id) =>
   digest('alt.module.v1', integer(module, 2), integer(id, 8));
 
 /**
+ * The address of the first committee that a transaction creates, or null.
+ * @type {(transaction: Record<string, any>, prefix: string) => Promise<string | null>}
+ */
+export async function createdCommittee({ sender, lane, sequence, actions }, prefix) {
+  const index = [...actions].findIndex(({ type }) => type === 'createCommittee');
+  if (index < 0) return null;
+  const slot = [integer(lane, 2), integer(sequence, 8), integer(index, 2)];
+  return addressText(await digest('alt.address.v1', addressBytes(sender), ...slot), prefix);
+}
+
+/**
  * The address of the elected committee with this name, whether or not it exists.
  * @type {(name: string, prefix: string) => Promise<string>}
  */

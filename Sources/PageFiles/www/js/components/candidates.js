@@ -3,6 +3,7 @@
 import { candidateIdentity } from '../client/election.js';
 import { part, percent } from '../client/format.js';
 import { countElection, hasPart, isLive } from '../client/governance.js';
+import { get } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
 import {
@@ -75,6 +76,30 @@ export const tieNotice = (proposal, { tied }) =>
   ]);
 
 /** @type {(proposal: Fields, count: Count) => unknown} */
+export const unanimityNotice = ({ election: { seats, threshold } }, { winners }) =>
+  winners.length === threshold &&
+  threshold < seats &&
+  caution(
+    'care',
+    `With ${threshold} of ${seats} seats filled, every member must approve.`,
+    'Any one of them can block motions, or freeze the committee by resigning.',
+  );
+
+/** @type {(proposal: Fields) => Promise<unknown>} */
+export async function loadThresholdNotice(proposal) {
+  if (!isLive(proposal)) return null;
+  const { committee, threshold } = proposal.election;
+  const { items } = await get('committees', { elected: 1, limit: 100 });
+  const sitting = [...items].find(({ address }) => address === committee);
+  if (!sitting || sitting.threshold === threshold) return null;
+  return caution(
+    'care',
+    sure(null, `This election changes the threshold from ${sitting.threshold} to ${threshold}.`),
+    'Vote No unless you can back that many candidates whom you trust.',
+  );
+}
+
+/** @type {(proposal: Fields, count: Count) => unknown} */
 function countingRules(proposal, { winners }) {
   const { seats, threshold } = proposal.election;
   const mark = proposal.tally.yes === '0' ? '' : ', marked on each bar';
@@ -100,6 +125,7 @@ export function candidateList(proposal) {
     `Candidates: ${ranked.length}`,
     [
       count && tieNotice(proposal, count),
+      count && (isLive(proposal) || status === 'executed') && unanimityNotice(proposal, count),
       listed('stack support candidates', ranked, row.bind(null, proposal, count)),
     ],
     [

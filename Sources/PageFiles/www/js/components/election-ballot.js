@@ -11,7 +11,7 @@ import {
 import { countElection } from '../client/governance.js';
 import { me } from '../client/session.js';
 import { verdict } from '../client/tally.js';
-import { candidateNames, tieNotice } from './candidates.js';
+import { candidateNames, tieNotice, unanimityNotice } from './candidates.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
@@ -124,6 +124,7 @@ function preview({ proposal, weight }, answer, shares) {
         paragraph([bold(`${label}: `), candidateNames(proposal, addresses)]),
     ),
     tieNotice(proposal, after),
+    unanimityNotice(proposal, after),
     soft([
       'If voting ended with this vote, ',
       failing

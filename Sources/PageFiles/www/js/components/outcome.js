@@ -65,8 +65,10 @@ export function outcomeNotice({ state, hash, detail }) {
   return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
 }
 
-/** @type {(events: Fields[], next: [string, string]) => unknown} */
-function nextLink(events, next) {
+/** @type {(result: Fields, next: [string, string]) => unknown} */
+function nextLink({ events = [], createdCommittee }, next) {
+  // The user will fund this address, so it must not come from the node's events.
+  if (createdCommittee) return link(`committees/${createdCommittee}`, 'See the committee');
   for (const { type, account, proposal, motion, committee } of events) {
     if (type === 'motionOpened') return link(`motions/${motion}`, 'See the motion');
     if (type === 'committeeDissolved') return link('committees', 'See all committees');
@@ -85,11 +87,7 @@ export function receipt(result, deed) {
     ${link(`txs/${result.hash}`, 'Details')}</p>`;
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
-      ? note(
-          '',
-          'check',
-          html`<h2>${deed.done}</h2>${place}<p>${nextLink(result.events ?? [], deed.next)}</p>`,
-        )
+      ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${nextLink(result, deed.next)}</p>`)
       : note(
           'bad',
           'cross',

@@ -232,7 +232,7 @@ function motionNotice({ run, statuses }) {
   );
   const text = statuses.some(({ motionStatus }) => motionStatus === 'open')
     ? 'Nothing in a motion is paid until the committee approves and executes it.'
-    : 'The result is no longer stored. Check the committee’s history before you pay again.';
+    : 'The result cannot be verified. Check the committee’s history before you pay again.';
   return note('care', 'clock', [
     paragraphs([bold(isSingle ? 'Motion opened' : 'Motions opened'), text]),
     paragraph(links, 'row'),

@@ -42,10 +42,12 @@ const BALLOTS_PER_PAGE = 200;
 
 /** Other proposals never load these modules. */
 async function loadElection(proposal) {
-  const [{ candidateList }, { electionBallot }, { loadOwnProfile, nominationPanel }] =
+  const [{ candidateList, loadThresholdNotice }, { electionBallot },
+    { loadOwnProfile, nominationPanel }] =
     await Promise.all([import('../components/candidates.js'),
       import('../components/election-ballot.js'), import('../components/nomination.js')]);
   return { electionViews: { candidateList, electionBallot, nominationPanel },
+    thresholdNotice: await loadThresholdNotice(proposal),
     ownProfile: await loadOwnProfile(proposal) };
 }
 
@@ -450,7 +452,7 @@ export function view(page) {
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
     <div class="main">${top(data)}${archiveNotice(proposal)}
-      ${secondCallNotice(proposal)}${outflowWarning(proposal)}
+      ${secondCallNotice(proposal)}${outflowWarning(proposal)}${data.thresholdNotice}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${effect(data)}${data.upgrades?.map(upgradePreview)}
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}

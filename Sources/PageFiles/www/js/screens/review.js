@@ -1,6 +1,7 @@
 // The moment of signing: what will happen, what it costs, until when it can be changed and what can
 // not be undone, in this order, every time.
 
+import { createdCommittee } from '../client/address.js';
 import { upload } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
@@ -117,6 +118,7 @@ async function submit(page, texts, isRetry) {
   const bytes = await signed(planned);
   if (!payment) {
     const result = await send(bytes, onSilence);
+    result.createdCommittee = await createdCommittee(planned.transaction, chain.prefix);
     return await executeAtOnce(planned.motion, result) ?? result;
   }
   const attempt = await recordAttempt(payment, { ...planned, bytes }, earlier?.attempt);

@@ -1,6 +1,7 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
+import { createdCommittee } from '../client/address.js';
 import { learnKeys, rightsOf } from '../client/authority.js';
 import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
 import { atPrice, splitStorageCosts } from '../client/fees.js';
@@ -116,7 +117,8 @@ async function submit({ state, data }, bytes) {
   const { simulation } = Object.assign(data, await standing(state.transaction));
   if (simulation.code !== 'ok') throw pageProblem('dry_run', 'Not submitted: the dry run failed.');
   try {
-    state.result = await send(bytes);
+    state.result = { ...await send(bytes),
+      createdCommittee: await createdCommittee(state.transaction, chain.prefix) };
   } catch (problem) {
     // Another signer may have submitted a copy in the meantime.
     Object.assign(data, await standing(state.transaction));

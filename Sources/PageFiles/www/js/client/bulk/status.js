@@ -1,6 +1,7 @@
 // The status of a batch. It counts as unsigned only when the node rules out its earlier attempt.
 
 import { isExpired } from '../lanes.js';
+import { isProven } from '../light/seal.js';
 import { get } from '../node.js';
 import { outcomeOfFile } from '../outcome.js';
 import { chain } from '../session.js';
@@ -12,7 +13,7 @@ import { markPaid } from './journal.js';
 
 /**
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
- * A committee's batch counts as `paid` unless its motion is known to have been discarded.
+ * A committee's batch counts as `paid` unless its motion is proven to have been discarded.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
  * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null,
  *   motionStatus?: string}} BatchStatus
@@ -20,11 +21,14 @@ import { markPaid } from './journal.js';
 
 /** @type {(id: number) => Promise<BatchStatus>} */
 async function statusOfMotion(id) {
-  const { status } = await get(`motions/${id}`).catch((problem) => {
+  const { motionOf } = await import('../light/committees.js');
+  const motion = await motionOf(id).catch((problem) => {
     if (problem.status !== 404) throw problem;
     return { status: 'unknown' };
   });
+  const { status } = motion;
   const isDiscarded = ['rejected', 'withdrawn', 'expired', 'voided'].includes(status);
+  if (isDiscarded && !isProven(motion)) return { stage: 'paid', motionStatus: 'unverified' };
   return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: status };
 }
 
