@@ -136,5 +136,6 @@ export async function paymentsHash(all) {
   const payments = all
     .filter(({ type }) => ['transfer', 'payFromStream', 'mintToken'].includes(type))
     .map((each) => toHex(encoded(struct({ to: address, ...sum }), each))).sort();
-  return payments.length ? toHex(await digest('alt.payments.v1', fromHex(payments.join('')))) : null;
+  if (!payments.length) return null;
+  return toHex(await digest('alt.payments.v1', fromHex(payments.join(''))));
 }

@@ -55,6 +55,7 @@ function standing(proposal, count, { account, seated, votes, deposit }) {
 /** @type {(proposal: Fields, count: Count | null, candidate: Fields) => unknown} */
 function row(proposal, count, candidate) {
   const { account, votes, profile = {} } = candidate;
+  const statement = profileStatement(profile);
   const { yes } = proposal.tally;
   const support = count &&
     yes !== '0' && [
@@ -63,7 +64,7 @@ function row(proposal, count, candidate) {
     ];
   return html`<p class="threshold"><b>${accountTag(candidateIdentity(proposal, account))}</b>
     <span>${sure(proposal, standing(proposal, count, candidate))}</span></p>${support}
-    ${(profile.statement || profile.link) && html`<blockquote class="said">${profileStatement(profile)}</blockquote>`}`;
+    ${statement && html`<blockquote class="said">${statement}</blockquote>`}`;
 }
 
 /** @type {(proposal: Fields, count: Count) => unknown} */

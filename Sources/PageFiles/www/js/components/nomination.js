@@ -162,6 +162,6 @@ export function nominationPanel(page) {
   if (isFull(proposal) && areCandidatesLocked(proposal))
     return paragraph(`${taken} The list is final.`);
   return html`<h3>Stand for election</h3>
-    ${isFull(proposal) && small(`${taken} You would displace the candidate with the smallest deposit.`)}
+    ${isFull(proposal) && small(`${taken} You would displace the smallest deposit.`)}
     ${standForm(page)}`;
 }

@@ -122,7 +122,7 @@ const FIELDS = {
   symbol: ['Symbol', '2 to 12 letters or digits, starting with a letter.'],
   term: [
     'Term',
-    'For example, 12 months. Afterwards it cannot act until it is seated again. Empty means no limit.',
+    'For example, 12 months. The committee cannot act after its term. Leave empty for no limit.',
   ],
   time: ['Date'],
   tranches: ['Tranches, earliest first'],

@@ -22,7 +22,8 @@ import { sure } from './verification.js';
 export const phases = {
   voting: { name: 'Voting', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
-  draft: { name: 'Draft', filter: 'Draft or nominating', icon: 'ring', past: 'Submitted as a draft' },
+  draft: { name: 'Draft', filter: 'Draft or nominating', icon: 'ring',
+    past: 'Submitted as a draft' },
   deposit: { name: 'Deposit period', filter: 'Awaiting deposit or vote', icon: 'ring',
     past: 'Submitted', remark: 'Voting requires a full deposit.' },
   queued: { name: 'Queued', icon: 'clock', past: 'Passed' },

@@ -21,7 +21,7 @@ import { proven } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('./state.js').ProvenState} ProvenState */
-/** @typedef {(response: Fields, state: ProvenState, header: {time: number}) => Promise<void>} Check */
+/** @typedef {(item: Fields, state: ProvenState, header: Fields) => Promise<void>} Check */
 
 const motionStatus = choice('open', 'executed', 'rejected', 'withdrawn', 'expired', 'voided');
 
