@@ -113,7 +113,8 @@ final class CurlTransfer {
         configure(
             handle, for: request.url,
             [
-                (CURLOPT_CUSTOMREQUEST, request.httpMethod), (CURLOPT_USERAGENT, "althing"),
+                // The number is the newest protocol version whose records this client can verify.
+                (CURLOPT_USERAGENT, "althing/4"), (CURLOPT_CUSTOMREQUEST, request.httpMethod),
                 // Every encoding that libcurl can decode.
                 (CURLOPT_ACCEPT_ENCODING, ""),
             ])

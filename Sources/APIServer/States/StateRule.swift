@@ -42,7 +42,11 @@ struct StateRule: Sendable {
             // A CLI that does not know the version in force reads the earlier ones instead.
             _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
         }
-        var proof = hasProof ? ProofJSON(recorder.records(), state.block) : nil
+        let records = hasProof ? recorder.records() : []
+        // Release 0.3 crashes on a record that it cannot decode, but handles a missing proof.
+        let isUnreadable =
+            request.headers[.userAgent] == "althing" && records.contains(where: \.seatsCommittee)
+        var proof = hasProof && !isUnreadable ? ProofJSON(records, state.block) : nil
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
         switch answer {
@@ -53,6 +57,21 @@ struct StateRule: Sendable {
                 WithProof(answer: problem, proof: problem.status == 404 ? proof : nil),
                 status: problem.status)
         }
+    }
+}
+
+extension StateRecord {
+    /// Whether this is an election, or the content of an election or appointment.
+    fileprivate var seatsCommittee: Bool {
+        guard let value else { return false }
+        let id = ProposalID(endOf: key)
+        if key == StateKey.proposal(id).bytes {
+            return State.decode(value, as: Proposal.self).isElection
+        }
+        return key == StateKey.proposalContent(id).bytes
+            && State.decode(value, as: ProposalContent.self).decisions.contains {
+                $0.revision > .three
+            }
     }
 }
 
