@@ -25,7 +25,7 @@ class CommitteeTests(ProxyTestCase):
         nora = quiet("keys new nora --unencrypted --home nora")
         quiet(f"send {nora} 1alt --from erin")
         crew = create("crew", f"erin,frank,{nora}")
-        motion = quiet(f"send {address(900)} 50alt --memo Rent --as crew --from erin")
+        motion = quiet(f"send {address(63_100)} 50alt --memo Rent --as crew --from erin")
         self.assertEqual(quiet("committee queue crew --home nora"), motion)
         self.assertIn("never acted", run("committee show crew -q --home nora", code=3).stderr)
         self.assertIn(
@@ -54,7 +54,7 @@ class CommitteeTests(ProxyTestCase):
     @long
     def test_payroll_reopens_only_discarded_motions(self) -> None:
         create("payers", "erin,frank,grace")
-        rows = "".join(f"{address(1000 + n)},1\n" for n in range(70))
+        rows = "".join(f"{address(63_000 + n)},1\n" for n in range(70))
         Path("payers.csv").write_text("address,amount\n" + rows)
         pay = "send --csv payers.csv --memo May --as payers --from erin"
         first, second = quiet(pay).split()
@@ -95,21 +95,21 @@ class CommitteeTests(ProxyTestCase):
     @long
     def test_node_cannot_choose_the_contact_of_a_new_committee(self) -> None:
         def redirect(body: bytes) -> bytes:
-            return re.sub(rb'(?<="committee":")\w+', address(901).encode(), body)
+            return re.sub(rb'(?<="committee":")\w+', address(63_101).encode(), body)
 
         forger = self.serve(lambda request: relay(request, edit=redirect))
         created = run(
             "committee create guild --members erin --threshold 1 --from erin --node", forger
         )
-        self.assertIn(address(901), created.stdout)
+        self.assertIn(address(63_101), created.stdout)
         self.assertEqual(value("account show guild")["address"], quiet("committee show guild"))
 
     @long
     def test_review_of_payments_sums_the_balance_deposits(self) -> None:
         create("minters", "erin,frank")
-        quiet("token create scrip 1000 --from erin")
-        quiet("send minters 10scrip --from erin")
-        motion = quiet(f"send {address(902)} 1scrip --as minters --from erin")
+        scrip = quiet("token create scrip 1000 --from erin")
+        quiet(f"send minters 10{scrip} --from erin")
+        motion = quiet(f"send {address(63_102)} 1{scrip} --as minters --from erin")
         review = run(f"committee approve {motion} --from frank").stderr
         self.assertRegex(review, r"deposits +[\d.]+ ALT for new token balances")
 

@@ -60,7 +60,7 @@ class WalletTests(unittest.TestCase):
         self.assertEqual(event["fields"][0], {"label": "x", "type": "u64", "value": "8000000"})
         shown = run("tx", "show", sent["hash"], "-o", "table").stdout
         self.assertIn("x: 8000000, y: 2000000", shown)
-        self.assertIn("amount=8 GOLD-1", shown)
+        self.assertIn(f"amount=8 {gold.upper()}", shown)
         proposal = quiet("gov", "propose", "spend", pool, "5alt", *erin)
         self.assertIn("is a contract", run("gov", "show", proposal, "-o", "table").stdout)
 

@@ -14,7 +14,8 @@ extension GenesisCommand {
                 from its name. Members pay their own fees, so each needs a balance.
 
                 Example:
-                  althing genesis add-committee board --members alice,bob --threshold 2 --term 180d
+                  althing genesis add-committee board --members alice,bob --threshold 2 \\
+                    --term 180d
                 """)
 
         @Argument(help: "Up to 32 lowercase letters, digits or hyphens, starting with a letter.")
