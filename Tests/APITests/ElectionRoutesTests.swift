@@ -14,7 +14,7 @@ struct ElectionRoutesTests {
     private let id = ProposalID(1)
     private let path = "/v1/gov/proposals/1"
 
-    /// Alice, Bob and the only voter stand for two seats, in this order.
+    /// Alice, Bob and the validator stand for two seats, in this order.
     init() async throws {
         let parameters = chain.genesis.parameters
         let draft = ProposalDraft(
@@ -59,20 +59,27 @@ struct ElectionRoutesTests {
 
     @Test func `ballots name candidates, a tie is disclosed, and winners are seated`() async throws
     {
+        try await chain.run([
+            .staking(.delegate(validator: voter.address, amount: Amount(300_000_000)))
+        ])
         chain.makeBlock(afterSeconds: 60)
         try await withServer(chain) { client throws in
             let opened: ProposalJSON = try await client.get(path).decoded()
-            let cast = AllocationCast(
-                proposal: id, contentHash: opened.contentHash,
-                candidatesHash: try #require(opened.election?.candidatesHash),
-                shares: zip([voter, bob, alice], [4_000, 3_000, 3_000]).map {
-                    VoteShare($0.address, weight: $1)
-                })
-            try await chain.run([.committee(.castAllocation(cast))], from: voter)
+            let split = [
+                VoteShare(voter.address, weight: 7_000), VoteShare(bob.address, weight: 3_000),
+            ]
+            for (person, shares) in [
+                (voter, split), (alice, [VoteShare(alice.address, weight: 10_000)]),
+            ] {
+                let cast = AllocationCast(
+                    proposal: id, contentHash: opened.contentHash,
+                    candidatesHash: try #require(opened.election?.candidatesHash), shares: shares)
+                try await chain.run([.committee(.castAllocation(cast))], from: person)
+            }
             let counted: ProposalJSON = try await client.get(path).decoded()
             #expect(counted.election?.winners.map(\.text) == [voter.text, alice.text])
             #expect(counted.election?.tied.map(\.text) == [alice.text, bob.text])
-            #expect(counted.election?.mandate?.votes == Amount(700_000_000))
+            #expect(counted.election?.mandate?.votes == Amount(1_000_000_000))
             for ballots in [
                 "\(path)/votes", "\(path)/votes/\(voter.text)", "/v1/accounts/\(voter.text)/votes",
             ] {

@@ -44,7 +44,7 @@ struct KeyIndexTests {
         let (alice, laptop, phone) = (FakeChain.alice, Person(60), Person(61))
         for person in [alice, laptop, phone] {
             let keys = [person, FakeChain.bob].map { AccountKey.ed25519($0.key) }.sorted()
-            let signers = SignerSet(keys: keys.map { .init(key: $0) }, threshold: 2)
+            let signers = SignerSet(keys: keys.map { .init(key: $0) }, threshold: 1)
             try await chain.run([.account(.create(Custody(signers)))], from: FakeChain.bob)
         }
         try await withServer(chain) { client throws in

@@ -32,8 +32,8 @@ import Testing
         (["unjail"], "did you mean `althing validator unjail`?"),
         (
             ["create"],
-            "did you mean `althing account create` or `althing invite create` or "
-                + "`althing asset create` or "
+            "did you mean `althing account create` or `althing committee create` or "
+                + "`althing invite create` or `althing asset create` or "
                 + "`althing validator create` or `althing backup create` or "
                 + "`althing snapshot create` or `althing token create`?"
         ),
