@@ -40,11 +40,13 @@ extension PartitionScenarios {
         guard let next = timeline.proposals.first(where: { $0.at > rift.at && $0.view > view })
         else { return judge.fail("nothing was proposed after view \(view)") }
         // Both certificates are there: only by one of them does a node come into the next view.
+        // The next leader's own vote may still be in flight when it proposes.
+        let arrival = next.at + outcome.plan.latency * WorldPlan.nanosecondsPerMillisecond
         for node in outcome.honest {
             let left = timeline.entries.first { $0.node == node && $0.view > view }
             judge.require(
-                left.map { $0.at <= next.at } ?? false,
-                "node \(node) is in view \(view) when the next block is proposed")
+                left.map { $0.at < arrival } ?? false,
+                "node \(node) is in view \(view) when the next proposal arrives")
         }
         judge.require(
             next.view == view + 1 && (next.parentView == view) == rift.isReverse,
