@@ -57,7 +57,8 @@ struct KeyIndexTests {
             #expect(try await keys() == [alice.key.hex])
             rotateAlice(from: laptop, to: phone, sequence: 1)
             #expect(try await keys() == [alice.key.hex, laptop.key.hex])
-            chain.prune(below: chain.makeBlock().height.value)
+            chain.makeBlocks(70)
+            chain.prune(below: 60)
             #expect(try await keys() == [alice.key.hex])
         }
     }
