@@ -115,7 +115,9 @@ enum Received {
                 representative, group, slot: UInt16(ReceivedSlots.countOfEach), Height(.max))
         ).bytes
         // Pools come first: anyone can add dust lots, which must not use up `slotsMax`.
-        var spans = [(lower: firstPool, upper: range.upper), (lower: range.lower, upper: firstPool)]
+        var spans = [
+            (lower: firstPool, upper: range.upper), (lower: range.lower, upper: firstPool),
+        ]
         var left = slotsMax
         while left > 0, let span = spans.first {
             guard let entry = state.firstEntry(from: span.lower, to: span.upper) else {
