@@ -25,7 +25,9 @@ import Testing
     /// The highest work per charged unit among a route's requests, in percent.
     private static func ratio(of route: RouteDescription, _ api: InProcessAPI) throws -> Int {
         let book = AddressBook(api.history.chain)
-        return try (0..<UInt64(24)).map { seed in
+        // Few accounts have a long statement, so finding one takes more requests.
+        let count: UInt64 = route.path == Routes.statement.description.path ? 96 : 24
+        return try (0..<count).map { seed in
             let call = CallGenerator(api.history, book, seed: seed, isHostile: false).call(
                 to: route)
             let (work, charge) = (databaseWork, api.gate.throttle.meteredNanoseconds)

@@ -1,3 +1,4 @@
+import CRocksDB
 import Chain
 import Codec
 import Consensus
@@ -6,10 +7,10 @@ import Cryptography
 import Foundation
 import Ledger
 import StateTree
-import Storage
 
 @testable import Host
 @testable import LedgerFixtures
+@testable import Storage
 
 /// A random history under mainnet rules, committed to RocksDB as a node commits it.
 struct StoredHistory: Sendable {
@@ -34,10 +35,23 @@ struct StoredHistory: Sendable {
         chain = history.chain
 
         let path = NSTemporaryDirectory() + "/althing-history-\(UUID())"
-        // The rows fit in memory, so nothing has to stay on disk.
+        // The database keeps its files open, so they need no names.
         defer { try? FileManager.default.removeItem(atPath: path) }
-        blocks = BlockStore(NodeTables(database: try Database(path: path), retention: 100_000))
+        let database = try Database(path: path)
+        blocks = BlockStore(NodeTables(database: database, retention: 100_000))
         state = try Self.commit(chain, to: blocks)
+        // A memtable that is left unflushed makes RocksDB count every read twice.
+        while Column.allCases.contains(where: { Self.isFlushing($0, of: database) }) {
+            usleep(10_000)
+        }
+    }
+
+    private static func isFlushing(_ column: Column, of database: Database) -> Bool {
+        var count: UInt64 = 0
+        _ = unsafe rocksdb_property_int_cf(
+            database.handle, database.columnHandle(column), "rocksdb.num-immutable-mem-table",
+            &count)
+        return count > 0
     }
 
     private static var poolCreation: [Action] {
