@@ -241,6 +241,7 @@ class Tour:
                 f"do/deposit?id={UNFUNDED}": "Voting opens",
                 f"do/cancel?id={DRAFT}": "Withdraw your proposal",
                 f"do/rank?id={ELECTION}&ranks=1,2,3": "Confirm your ranking",
+                f"do/elect?id={SPEND}&shares=<nora>-10000": "is not an election",
                 f"do/vote?id={SPEND}&answer=yes": "Vote Yes",
                 "do": "Cannot load this page",
             }
