@@ -57,7 +57,7 @@ extension Handlers {
             next: next?.text(prefix: node.chain.addressPrefix))
     }
 
-    /// Active memberships come first, so that strangers who list an account cannot bury them.
+    /// Active memberships come first, so that third parties cannot bury them with new ones.
     private func memberships(
         of account: Address, after: Address?, limit: Int, over state: some StateReader
     ) -> [CommitteeView] {
