@@ -118,7 +118,7 @@ struct NameIndex: Sendable {
 /// The names in the state that was searched last, so that all searches of one block share them.
 final class NameIndexCache: Sendable {
     private struct Known {
-        var root: TreeRoot?
+        var root: Digest?
         var index: NameIndex?
         var titles: [ProposalID: String] = [:]
     }

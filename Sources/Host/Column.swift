@@ -2,14 +2,12 @@
 ///
 /// Numbers in keys are big-endian, so that byte order is their order.
 public enum Column: Int, CaseIterable, Sendable {
-    /// Tree nodes by node key: version, nibble count, nibbles.
-    case nodes
-    /// By version: which nodes and old values that version made unneeded (`StaleList`).
-    case stale
-    /// The latest value of each state key.
-    case flat
-    /// What a state key held before versions changed it: key length u16, key, the last version.
-    case history
+    /// The latest value of each state key, except account records.
+    case values
+    /// Account records, by address first (`AccountRecordKey`).
+    case accounts
+    /// What recent blocks replaced (`Changeset`).
+    case changes
     /// Headers and bodies by block hash.
     case blocks
     /// Finalizations by height; other certificates by instance, view and kind.
@@ -22,6 +20,8 @@ public enum Column: Int, CaseIterable, Sendable {
     case index
     /// What the database says about itself (`MetaKey`).
     case meta
+    /// The state's tree, pruning lists, values and history before data format 5.
+    case nodes, stale, flat, history
 }
 
 /// What the database says about itself.

@@ -37,7 +37,7 @@ extension BlockStore {
             (parent, height) = (hash, height.advanced(by: 1))
         }
         if let state = tables.state(), state.height > genesis.height,
-            header(at: state.height)?.stateRoot != state.root.hash
+            header(at: state.height)?.stateRoot != state.root
         {
             throw .otherState(state.height)
         }

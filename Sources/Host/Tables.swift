@@ -19,6 +19,10 @@ public protocol Tables {
     func write(_ writes: [RowWrite])
     /// Goes on through the states of the next heights, in one write with these rows.
     func commit(_ versions: [StateChanges], with writes: [RowWrite])
+    /// Stores part of a first state, which `commit` completes.
+    ///
+    /// - Returns: the hashes of all parts so far.
+    func stage(_ chunk: StateChunk) -> HashTrie
     func sync()
 
     /// The newest state; nil before the genesis is committed.
@@ -65,21 +69,6 @@ extension Tables {
 /// The state after the block of one height, while later ones are committed.
 public protocol CommittedState: StateReader, Sendable {
     var height: Height { get }
-
-    /// The entries with lower <= key < upper, at most `limit`.
-    func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry]
-}
-
-extension CommittedState {
-    public func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry] {
-        var entries: [StateEntry] = []
-        while entries.count < limit,
-            let entry = firstEntry(from: entries.last.map { $0.key + [0] } ?? lower, to: upper)
-        {
-            entries.append(entry)
-        }
-        return entries
-    }
 }
 
 public struct Row: Hashable, Sendable {
@@ -101,6 +90,6 @@ public enum RowWrite: Hashable, Sendable {
     /// Many rows, which are written soonest in the order of their keys.
     case putAll(Column, RowList)
     case delete(Column, [UInt8])
-    /// The rows with lower <= key < upper; not in `flat`, `history` or `index`.
+    /// The rows with lower <= key < upper; not in `values` or `index`.
     case deleteAll(Column, from: [UInt8], to: [UInt8])
 }

@@ -327,10 +327,9 @@ struct BlockRun {
                 invariant: "the set of epoch \(context.epoch) + 1 is known", transaction: nil)
         }
         let base = state.base
-        // While a chain follows the first rules, its operators can go back to release 0.1.
         let changes = StateTree.apply(
             list: state.takeWriteList(), version: context.height.value, over: base,
-            mayPatch: rules.revision >= .two, earlier: earlier)
+            earlier: earlier)
         return BlockExecution(
             outcome: ExecutionOutcome(
                 stateRoot: changes.root,

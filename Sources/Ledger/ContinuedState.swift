@@ -52,7 +52,7 @@ extension Ledger {
         _ genesis: Genesis, after header: Header, over reader: some StateReader
     ) throws(ContinuationProblem) -> StateChanges {
         guard let continuation = genesis.continuation, continuation.follows(header),
-            reader.root.hash == header.stateRoot, let validators = try? genesis.validatorSet()
+            reader.root == header.stateRoot, let validators = try? genesis.validatorSet()
         else { throw ContinuationProblem(path: "continues") }
         guard hasFrame(reader, after: header), hasRoomForEpochs(reader) else {
             throw ContinuationProblem(path: "continues.stateRoot")

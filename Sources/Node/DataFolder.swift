@@ -1,6 +1,5 @@
 import Chain
 import Cryptography
-import Glibc
 import Host
 import Ledger
 import Storage
@@ -23,7 +22,7 @@ enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
         _ home: HomeFolder, _ settings: DiskSettings = DiskSettings(), genesis: Genesis,
-        _ software: SoftwareVersions = SoftwareVersions()
+        _ software: SoftwareVersions = SoftwareVersions(), progress: ProgressReport = .silent
     ) throws(NodeError) -> OpenedData {
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
@@ -43,8 +42,8 @@ enum DataFolder {
         do throws(StorageError) {
             try checkSpace(at: home.data)
             try home.takeFetchedSnapshot(of: genesis, settings)
-            database = try Database(
-                path: home.database, createIfMissing: genesis.continuation == nil)
+            database = try Migration.open(
+                home.database, createIfMissing: genesis.continuation == nil, progress: progress)
         } catch .missing where genesis.continuation != nil {
             throw .noState
         } catch {
@@ -62,6 +61,7 @@ enum DataFolder {
             blocks.tables.commit(Ledger.genesis(genesis).changes, with: writes)
             blocks.tables.sync()
         }
+        try loadTree(of: blocks, in: home, progress)
         do {
             try blocks.executeAbove(genesis, software: software)
         } catch {
@@ -75,6 +75,18 @@ enum DataFolder {
         AccountIndex(blocks).begin(at: chain.head.height)
         Journal(blocks).begin(at: chain.head, over: chain.state)
         return OpenedData(lock: lock, blocks: blocks, chain: chain)
+    }
+
+    /// The tree files are trusted only if they give the state root of the block's header.
+    private static func loadTree(
+        of blocks: BlockStore<NodeTables>, in home: HomeFolder, _ progress: ProgressReport
+    ) throws(NodeError) {
+        guard let state = blocks.tables.state() else { return }
+        if let header = blocks.header(at: state.height), header.stateRoot != state.root {
+            throw .inconsistentData(
+                path: home.database, detail: BlockFault.otherState(state.height).text)
+        }
+        do { try state.loadTree(progress) } catch { throw .storage(error) }
     }
 
     private static func openChain(
@@ -92,20 +104,12 @@ enum DataFolder {
         }
     }
 
-    /// Of the disk that has a path; nil where the system does not say it.
-    static func diskBytes(at path: String) -> (free: UInt64, size: UInt64)? {
-        var facts = statvfs()
-        guard statvfs(path, &facts) == 0 else { return nil }
-        let unit = UInt64(facts.f_frsize)
-        return (UInt64(facts.f_bavail) * unit, UInt64(facts.f_blocks) * unit)
-    }
-
     /// A snapshot is not worth the room that the database needs to go on.
     ///
     /// - Parameter bytes: what is about to be written, if that is much.
     static func checkRoom(at path: String, for bytes: UInt64 = 0) throws(StorageError) {
         let needed = 2 * AccessParts.diskBytesMin + bytes
-        guard let free = diskBytes(at: path)?.free, free < needed else { return }
+        guard let free = FileSystem.diskBytes(at: path)?.free, free < needed else { return }
         throw .io(
             path: path,
             detail: "the disk is full: \(free >> 20) MiB free, but a snapshot needs "
@@ -118,7 +122,7 @@ enum DataFolder {
 
     /// Without room RocksDB ends the process in the middle of opening.
     private static func checkSpace(at path: String) throws(StorageError) {
-        guard let free = diskBytes(at: path)?.free else { return }
+        guard let free = FileSystem.diskBytes(at: path)?.free else { return }
         guard free >= startBytesMin else {
             throw .io(
                 path: path,

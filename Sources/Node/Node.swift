@@ -65,7 +65,9 @@ public final class Node: Service {
         let files = OpenFiles.raiseLimit()
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
-        let data = try DataFolder.open(home, configuration.disk, genesis: genesis, software)
+        let data = try DataFolder.open(
+            home, configuration.disk, genesis: genesis, software,
+            progress: ProgressReport { logger.notice("\($0)") })
         var signer: VoteSigner<SystemFiles>?
         signerLock = try OpenedSigning.lock(mode, in: home)
         let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
@@ -294,7 +296,7 @@ public final class Node: Service {
             // A port that is taken says nothing of what this node does at its height.
             if !(failure is NodeFailure) { starts.end() }
             if let failure { throw failure }
-            if Task.isShuttingDownGracefully { parts.blocks.tables.database.emptyLog() }
+            if Task.isShuttingDownGracefully { parts.blocks.tables.states.flush() }
         }
     }
 

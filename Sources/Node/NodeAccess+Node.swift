@@ -95,7 +95,7 @@ struct AccessParts: Sendable {
     }
 
     private var isDiskLow: Bool {
-        DataFolder.diskBytes(at: dataPath).map { $0.free < AccessParts.diskBytesMin } ?? false
+        FileSystem.diskBytes(at: dataPath).map { $0.free < AccessParts.diskBytesMin } ?? false
     }
 
     /// Why the node takes part in nothing, if so.

@@ -1,6 +1,7 @@
 import APIServer
 import Chain
 import Glibc
+import Host
 import Networking
 import Storage
 
@@ -9,8 +10,9 @@ import Storage
 /// A database that cannot open a file ends the process. So what it and the peers need is kept free,
 /// and clients of the API share the rest.
 struct OpenFiles: Hashable, Sendable {
-    /// Besides its open tables, RocksDB needs its logs and the files that it compacts.
-    private static let databaseExtra = 64
+    /// Besides its open tables, RocksDB needs its logs and the files that it compacts. The tree
+    /// of a large state has a file per shard, and recent versions keep a few replaced ones.
+    private static let databaseExtra = 64 + TreeStore.shardCount + 32
     /// Logs, locks and what the event loops wait on.
     private static let ownMax = 64
     /// More than all need together: some systems allow a billion, and some libraries count to the

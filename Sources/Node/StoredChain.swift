@@ -56,6 +56,9 @@ struct StoredChain: Sendable {
         guard height <= last, let proof = blocks.proof(of: height) else {
             throw .notFinal(newest: last)
         }
+        if let state = blocks.tables.states.recentState(at: height) {
+            return FinalState(state, after: proof)
+        }
         do throws(StateStoreError) {
             return FinalState(try snapshot.past(height), after: proof)
         } catch {

@@ -1,11 +1,12 @@
 import Codec
+import Cryptography
 
 /// A state in memory, for tests, the simulator and the making of a genesis.
 public struct MemoryState: StateReader, Sendable {
     private var values: [BytesKey: [UInt8]] = [:]
     private var order = KeyOrder<[UInt8]>()
-    private var nodes: [NodeKey: [UInt8]] = [:]
-    public private(set) var root = TreeRoot.empty
+    private var leaves = MemoryLeaves()
+    private var hashes = HashTrie.empty
     /// The version of the last changes that were applied.
     public private(set) var version: UInt64?
 
@@ -25,14 +26,11 @@ public struct MemoryState: StateReader, Sendable {
         return StateEntry(key: key, value: value)
     }
 
-    public func node(_ key: NodeKey) -> [UInt8]? {
-        nodes[key]
-    }
+    public var root: Digest { hashes.hash.digest }
 
-    /// How many tree nodes are stored.
-    public var nodeCount: Int { nodes.count }
+    public var tree: StateTree { StateTree(hashes: hashes, leaves: leaves) }
 
-    /// Takes over what a block changed and drops the nodes that it no longer uses.
+    /// Takes over what a block changed.
     ///
     /// - Precondition: the changes were made over this state.
     public mutating func apply(_ changes: StateChanges) {
@@ -47,14 +45,8 @@ public struct MemoryState: StateReader, Sendable {
             }
             if values.updateValue(value, forKey: key) == nil { order.insert(write.key) }
         }
-        for key in changes.stale {
-            let old = nodes.removeValue(forKey: key)
-            precondition(old != nil, "a stale node was stored: \(key)")
-        }
-        for node in changes.nodes {
-            nodes[node.key] = node.bytes
-        }
-        root = changes.tree
+        leaves.apply(changes.leaves)
+        hashes = changes.hashes
         version = changes.version
     }
 

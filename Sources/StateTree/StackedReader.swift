@@ -1,4 +1,5 @@
 import Codec
+import Cryptography
 
 /// The state after blocks that are not final: a reader and the changes of the blocks above it.
 public struct StackedReader<Base: StateReader>: StateReader {
@@ -15,7 +16,9 @@ public struct StackedReader<Base: StateReader>: StateReader {
         self.changes = changes
     }
 
-    public var root: TreeRoot { changes.last?.tree ?? base.root }
+    public var root: Digest { changes.last?.root ?? base.root }
+
+    public var tree: StateTree { changes.reduce(into: base.tree) { $0.stack($1) } }
 
     public func value(for key: [UInt8]) -> [UInt8]? {
         let (hashed, kind) = (BytesKey(key), WriteList.kindBit(of: key))
@@ -25,24 +28,6 @@ public struct StackedReader<Base: StateReader>: StateReader {
             return changes[index].writeList.value(at: place)
         }
         return base.value(for: key)
-    }
-
-    public func node(_ key: NodeKey) -> [UInt8]? {
-        guard let layer = layer(of: key) else { return base.node(key) }
-        return changes[layer].nodeList.node(at: key.path)
-    }
-
-    public func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?] {
-        var below = base.nodesWithHashes(keys.filter { layer(of: $0) == nil }).makeIterator()
-        return keys.map { key in
-            guard let layer = layer(of: key) else { return below.next() ?? nil }
-            return changes[layer].nodeList.nodeWithHashes(at: key.path)
-        }
-    }
-
-    private func layer(of key: NodeKey) -> Int? {
-        let layer = firstIndex(of: changes.count) { changes[$0].version >= key.version }
-        return layer < changes.count && changes[layer].version == key.version ? layer : nil
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {

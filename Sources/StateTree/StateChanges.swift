@@ -5,31 +5,35 @@ import Cryptography
 public struct StateChanges: Sendable {
     /// All that the changes of a version follow from.
     struct Origin: Equatable {
-        let tree: TreeRoot
+        let root: Digest
         /// With those that change nothing.
         let writes: WriteList
-        let mayPatch: Bool
     }
 
     /// The version that was made: the block's height.
     public let version: UInt64
     /// Values that differ from before; a nil value was there and is removed.
     public let writeList: WriteList
-    /// New tree nodes, all of this version, in the order of their keys' bytes.
-    public let nodeList: NodeList
-    /// Nodes of older versions that this version no longer uses.
-    public let stale: [NodeKey]
-    /// The tree after the changes.
-    public let tree: TreeRoot
+    /// In the order of `writeList`.
+    public let keyHashes: [Digest]
+    /// The same changes as hashes, sorted by key hash.
+    public let leaves: [TreeLeaf]
+    /// The tree's hashes after the changes.
+    public let hashes: HashTrie
     /// Nil for a tree that was built from its leaves.
     var origin: Origin?
 
     /// The state root after the changes.
-    public var root: Digest { tree.hash }
+    public var root: Digest { hashes.hash.digest }
 
     /// - Complexity: O(writes).
     public var writes: [StateWrite] { writeList.all }
+}
 
-    /// - Complexity: O(nodes).
-    public var nodes: [StoredNode] { (0..<nodeList.count).map { nodeList[$0] } }
+extension StateChanges {
+    /// The first commit of a state whose values and leaves are already stored.
+    public init(version: UInt64, staged hashes: HashTrie) {
+        self.init(
+            version: version, writeList: WriteList([]), keyHashes: [], leaves: [], hashes: hashes)
+    }
 }

@@ -9,22 +9,22 @@ import Mutants
 public struct StateChunk: Sendable {
     /// In the order of their key hashes.
     public let entries: [StateEntry]
-    let leaves: [TreeLeaf]
+    public let leaves: [TreeLeaf]
 
     /// Nil unless the state with `root` has exactly these entries under the prefix.
     ///
     /// - Parameters:
     ///   - bytes: entries as `StateEntry.append(to:)` writes them.
-    ///   - proof: as `StateTree.prove(_:in:)` gives it for the prefix.
+    ///   - proof: the sibling hashes on the path to the prefix, the highest first.
     public init?(bytes: [UInt8], proof: [UInt8], at prefix: KeyPrefix, under root: Digest) {
         guard proof.count == 32 * prefix.bits, let entries = try? StateEntry.all(in: bytes) else {
             return nil
         }
-        let leaves = entries.map { HashedEntry($0).leaf }
+        let leaves = entries.map { TreeLeaf(hashing: $0.key, $0.value) }
         guard leaves.allSatisfy({ prefix.contains($0.key) }),
             zip(leaves, leaves.dropFirst()).allSatisfy({ $0.key < $1.key })
         else { return nil }
-        var hash = StateTree.subtree(leaves, leaves.indices, depth: prefix.bits).hash
+        var hash = SubtreeHash(leaves, leaves.indices, depth: prefix.bits).digest
         for depth in (0..<prefix.bits).reversed() {
             let sibling = Digest(Array(proof[32 * depth..<32 * depth + 32]))
             hash =
@@ -54,16 +54,5 @@ extension StateEntry {
             entries.append(StateEntry(key: key, value: value))
         }
         return entries
-    }
-}
-
-extension StateTree {
-    /// The hashes beside the way from the root to a prefix, the highest first.
-    ///
-    /// - Precondition: two entries or more share all of the prefix but its last bit.
-    public static func prove(_ prefix: KeyPrefix, in reader: some TreeReader) -> [UInt8] {
-        let siblings = prove(keyHash: prefix.firstHash, in: reader).siblings
-        precondition(siblings.count >= prefix.bits, "a node stands above the prefix")
-        return siblings.prefix(prefix.bits).flatMap(\.bytes)
     }
 }

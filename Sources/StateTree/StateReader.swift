@@ -24,38 +24,19 @@ public struct StateWrite: Hashable, Sendable {
     }
 }
 
-/// Where the tree of a state begins.
-public struct TreeRoot: Hashable, Sendable {
-    /// The root hash, a function of the keys and values only.
-    public let hash: Digest
-    /// The version that wrote the root node; nil for the empty tree.
-    public let nodeVersion: UInt64?
-
-    public init(hash: Digest, nodeVersion: UInt64?) {
-        self.hash = hash
-        self.nodeVersion = nodeVersion
-    }
-
-    public static let empty = TreeRoot(hash: .zero, nodeVersion: nil)
-}
-
-/// The tree at one version: what a proof is made from.
+/// The state at one version: what a block is executed over.
 ///
 /// A reader does not change under its user. A failed disk is no error here, because it ends the
 /// process.
-public protocol TreeReader {
-    /// The bytes of a stored tree node.
-    func node(_ key: NodeKey) -> [UInt8]?
+public protocol StateReader {
+    var root: Digest { get }
 
-    /// Several nodes for an update. A reader that still has a node as its `NodeList` had it returns
-    /// it with what follows it there, which the update then need not read and compute again.
-    func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?]
+    /// The default builds it from all entries, so readers that execute blocks supply their own.
+    var tree: StateTree { get }
 
-    var root: TreeRoot { get }
-}
+    /// A tree that may be efficient only for the proof of one key.
+    func tree(proving keyHash: Digest) -> StateTree
 
-/// The state at one version: what a block is executed over.
-public protocol StateReader: TreeReader {
     func value(for key: [UInt8]) -> [UInt8]?
 
     /// The first entry with lower <= key < upper in byte order.
@@ -63,9 +44,31 @@ public protocol StateReader: TreeReader {
 
     /// The first `limit` such entries. A database reads them with one seek.
     func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry]
+
+    /// Every entry once, a page at a time, in whichever order is fastest.
+    func pages() -> AnyIterator<[StateEntry]>
 }
 
 extension StateReader {
+    public var tree: StateTree { StateTree(allLeaves()) }
+
+    public func tree(proving keyHash: Digest) -> StateTree { tree }
+
+    /// Derived from the values alone, unsorted.
+    public func allLeaves() -> [TreeLeaf] {
+        pages().flatMap { $0.map { TreeLeaf(hashing: $0.key, $0.value) } }
+    }
+
+    public func pages() -> AnyIterator<[StateEntry]> {
+        var lower: [UInt8] = []
+        return AnyIterator {
+            let page = entries(from: lower, to: StateLimits.keysEnd, limit: StateLimits.pageEntries)
+            guard let last = page.last else { return nil }
+            lower = successor(of: last.key)
+            return page
+        }
+    }
+
     public func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry] {
         var (entries, lower) = ([StateEntry](), lower)
         while entries.count < limit, let entry = firstEntry(from: lower, to: upper) {
@@ -76,19 +79,14 @@ extension StateReader {
     }
 }
 
-extension TreeReader {
-    public func nodesWithHashes(_ keys: [NodeKey]) -> [[UInt8]?] { keys.map(node) }
-
-    public var rootKey: NodeKey? {
-        root.nodeVersion.map { NodeKey(version: $0, path: .empty) }
-    }
-}
-
 /// Sizes that the state accepts.
 public enum StateLimits {
     /// Bytes of a key, the module included (u16 and at most 256 bytes).
     public static let keyBytesMax = 2 + 256
     public static let valueBytesMax = 64 * 1024
+    /// Above every key.
+    public static let keysEnd = [UInt8](repeating: .max, count: keyBytesMax + 1)
+    public static let pageEntries = 2_048
 }
 
 /// Whether `a` comes before `b` in byte order, a prefix first.

@@ -18,8 +18,6 @@ struct ChangeRun {
     let steps: [Step]
     /// The last write of each key, in the order of the keys.
     let newest: [StateWrite]
-    /// The numbers of their steps.
-    let newestSteps: [Int]
 
     /// - Precondition: there is at least one version, and each follows the one before it.
     init(_ versions: [StateChanges]) {
@@ -34,13 +32,11 @@ struct ChangeRun {
         guard versions.count > 1 else {
             newest = last.writes
             steps = newest.indices.map { Step(layer: 0, index: $0, earlier: nil) }
-            newestSteps = Array(newest.indices)
             return
         }
         let (steps, keys, ends) = Self.link(versions)
         let order = keys.indices.sorted { BytesKey.precedes(keys[$0], keys[$1]) }
         self.steps = steps
-        newestSteps = order.map { ends[$0] }
         newest = order.map { number in
             let step = steps[ends[number]]
             return StateWrite(
@@ -75,9 +71,28 @@ struct ChangeRun {
         return (steps, keys, ends)
     }
 
-    func version(of step: Step) -> UInt64 { last.version - UInt64(versions.count - 1 - step.layer) }
+    /// What each version replaced.
+    ///
+    /// - Parameter before: what a key held before the run.
+    func changesets(before: ([UInt8]) -> [UInt8]?) -> [Changeset] {
+        var changesets = versions.map { Changeset(version: $0.version) }
+        for step in steps {
+            let write =
+                versions.count == 1
+                ? newest[step.index] : versions[step.layer].writeList[step.index]
+            let old =
+                if let earlier = step.earlier { value(of: steps[earlier]) } else {
+                    before(write.key)
+                }
+            changesets[step.layer].entries.append(
+                Changeset.Entry(
+                    key: write.key, keyHash: versions[step.layer].keyHashes[step.index], old: old,
+                    isRemoval: write.value == nil))
+        }
+        return changesets
+    }
 
-    func value(of step: Step) -> [UInt8]? {
+    private func value(of step: Step) -> [UInt8]? {
         versions[step.layer].writeList.value(at: step.index)
     }
 }

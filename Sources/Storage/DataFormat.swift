@@ -1,37 +1,15 @@
-import Chain
-import Codec
-
-/// What a release must understand to open a database: row layouts and protocol versions, in the
-/// order of their introduction. Each format includes the earlier ones.
-///
-/// A database records the lowest format that its contents allow, so that an operator can return to
-/// the previous release during a rolling upgrade.
-enum DataFormat: UInt32, Comparable {
+/// What a release must understand to open a database. `Migration` converts all earlier formats to
+/// the newest.
+enum DataFormat: UInt32 {
     case initial = 1
-    /// A history row can hold several changes. Only this format is temporary.
+    /// A history row can hold several changes.
     case sharedHistory = 2
     /// A tree node can be a patch.
     case treePatches = 3
     /// The state, blocks and receipts can follow protocol version 4.
     case protocolFour = 4
+    /// Account records lie together, history is stored as changesets, and the tree is in files.
+    case changesets = 5
 
-    static let newest = DataFormat.protocolFour
-
-    /// The format that the protocol versions of a state require.
-    ///
-    /// An upgrade writes the active version one block before the history. The history still counts,
-    /// because a development chain can activate a version that names no rules.
-    static func required(byState value: (_ key: [UInt8]) -> [UInt8]?) -> DataFormat {
-        let active = value(StateKey.upgrades(.version).bytes)
-            .flatMap { try? ProtocolVersion(decoding: $0) }
-        let history = value(StateKey.revisions.bytes).flatMap { try? RevisionHistory(decoding: $0) }
-        let revisions = [active?.hash, history?.changes.last?.version]
-            .compactMap { $0.flatMap(Revision.init(version:)) }
-        switch revisions.max() ?? .one {
-        case .one, .two, .three: return .initial
-        case .four: return .protocolFour
-        }
-    }
-
-    static func < (a: DataFormat, b: DataFormat) -> Bool { a.rawValue < b.rawValue }
+    static let newest = DataFormat.changesets
 }

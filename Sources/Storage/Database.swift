@@ -16,6 +16,8 @@ import Metering
 public final class Database: @unchecked Sendable {
     /// The highest `DataFormat` that this release reads.
     public static let format = DataFormat.newest.rawValue
+    /// The subdirectory of the tree files.
+    public static let treeDirectory = "tree"
     /// What is read again and again of a state with some million rows: the parts of its filters and
     /// indexes, and the blocks of busy accounts. Twice as much saved few reads in trials.
     static let cacheBytes = 32 << 20
@@ -33,8 +35,13 @@ public final class Database: @unchecked Sendable {
     public let path: String
     let failure: StorageFailureHandler
     let handle: OpaquePointer
-    /// RocksDB's own column, which stays empty, then ours.
-    private let columns: [OpaquePointer]
+    /// Whether the state has a format before 5. Its values can be read, but commits and history
+    /// need a `Migration`.
+    public private(set) var isLegacy = false
+    /// RocksDB's own column, which stays empty.
+    private let unused: OpaquePointer
+    /// By `Column`; nil for one that the format lacks. Only the initializer changes them.
+    private var handles: [OpaquePointer?]
     private let cache: OpaquePointer
     private let readOptions: ReadOptions
     private let bufferedWrite: OpaquePointer
@@ -51,9 +58,7 @@ public final class Database: @unchecked Sendable {
         self.failure = failure
         let cache = unsafe DatabaseOptions.cache()
         do {
-            let opened = unsafe try Self.open(path, cache, exists: exists)
-            unsafe handle = opened.0
-            unsafe columns = opened.1
+            unsafe (handle, unused, handles) = try Self.open(path, cache, exists: exists)
         } catch {
             unsafe rocksdb_cache_destroy(cache)
             throw error
@@ -66,12 +71,21 @@ public final class Database: @unchecked Sendable {
         unsafe rocksdb_writeoptions_set_sync(syncedWrite, 1)
         // RocksDB syncs what is in its directory, and not the directory's own name.
         try FileSystem.syncDirectory(FileSystem.parent(of: path))
-        try checkFormat()
+        isLegacy = try checkFormat() < DataFormat.changesets.rawValue
+        try keep(Column.all(isLegacy: isLegacy))
+    }
+
+    /// Opens a legacy database, and adds the empty columns of the newest format.
+    convenience init(migrating path: String, _ failure: StorageFailureHandler) throws(StorageError)
+    {
+        try self.init(path: path, createIfMissing: false, failure: failure)
+        try keep(Column.allCases)
+        isLegacy = false
     }
 
     deinit {
         // Safe because batches, snapshots and iterators hold the object, so none is left.
-        for column in unsafe columns {
+        for column in unsafe [unused] + handles.compactMap({ unsafe $0 }) {
             unsafe rocksdb_column_family_handle_destroy(column)
         }
         unsafe rocksdb_close(handle)
@@ -80,63 +94,29 @@ public final class Database: @unchecked Sendable {
         unsafe rocksdb_cache_destroy(cache)
     }
 
-    /// RocksDB would begin anew without `CURRENT`, and delete the tables that it does not know.
-    private static func checkNew(_ path: String) throws(StorageError) {
-        guard FileSystem.exists(path) else { return }
-        let names = try FileSystem.list(path)
-        if let name = names.first(where: { $0.hasSuffix(".sst") || $0.hasSuffix(".log") }) {
-            throw .corrupt(path: path, detail: "CURRENT is missing beside \(name)")
-        }
-    }
-
-    private static func open(
-        _ path: String, _ cache: OpaquePointer, exists: Bool
-    ) throws(StorageError) -> (OpaquePointer, [OpaquePointer]) {
-        let names = ["default"] + Column.allCases.map(\.name)
-        let options = unsafe DatabaseOptions.general()
-        let columnOptions =
-            unsafe [DatabaseOptions.column(.meta, cache)]
-            + Column.allCases.map { unsafe DatabaseOptions.column($0, cache) }
-        // Safe because RocksDB copies the options.
-        defer {
-            unsafe rocksdb_options_destroy(options)
-            for option in unsafe columnOptions {
-                unsafe rocksdb_options_destroy(option)
+    /// Creates and drops columns, so that exactly these exist.
+    private func keep(_ wanted: [Column]) throws(StorageError) {
+        for column in Column.allCases where wanted.contains(column) != columns.contains(column) {
+            var message: UnsafeMutablePointer<CChar>?
+            // Safe because nobody else has the object yet, and RocksDB copies the options.
+            if let dropped = unsafe handles[column.rawValue].take() {
+                unsafe rocksdb_drop_column_family(handle, dropped, &message)
+                unsafe rocksdb_column_family_handle_destroy(dropped)
+            } else {
+                let options = unsafe DatabaseOptions.column(column, cache)
+                defer { unsafe rocksdb_options_destroy(options) }
+                let new = unsafe rocksdb_create_column_family(
+                    handle, options, column.name, &message)
+                if unsafe message == nil { unsafe handles[column.rawValue] = new }
             }
+            if let text = unsafe takeMessage(&message) { throw .io(path: path, detail: text) }
         }
-        var handles = unsafe [OpaquePointer?](repeating: nil, count: names.count)
-        var message: UnsafeMutablePointer<CChar>?
-        // Safe because the names live until the call returns and every array has as many elements.
-        let handle = unsafe withCStrings(names) { names in
-            unsafe rocksdb_open_column_families(
-                options, path, Int32(names.count), names, columnOptions.map { unsafe $0 },
-                &handles, &message)
-        }
-        if let text = unsafe takeMessage(&message) {
-            throw openError(text, path, exists: exists)
-        }
-        guard let handle = unsafe handle else {
-            throw .io(path: path, detail: "RocksDB returned no database")
-        }
-        return unsafe (handle, handles.compactMap { unsafe $0 })
     }
 
-    /// What RocksDB's text means.
-    ///
-    /// - Parameter exists: whether a database was there: a file that it names and misses is damage.
-    private static func openError(_ text: String, _ path: String, exists: Bool) -> StorageError {
-        if text.contains("lock hold by") || text.contains("While lock file") {
-            return .locked(path: path)
-        }
-        if text.contains("Column families not opened") {
-            return .newerFormat(path: path, found: format + 1, supported: format)
-        }
-        let isFileGone = exists && text.contains("No such file")
-        if text.contains("Corruption:") || isFileGone {
-            return .corrupt(path: path, detail: text)
-        }
-        return .io(path: path, detail: text)
-    }
+    /// The columns that exist. The others read as empty.
+    public var columns: [Column] { Column.allCases.filter { unsafe handles[$0.rawValue] != nil } }
+
+    func failRead(_ cause: String) -> Never { failure.fail("read", path, cause) }
 
     /// The format that a release must know to open this database; nil if its record is damaged.
     public var recordedFormat: UInt32? {
@@ -146,13 +126,13 @@ public final class Database: @unchecked Sendable {
 
     /// A database without any row is a new one, also if the first start ended before it recorded
     /// the format.
-    private func checkFormat() throws(StorageError) {
+    private func checkFormat() throws(StorageError) -> UInt32 {
         let recorded = recordedFormat
         if recorded == nil, isEmpty {
             let batch = WriteBatch(self)
-            batch.put(format: .initial)
+            batch.put(format: .newest)
             write(batch, sync: true)
-            return
+            return Self.format
         }
         guard let found = recorded else {
             throw .corrupt(path: path, detail: "the format is not recorded")
@@ -160,6 +140,7 @@ public final class Database: @unchecked Sendable {
         guard found <= Self.format else {
             throw .newerFormat(path: path, found: found, supported: Self.format)
         }
+        return found
     }
 
     private var isEmpty: Bool {
@@ -186,7 +167,16 @@ public final class Database: @unchecked Sendable {
     }
 
     func columnHandle(_ column: Column) -> OpaquePointer {
-        unsafe columns[1 + column.rawValue]
+        // Safe because the handles are open as long as the object.
+        unsafe handles[column.rawValue] ?? unused
+    }
+
+    func writableHandle(_ column: Column) -> OpaquePointer {
+        // Safe because the handles are open as long as the object.
+        guard let handle = unsafe handles[column.rawValue] else {
+            preconditionFailure("the database's format has the column \(column)")
+        }
+        return unsafe handle
     }
 
     /// The value at `key` now.
@@ -210,25 +200,6 @@ public final class Database: @unchecked Sendable {
         return value
     }
 
-    func get(
-        _ column: Column, batch keys: ArraySlice<[UInt8]>, _ options: ReadOptions, _ use: CacheUse
-    ) -> [[UInt8]?] {
-        var slices = unsafe [OpaquePointer?](repeating: nil, count: keys.count)
-        var messages = unsafe [UnsafeMutablePointer<CChar>?](repeating: nil, count: keys.count)
-        // Safe because every array has one element per key, and the keys live through the call.
-        unsafe withCBytes(keys.flatMap(\.self)) { joined, _ in
-            var end = 0
-            let starts = unsafe keys.map { key -> UnsafePointer<CChar>? in
-                defer { end += key.count }
-                return unsafe joined + end
-            }
-            unsafe rocksdb_batched_multi_get_cf(
-                handle, options.handle(use), columnHandle(column), keys.count, starts,
-                keys.map(\.count), &slices, &messages, false)
-        }
-        return (0..<keys.count).map { unsafe take(slices[$0], &messages[$0]) }
-    }
-
     /// The result of one read; frees what RocksDB allocated for it.
     private func take(
         _ slice: OpaquePointer?, _ message: inout UnsafeMutablePointer<CChar>?
@@ -248,7 +219,7 @@ public final class Database: @unchecked Sendable {
     public func rows(
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> RowIterator {
-        RowIterator(self, column, readOptions, use, from: lower, to: upper)
+        RowIterator(self, column, readOptions.range(use, from: lower, to: upper))
     }
 
     /// The last row with lower <= key < upper as it is now.
@@ -256,7 +227,7 @@ public final class Database: @unchecked Sendable {
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> (key: [UInt8], value: [UInt8])? {
         var rows = RowIterator(
-            self, column, readOptions, use, from: lower, to: upper, isLast: true)
+            self, column, readOptions.range(use, from: lower, to: upper), isLast: true)
         return rows.next()
     }
 
@@ -293,7 +264,7 @@ public final class Database: @unchecked Sendable {
         // Safe because the handles are open, and the options are destroyed after their last use.
         let options = unsafe rocksdb_flushoptions_create()
         defer { unsafe rocksdb_flushoptions_destroy(options) }
-        for column in Column.allCases {
+        for column in columns {
             var message: UnsafeMutablePointer<CChar>?
             unsafe rocksdb_flush_cf(handle, options, columnHandle(column), &message)
             guard unsafe takeMessage(&message) == nil else { return }
@@ -326,7 +297,7 @@ public final class Database: @unchecked Sendable {
         // This is kForceOptimized. RocksDB would else only move some tables to the last level, and
         // the next node to run would write them anew.
         unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 3)
-        for column in Column.allCases {
+        for column in columns {
             // Safe because no keys stand for all of them.
             unsafe rocksdb_compact_range_cf_opt(
                 handle, columnHandle(column), options, nil, 0, nil, 0)

@@ -50,19 +50,17 @@ enum DatabaseOptions {
         let table = unsafe rocksdb_block_based_options_create()
         defer { unsafe rocksdb_block_based_options_destroy(table) }
         unsafe rocksdb_block_based_options_set_block_cache(table, cache)
-        unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
-        unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
         if column.isFiltered {
             unsafe rocksdb_block_based_options_set_filter_policy(
                 table, rocksdb_filterpolicy_create_bloom_full(10))
         }
-        // A table's filter grows with its rows, and 400,000 have one of half a MiB. In parts of 4
-        // KiB each search needs one part, whatever size the table has.
-        unsafe rocksdb_block_based_options_set_index_type(
-            table, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
-        unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
         unsafe rocksdb_block_based_options_set_format_version(table, 5)
         let options = unsafe Self.options(from: named(column))
+        if column == .accounts {
+            unsafe groupByAddress(options, table)
+        } else {
+            unsafe cacheInParts(table)
+        }
         unsafe rocksdb_options_set_block_based_table_factory(options, table)
         unsafe rocksdb_options_set_paranoid_checks(options, 1)
         // One full column would take all others with it into small tables, so that only the memory
@@ -71,15 +69,14 @@ enum DatabaseOptions {
         // An eighth of that for each column, as by default, would fill the memory with nothing.
         unsafe rocksdb_options_set_arena_block_size(options, 256 << 10)
         unsafe rocksdb_options_set_max_write_buffer_number(options, 2)
-        // New rows of history and index, and deletions of nodes, lie between all old ones, so that
-        // each merge writes the next level anew. With three times as many tables in a merge there
-        // are a third as many.
-        if [.history, .index, .nodes].contains(column) {
+        // New index rows and pruned eras overlap all old rows, so each compaction rewrites the next
+        // level. With three times as many tables in a compaction there are a third as many.
+        if [.changes, .index].contains(column) {
             unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 12)
         }
-        // Busy accounts lie among all others, so each merge of values writes the whole first level
-        // anew. RocksDB would keep up to 256 MiB of idle accounts there.
-        if column == .flat {
+        // Busy records lie among all others, so each merge of values writes the whole first level
+        // anew. RocksDB would keep up to 256 MiB of idle records there.
+        if column == .values || column == .flat {
             unsafe rocksdb_options_set_max_bytes_for_level_base(options, 4 << 20)
             unsafe rocksdb_options_set_target_file_size_base(options, 16 << 20)
         }
@@ -88,14 +85,38 @@ enum DatabaseOptions {
         return unsafe options
     }
 
+    private static func cacheInParts(_ table: OpaquePointer?) {
+        // Safe because the caller keeps the options.
+        unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
+        unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
+        // A table's filter grows with its rows, and 400,000 have one of half a MiB. In parts of 4
+        // KiB each search needs one part, whatever size the table has.
+        unsafe rocksdb_block_based_options_set_index_type(
+            table, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
+        unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
+    }
+
+    /// Filters by address, so that a seek skips the tables without the account. Those filters and
+    /// the indexes stay in memory, at about 3 MiB per million accounts.
+    private static func groupByAddress(_ options: OpaquePointer, _ table: OpaquePointer?) {
+        // Safe because the caller keeps the options, which take over the extractor.
+        unsafe rocksdb_options_set_prefix_extractor(
+            options, rocksdb_slicetransform_create_fixed_prefix(AccountRecordKey.addressBytes))
+        unsafe rocksdb_block_based_options_set_whole_key_filtering(table, 0)
+        // Updates are spread over all accounts, so levelled compaction would rewrite them all.
+        unsafe rocksdb_options_set_compaction_style(options, Int32(rocksdb_universal_compaction))
+        unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 6)
+    }
+
     /// Options for which the interface for C has no function, or not in every release.
     private static func named(_ column: Column) -> String {
         // RocksDB looks for a row's place in memory from that of the last row with the same first
         // byte.
         if column.isHinted { return "memtable_insert_with_hint_prefix_extractor=capped:1" }
+        if column == .accounts { return "memtable_prefix_bloom_size_ratio=0.01" }
         // Each merge would unpack and pack a block's large rows again. They are written once into
         // files beside the tables, which go when no row names them.
-        guard [.blocks, .receipts, .stale].contains(column) else { return "" }
+        guard [.blocks, .receipts].contains(column) else { return "" }
         return "enable_blob_files=true;min_blob_size=16384"
             + (column.isCompressed ? ";blob_compression_type=kLZ4Compression" : "")
     }

@@ -4,7 +4,7 @@ import Metering
 
 /// The whole database at one moment. Holding it keeps old rows on disk, so it is held briefly.
 public final class DatabaseSnapshot: @unchecked Sendable {
-    private let database: Database
+    let database: Database
     private let handle: OpaquePointer
     private let readOptions: ReadOptions
 
@@ -27,19 +27,17 @@ public final class DatabaseSnapshot: @unchecked Sendable {
         database.get(column, key, readOptions, use)
     }
 
-    /// The values of many keys, which is fastest if they are sorted.
-    func get(_ column: Column, all keys: [[UInt8]], cache use: CacheUse) -> [[UInt8]?] {
-        // Each value pins a table block until its batch ends.
-        let batchSize = 256
-        return stride(from: 0, to: keys.count, by: batchSize).flatMap { start in
-            database.get(column, batch: keys[start...].prefix(batchSize), readOptions, use)
-        }
+    /// The rows of one account. The iterator may end early (`isCutShort`).
+    func rows(ofAccount address: [UInt8], cache use: CacheUse) -> RowIterator {
+        let range = readOptions.range(use, from: address, to: address + [.max])
+        range.limitToAccount()
+        return RowIterator(database, .accounts, range, holding: self)
     }
 
     public func rows(
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> RowIterator {
-        RowIterator(database, column, readOptions, use, from: lower, to: upper, holding: self)
+        RowIterator(database, column, readOptions.range(use, from: lower, to: upper), holding: self)
     }
 }
 
@@ -51,15 +49,16 @@ public struct RowIterator: ~Copyable {
     private let handle: OpaquePointer
     private let meter = WorkMeter.current
     private var isStarted = false
+    /// Whether it gave up before the end of an account's rows.
+    private(set) var isCutShort = false
 
     /// - Parameter isLast: whether it begins at the last row of the range and not at the first.
     init(
-        _ database: Database, _ column: Column, _ options: ReadOptions, _ use: CacheUse,
-        from lower: [UInt8], to upper: [UInt8], isLast: Bool = false,
+        _ database: Database, _ column: Column, _ options: RangeOptions, isLast: Bool = false,
         holding: DatabaseSnapshot? = nil
     ) {
         self.database = database
-        self.options = options.range(use, from: lower, to: upper)
+        self.options = options
         self.holding = holding
         // Safe because the iterator is destroyed before the objects that it reads from.
         unsafe handle = rocksdb_create_iterator_cf(
@@ -87,7 +86,9 @@ public struct RowIterator: ~Copyable {
         }
         isStarted = true
         guard unsafe rocksdb_iter_valid(handle) != 0 else {
-            if let failure { database.failure.fail("read", database.path, failure) }
+            guard let failure else { return nil }
+            isCutShort = failure.hasPrefix("Result incomplete: Too many internal keys skipped")
+            guard isCutShort else { database.failRead(failure) }
             return nil
         }
         var count = 0

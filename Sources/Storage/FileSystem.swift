@@ -23,6 +23,15 @@ public enum FileSystem {
         try syncDirectory(parent)
     }
 
+    /// Of the disk that has a path; nil where the system does not say it.
+    public static func diskBytes(at path: String) -> (free: UInt64, size: UInt64)? {
+        var facts = statvfs()
+        // Safe because the system keeps no pointer to the result.
+        guard unsafe statvfs(path, &facts) == 0 else { return nil }
+        let unit = UInt64(facts.f_frsize)
+        return (UInt64(facts.f_bavail) * unit, UInt64(facts.f_blocks) * unit)
+    }
+
     /// The directory that has the last name of a path.
     static func parent(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }

@@ -5,7 +5,7 @@ import StateTree
 /// A node's database, as the rest of the node uses it: rows, and the state with its history.
 public struct NodeTables: Tables, Sendable {
     public let database: Database
-    private let states: StateStore
+    public let states: StateStore
     private var use = CacheUse.fill
 
     /// - Parameter retention: how many heights below the newest one can be asked for.
@@ -52,14 +52,11 @@ public struct NodeTables: Tables, Sendable {
         states.commit(versions, sync: false) { $0.add(writes) }
     }
 
+    public func stage(_ chunk: StateChunk) -> HashTrie { states.stage(chunk) }
+
     public func sync() { database.sync() }
 
     public func state() -> Snapshot? { states.snapshot() }
-
-    /// As `StateStore.rollBack(to:)`.
-    public func rollBack(to height: Height) throws(StateStoreError) {
-        try states.rollBack(to: height)
-    }
 }
 
 extension WriteBatch {

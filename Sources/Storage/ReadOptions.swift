@@ -73,6 +73,16 @@ final class RangeOptions {
         unsafe rocksdb_readoptions_set_iterate_lower_bound(handle, start, lower.count)
         unsafe rocksdb_readoptions_set_iterate_upper_bound(
             handle, start.map { unsafe $0 + lower.count }, upper.count)
+        unsafe rocksdb_readoptions_set_total_order_seek(handle, 1)
+    }
+
+    /// Uses the address filters, and gives up at a long run of deleted rows: an owner could
+    /// otherwise slow down every read of their account.
+    func limitToAccount() {
+        // Safe because the object owns the handle.
+        unsafe rocksdb_readoptions_set_total_order_seek(handle, 0)
+        unsafe rocksdb_readoptions_set_prefix_same_as_start(handle, 1)
+        unsafe rocksdb_readoptions_set_max_skippable_internal_keys(handle, 32)
     }
 
     deinit {

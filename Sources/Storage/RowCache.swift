@@ -51,10 +51,6 @@ struct RowCache<Note: BitwiseCopyable & Sendable>: Sendable {
         if let start = old.start(of: key) { old.starts.remove(start, for: key.hash) }
     }
 
-    mutating func removeAll() {
-        self = RowCache(bytesMax: bytesMax)
-    }
-
     /// What a row begins with; its key and its value follow.
     private struct Head: BitwiseCopyable {
         let note: Note

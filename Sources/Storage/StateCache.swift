@@ -2,12 +2,10 @@ import Codec
 import StateTree
 import Synchronization
 
-/// Recently used values and tree nodes, so that a block does not ask RocksDB for what the block
-/// before it wrote.
+/// Recently used values, so that a block does not ask RocksDB for what the block before it wrote.
 ///
 /// A value is kept with the versions that it is known for, since the executor may read a state that
-/// is many commits old. Nodes never change under their key, so every reader may use them; of each
-/// path only the newest is kept. At most about 48 MiB.
+/// is many commits old. At most about 24 MiB.
 final class StateCache: Sendable {
     enum Lookup {
         /// The value, or nil for a key that is known to be absent.
@@ -21,12 +19,6 @@ final class StateCache: Sendable {
         /// Whether it holds up to the newest version, and not for that one alone.
         let isCurrent: Bool
         let isAbsent: Bool
-    }
-
-    private struct NodeEntry: BitwiseCopyable {
-        let version: UInt64
-        /// Of the node as it is stored; what a `NodeList` has behind it may follow.
-        let byteCount: Int
     }
 
     /// Some of the values. With one lock for all, the door and the executor would wait while a
@@ -51,8 +43,6 @@ final class StateCache: Sendable {
     }
 
     private let shards = (0..<shardCount).map { _ in Shard() }
-    /// By their paths. A generation holds what a full block writes over ten million accounts.
-    private let nodes = Mutex(RowCache<NodeEntry>(bytesMax: 12 << 20))
     let scans = ScanCache()
     private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
 
@@ -98,31 +88,9 @@ final class StateCache: Sendable {
         }
     }
 
-    func node(_ key: NodeKey) -> [UInt8]? {
-        row(of: key).map { Array($0.value[..<$0.note.byteCount]) }
-    }
-
-    func nodeWithHashes(_ key: NodeKey) -> [UInt8]? { row(of: key)?.value }
-
-    private func row(of key: NodeKey) -> (note: NodeEntry, value: [UInt8])? {
-        let path = CacheKey(pathOf: key)
-        let row = nodes.withLock { $0.row(for: path) }
-        return row?.note.version == key.version ? row : nil
-    }
-
-    func found(_ node: [UInt8], for key: NodeKey) {
-        let path = CacheKey(pathOf: key)
-        nodes.withLock { nodes in
-            guard nodes.row(for: path)?.note.version ?? 0 <= key.version else { return }
-            let entry = NodeEntry(version: key.version, byteCount: node.count)
-            nodes.put(path, entry, node, node.indices)
-        }
-    }
-
     /// The state at `version` is the newest, and nothing is known of it yet.
     func begin(at version: UInt64) {
         for shard in shards { shard.content.withLock { $0 = Shard.Content(version: version) } }
-        nodes.withLock { $0.removeAll() }
         scans.begin(at: version)
         gaps.withLock { $0 = (version, KnownGaps()) }
     }
@@ -140,17 +108,6 @@ final class StateCache: Sendable {
                 }
             }
             gaps.version = run.last.version
-        }
-        for changes in run.versions { commit(changes.nodeList) }
-    }
-
-    private func commit(_ list: NodeList) {
-        let rows = list.rows
-        for (index, place) in rows.places.enumerated() {
-            let key = list.key(at: index)
-            let path = CacheKey(pathOf: key, in: rows.bytes, place.key)
-            let entry = NodeEntry(version: key.version, byteCount: place.value.count)
-            nodes.withLock { $0.put(path, entry, rows.bytes, list.valueWithHashes(at: index)) }
         }
     }
 
@@ -174,16 +131,5 @@ final class StateCache: Sendable {
                 content.version = version
             }
         }
-    }
-}
-
-extension CacheKey {
-    fileprivate init(pathOf key: NodeKey) {
-        self.init(pathOf: key, in: key.bytes, 0..<key.byteCount)
-    }
-
-    /// - Parameter range: where the node's key is in the bytes; its version comes first.
-    fileprivate init(pathOf key: NodeKey, in bytes: [UInt8], _ range: Range<Int>) {
-        self.init(bytes: bytes, range: range.dropFirst(8), hash: key.path.quickHash)
     }
 }

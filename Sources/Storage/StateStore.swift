@@ -13,49 +13,26 @@ public enum StateStoreError: Error, Equatable, Sendable {
     case future(height: UInt64, newest: UInt64)
 }
 
-/// Where the committed state stands.
-public struct StateStatus: CanonicalCodable, Hashable, Sendable {
-    /// The version of the last commit, a height.
-    public let version: UInt64
-    /// The oldest version that can be asked for.
-    public let oldest: UInt64
-    public let tree: TreeRoot
-
-    init(version: UInt64, oldest: UInt64, tree: TreeRoot) {
-        self.version = version
-        self.oldest = oldest
-        self.tree = tree
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (version, oldest) = try reader.read()
-        tree = TreeRoot(
-            hash: try Digest(from: &reader), nodeVersion: try reader.readOptional(of: UInt64.self))
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(version, oldest, tree.hash, tree.nodeVersion)
-    }
-
-    public var height: Height { Height(version) }
-}
-
-/// The state of the last finalized block, and the values and proofs of some heights before it.
+/// The state of the last finalized block, and the values and proofs of some heights before it
+/// (<doc:StorageLayout>).
 ///
-/// `flat` has the latest value of every key. `history` has, for each change of a key, what the key
-/// held before (`HistoryRow`): the row (key, version) answers for all heights below that version
-/// down to the next older row, so the value at a height is in the first row of the key above that
-/// height, or in `flat` if there is none. `stale` has one row for each version with the tree nodes
-/// and history rows that nobody needs once the version is out of the retention; pruning reads that
-/// row and deletes what it lists, at most two versions for each new one.
+/// A commit writes the new values and their `Changeset` in one batch. The tree follows in memory,
+/// and its files later. One thread commits; any thread may read.
 public final class StateStore: Sendable {
     /// Versions pruned for each new one, so that a shorter retention is reached over many blocks.
     static let prunedPerVersionMax = 2
+    /// Light clients read a few blocks behind, so these states stay in memory.
+    static let recentMax = 4
 
     public let database: Database
     /// How many heights below the newest one can be asked for.
     public let retention: UInt64
     private let cache = StateCache()
+    private let files: TreeDirectory
+    /// By version: the newest tree, and during a commit also the next.
+    private let trees = Mutex<[UInt64: LazyTree]>([:])
+    private let staged = Mutex<TreeStore?>(nil)
+    private let recent = Mutex<[(version: UInt64, state: StackedReader<Snapshot>)]>([])
     /// That of the last commit: a new one would grow to its size again, by copies and fresh pages.
     private let spareBatch = Mutex<WriteBatch?>(nil)
 
@@ -64,6 +41,7 @@ public final class StateStore: Sendable {
         precondition(retention >= 1, "the state before the newest one is kept")
         self.database = database
         self.retention = retention
+        files = TreeDirectory(of: database)
         if let status {
             cache.begin(at: status.version)
         }
@@ -71,6 +49,24 @@ public final class StateStore: Sendable {
 
     public var status: StateStatus? {
         StateStatus.read(database.get(.meta, MetaKey.state.bytes), path: database)
+    }
+
+    /// The newest state, unchanged by later commits; nil before the first commit.
+    public func snapshot() -> Snapshot? {
+        trees.withLock { trees in
+            let rows = database.snapshot()
+            guard
+                let status = StateStatus.read(rows.get(.meta, MetaKey.state.bytes), path: database)
+            else { return nil }
+            let tree = trees[status.version] ?? LazyTree()
+            trees[status.version] = tree
+            return Snapshot(rows, status, cache: cache, tree: tree)
+        }
+    }
+
+    /// One of the last states before the newest, which is faster to query than a `PastState`.
+    public func recentState(at height: Height) -> StackedReader<Snapshot>? {
+        recent.withLock { $0.first { $0.version == height.value }?.state }
     }
 
     /// Makes the state of the last of these versions the newest, in one atomic batch with
@@ -84,38 +80,45 @@ public final class StateStore: Sendable {
     public func commit(
         _ versions: [StateChanges], sync: Bool, extra: (borrowing WriteBatch) -> Void = { _ in }
     ) {
-        let (run, before) = (ChangeRun(versions), status)
+        precondition(!database.isLegacy, "the database was migrated")
+        let (run, before) = (ChangeRun(versions), snapshot())
+        let newest = run.last.version
         var batch = spareBatch.withLock { $0.take() } ?? WriteBatch(database)
-        var oldest = run.last.version
+        var tree = before?.treeStore ?? staged.withLock { $0.take() } ?? TreeStore()
+        var oldest = newest
         if let before {
             precondition(
-                versions[0].version == before.version + 1,
-                "version \(versions[0].version) follows \(before.version)")
-            writeHistory(of: run, after: before.version, to: batch)
-            oldest = prune(for: run, after: before, in: batch)
+                versions[0].version == before.status.version + 1,
+                "version \(versions[0].version) follows \(before.height)")
+            let hashes = [tree.hashes] + versions.map(\.hashes)
+            for (changeset, hashes) in zip(run.changesets(before: before.value), hashes) {
+                changeset.write(over: hashes, to: batch)
+            }
+            oldest = prune(for: run, after: before.status, in: batch)
         } else {
             // Nothing can be asked below the first version, so it needs no history.
             precondition(versions.count == 1, "the first state comes alone")
         }
-        noteFormat(after: run, oldest: oldest, in: batch)
-        for write in run.newest {
-            if let value = write.value {
-                batch.put(.flat, write.key, value)
-            } else {
-                batch.delete(.flat, write.key)
-            }
-        }
+        for write in run.newest { batch.set(write.key, to: write.value) }
         for changes in versions {
-            batch.put(.nodes, changes.nodeList.rows)
-            let status = StateStatus(version: changes.version, oldest: oldest, tree: changes.tree)
+            tree.apply(changes)
+            let status = StateStatus(version: changes.version, oldest: oldest, root: changes.root)
             batch.put(.meta, MetaKey.root(changes.version), status.encoded())
+            if changes.version == newest { batch.put(.meta, MetaKey.state.bytes, status.encoded()) }
         }
-        let status = StateStatus(version: run.last.version, oldest: oldest, tree: run.last.tree)
-        batch.put(.meta, MetaKey.state.bytes, status.encoded())
         extra(batch)
+        // Whoever sees the new rows must find their tree.
+        trees.withLock { [tree] in $0[newest] = LazyTree(tree) }
         database.write(batch, sync: sync)
         // The first state may be far larger than the cache.
-        if before == nil { cache.begin(at: run.last.version) } else { cache.commit(run) }
+        if before == nil { cache.begin(at: newest) } else { cache.commit(run) }
+        tree.maintain(after: versions[0].version...newest, in: files)
+        if let before {
+            remember(before, versions, oldest)
+        } else {
+            tree.save(at: newest, in: files)
+        }
+        trees.withLock { [tree] in $0 = [newest: LazyTree(tree)] }
         guard batch.clear() else { return }
         var spare: WriteBatch? = consume batch
         spareBatch.withLock { $0 = spare.take() }
@@ -128,123 +131,78 @@ public final class StateStore: Sendable {
         commit([changes], sync: sync, extra: extra)
     }
 
-    private func writeHistory(
-        of run: ChangeRun, after before: UInt64, to batch: borrowing WriteBatch
-    ) {
-        for changes in run.versions {
-            batch.put(.stale, bigEndian(changes.version), StaleList.encoding(of: changes))
-        }
-        batch.put(.history, HistoryRow.rows(of: run) { value(for: $0, before) })
-    }
-
-    /// Records the format in the batch that first requires it.
-    private func noteFormat(after run: ChangeRun, oldest: UInt64, in batch: borrowing WriteBatch) {
-        let recorded = database.recordedFormat.flatMap(DataFormat.init) ?? .initial
-        guard recorded < .newest else { return }
-        // State sync writes its rows before the commit, so they are not in the run.
-        let rules = DataFormat.required { key in
-            run.newest.first { $0.key == key }?.value ?? database.get(.flat, key)
-        }
-        let hasPatches = run.versions.contains(where: \.nodeList.hasPatches)
-        let required = max(recorded, rules, hasPatches ? .treePatches : .initial)
-        let key = MetaKey.sharedThrough.bytes
-        if required > .sharedHistory {
-            guard required > recorded else { return }
-            batch.delete(.meta, key)
-            batch.put(format: required)
-        } else if run.versions.count > 1 {
-            batch.put(.meta, key, bigEndian(run.last.version))
-            batch.put(format: .sharedHistory)
-        } else if let shared = database.get(.meta, key), bigEndian(shared[...]) <= oldest {
-            // The last shared row is pruned, so release 0.1 can read the history again.
-            batch.delete(.meta, key)
-            batch.put(format: .initial)
-        }
-    }
-
-    /// The newest value, which is that of `version`.
-    private func value(for key: [UInt8], _ version: UInt64) -> [UInt8]? {
-        switch cache.value(for: key, at: version) {
-        case .known(let value): value
-        case .unknown: database.get(.flat, key)
-        }
-    }
-
     /// Deletes what only heights below the new floor need; the new floor.
     private func prune(
         for run: ChangeRun, after before: StateStatus, in batch: borrowing WriteBatch
     ) -> UInt64 {
-        // The lists of the run itself are not on the disk yet.
         let wanted = min(run.last.version - min(retention, run.last.version), before.version)
-        var oldest = before.oldest
-        var history: [[UInt8]] = []
-        for _ in 0..<Self.prunedPerVersionMax * run.versions.count where oldest < wanted {
-            batch.delete(.meta, MetaKey.root(oldest))
-            oldest += 1
-            let key = bigEndian(oldest)
-            guard let bytes = database.get(.stale, key, cache: .pass) else {
-                database.failure.fail("read", database.path, "no stale list of version \(oldest)")
-            }
-            let list = StaleList(bytes, path: database)
-            for node in list.nodes {
-                batch.delete(.nodes, node)
-            }
-            history += list.history
-            batch.delete(.stale, key)
-        }
-        for row in history.sorted(by: BytesKey.precedes) {
-            batch.delete(.history, row)
-        }
+        let allowed = before.oldest + UInt64(Self.prunedPerVersionMax * run.versions.count)
+        let oldest = max(before.oldest, min(wanted, allowed))
+        for version in before.oldest..<oldest { batch.delete(.meta, MetaKey.root(version)) }
+        let (from, to) = (before.oldest / Changeset.eraVersions, oldest / Changeset.eraVersions)
+        if from < to { batch.delete(.changes, from: bigEndian(from), to: bigEndian(to)) }
         return oldest
     }
 
-    /// Makes the state of an earlier height the newest, a version in each write. The format stays,
-    /// because the later blocks remain in the database.
+    private func remember(_ before: Snapshot, _ versions: [StateChanges], _ oldest: UInt64) {
+        var states = recent.withLock { $0 }
+        // A node that is catching up would hold on to a whole range of blocks.
+        if versions.count > Self.recentMax { states = [] }
+        for count in versions.indices where versions.count <= Self.recentMax {
+            let state = StackedReader(base: before.forOthers(), changes: Array(versions[..<count]))
+            states.append((before.status.version + UInt64(count), state))
+        }
+        recent.withLock { $0 = states.suffix(Self.recentMax).filter { $0.version >= oldest } }
+    }
+
+    /// As `Tables.stage(_:)`.
+    public func stage(_ chunk: StateChunk) -> HashTrie {
+        let batch = WriteBatch(database)
+        // RocksDB inserts sorted rows faster.
+        for entry in chunk.entries.sorted(by: { BytesKey.precedes($0.key, $1.key) }) {
+            batch.set(entry.key, to: entry.value)
+        }
+        database.write(batch, sync: false)
+        var tree = staged.withLock { $0.take() } ?? TreeStore()
+        tree.apply(chunk.leaves)
+        tree.compact(at: 0, in: files)
+        staged.withLock { [tree] in $0 = tree }
+        return tree.hashes
+    }
+
+    /// Makes the state of an earlier height the newest, a version in each write. The tree is
+    /// rebuilt when it is next used.
     ///
     /// - Precondition: nobody else uses the database meanwhile.
     public func rollBack(to height: Height) throws(StateStoreError) {
         guard let newest = snapshot() else { throw .future(height: height.value, newest: 0) }
+        guard height != newest.height else { return }
         _ = try newest.past(height)
+        files.removeAll()
         for version in (height.value..<newest.status.version).reversed() {
-            let undone = bigEndian(version + 1)
-            guard let list = database.get(.stale, undone),
-                let tree = StateStatus.read(
-                    database.get(.meta, MetaKey.root(version)), path: database)?.tree
-            else {
-                database.failure.fail("read", database.path, "no history for version \(version)")
+            guard let root = newest.root(at: version) else {
+                database.failRead("no history for version \(version)")
             }
             let batch = WriteBatch(database)
-            for row in StaleList(list, path: database).history {
-                guard let old = database.get(.history, row) else {
-                    database.failure.fail(
-                        "read", database.path, "no history for version \(version)")
-                }
-                let past = HistoryRow(Row(key: row, value: old), path: database)
-                if let value = past.value(after: version) {
-                    batch.put(.flat, past.key, value)
-                } else {
-                    batch.delete(.flat, past.key)
-                }
-                batch.delete(.history, row)
-                // Pruning is past the oldest version, so it would never delete a row up to there.
-                if let rest = past.undone, rest.changes[0].version > newest.status.oldest {
-                    let row = rest.row
-                    batch.put(.history, row.key, row.value)
-                }
-            }
-            batch.delete(.nodes, from: undone, to: bigEndian(version + 2))
-            batch.delete(.stale, undone)
+            Changeset.undo(version + 1, in: newest.values.rows, to: batch)
             batch.delete(.meta, MetaKey.root(version + 1))
-            let status = StateStatus(version: version, oldest: newest.status.oldest, tree: tree)
+            let status = StateStatus(version: version, oldest: newest.status.oldest, root: root)
             batch.put(.meta, MetaKey.state.bytes, status.encoded())
             database.write(batch, sync: version == height.value)
         }
         cache.begin(at: height.value)
+        trees.withLock { $0 = [:] }
+        recent.withLock { $0 = [] }
     }
 
-    /// The newest state, unchanged by later commits; nil before the first commit.
-    public func snapshot() -> Snapshot? {
-        Snapshot(database.snapshot(), path: database, cache: cache)
+    /// Writes out what the next start would otherwise have to replay.
+    ///
+    /// - Precondition: nobody commits meanwhile.
+    public func flush() {
+        database.emptyLog()
+        guard let state = snapshot() else { return }
+        var tree = state.treeStore
+        tree.save(at: state.status.version, in: files)
     }
 }
 
@@ -254,7 +212,7 @@ extension CanonicalCodable {
         do {
             return try Self(decoding: bytes)
         } catch {
-            database.failure.fail("read", database.path, "a \(Self.self) does not decode: \(error)")
+            database.failRead("a \(Self.self) does not decode: \(error)")
         }
     }
 

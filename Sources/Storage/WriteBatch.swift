@@ -25,14 +25,14 @@ public struct WriteBatch: ~Copyable, @unchecked Sendable {
         unsafe withCBytes(key) { key, keyCount in
             unsafe withCBytes(value) { value, valueCount in
                 unsafe rocksdb_writebatch_put_cf(
-                    handle, database.columnHandle(column), key, keyCount, value, valueCount)
+                    handle, database.writableHandle(column), key, keyCount, value, valueCount)
             }
         }
     }
 
     public func put(_ column: Column, _ rows: RowList) {
         // Safe because RocksDB copies keys and values into the batch.
-        let column = unsafe database.columnHandle(column)
+        let column = unsafe database.writableHandle(column)
         unsafe rows.forEachInC { key, keyCount, value, valueCount in
             unsafe rocksdb_writebatch_put_cf(handle, column, key, keyCount, value, valueCount)
         }
@@ -46,20 +46,20 @@ public struct WriteBatch: ~Copyable, @unchecked Sendable {
         // Safe because RocksDB copies the key into the batch.
         unsafe withCBytes(key) { key, count in
             unsafe rocksdb_writebatch_delete_cf(
-                handle, database.columnHandle(column), key, count)
+                handle, database.writableHandle(column), key, count)
         }
     }
 
     /// Deletes the rows with lower <= key < upper.
     ///
-    /// - Precondition: the column is none of values, history and index.
+    /// - Precondition: the column is neither `values` nor `index`.
     public func delete(_ column: Column, from lower: [UInt8], to upper: [UInt8]) {
         precondition(!column.isHinted, "no range is deleted in \(column)")
         // Safe because RocksDB copies both keys into the batch.
         unsafe withCBytes(lower) { lower, lowerCount in
             unsafe withCBytes(upper) { upper, upperCount in
                 unsafe rocksdb_writebatch_delete_range_cf(
-                    handle, database.columnHandle(column), lower, lowerCount, upper, upperCount)
+                    handle, database.writableHandle(column), lower, lowerCount, upper, upperCount)
             }
         }
     }

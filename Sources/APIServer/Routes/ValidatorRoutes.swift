@@ -9,7 +9,7 @@ import Synchronization
 /// Who sits where in the state that was asked about last, so that answers about one block hold one
 /// election together.
 final class ValidatorIndexCache: Sendable {
-    private let last = Mutex<(root: TreeRoot, index: ValidatorIndex)?>(nil)
+    private let last = Mutex<(root: Digest, index: ValidatorIndex)?>(nil)
 
     func of(_ state: some StateReader) -> ValidatorIndex {
         let root = state.root

@@ -1,4 +1,5 @@
 import Codec
+import Cryptography
 import Ledger
 import Metering
 import StateTree
@@ -15,9 +16,9 @@ final class StateRecorder: StateReader, Sendable {
         self.base = base
     }
 
-    var root: TreeRoot { base.root }
+    var root: Digest { base.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+    var tree: StateTree { base.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         note(key)

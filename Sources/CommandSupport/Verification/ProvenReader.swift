@@ -22,10 +22,7 @@ final class ProvenReader: StateReader, Sendable {
     /// is missing there.
     var hasLists: Bool { lists.withLock { $0 } }
 
-    var root: TreeRoot { TreeRoot(hash: state.root, nodeVersion: nil) }
-
-    /// No answer is made of the tree itself.
-    func node(_ key: NodeKey) -> [UInt8]? { endAsIncomplete() }
+    var root: Digest { state.root }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         guard let entry = state.entry(for: key) else { endAsIncomplete() }

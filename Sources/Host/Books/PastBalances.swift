@@ -11,9 +11,7 @@ struct PastBalances<Disk: Tables>: StateReader {
     let current: Disk.State
     let height: Height
 
-    var root: TreeRoot { .empty }
-
-    func node(_ key: NodeKey) -> [UInt8]? { nil }
+    var root: Digest { .zero }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         guard let undo = journal.firstChange(of: key, after: height) else {

@@ -9,7 +9,7 @@ import StateTree
 public struct SnapshotInstaller<Rows: Tables> {
     private let manifest: SnapshotManifest
     private let blocks: BlockStore<Rows>
-    private var builder: TreeBuilder
+    private var hashes = HashTrie.empty
     /// The chunk that comes next.
     public private(set) var next = 0
 
@@ -18,7 +18,6 @@ public struct SnapshotInstaller<Rows: Tables> {
         precondition(blocks.tables.state() == nil, "the database is empty")
         self.manifest = manifest
         self.blocks = blocks
-        builder = TreeBuilder(version: manifest.height.value)
     }
 
     /// Keeps the proofs of epochs before the snapshot's, for those who join after this node.
@@ -31,9 +30,7 @@ public struct SnapshotInstaller<Rows: Tables> {
     /// - Returns: false unless it is the next chunk of the snapshot.
     public mutating func add(_ chunk: Chunk) -> Bool {
         guard chunk.index == next, let part = manifest.open(chunk) else { return false }
-        var writes = part.entries.map { RowWrite.put(.flat, $0.key, $0.value) }
-        writes += builder.add(part).map { .put(.nodes, $0.key.bytes, $0.bytes) }
-        blocks.tables.write(writes)
+        hashes = blocks.tables.stage(part)
         next += 1
         return true
     }
@@ -71,7 +68,8 @@ public struct SnapshotInstaller<Rows: Tables> {
 
     private mutating func commit(with writes: [RowWrite]) -> Rows.State {
         precondition(next == manifest.prefixes.count, "all chunks were added")
-        blocks.tables.commit(builder.finish(), with: writes)
+        blocks.tables.commit(
+            StateChanges(version: manifest.height.value, staged: hashes), with: writes)
         guard let state = blocks.tables.state() else {
             preconditionFailure("a state was committed")
         }

@@ -33,21 +33,19 @@ extension Queries {
     }
 
     /// A member who has staked everything has no balance, so both kinds of record are searched.
+    /// Storage interleaves balances with other account records, so the next staker bounds that scan.
     private static func nextOwner(after last: Address?, in state: State) -> Address? {
-        let balances = last.map { StateKeyRange.balances.after(.balance($0, AssetID(.max))) }
-        let stakers = last.map { StateKeyRange.stakers.after(.staking(.account($0))) }
-        let keys = [
-            state.firstEntry(in: balances ?? .balances)?.key.dropLast(8).suffix(32),
-            state.firstEntry(in: stakers ?? .stakers)?.key.suffix(32),
-        ]
-        return keys.compactMap(\.self).min { $0.lexicographicallyPrecedes($1) }.map {
-            Address(Array($0))
+        func owner(_ entry: StateEntry) -> Address {
+            Address(Array(entry.key.dropFirst(3).prefix(32)))
         }
+        let (positions, balances) = (StateKeyRange.stakePositions, StateKeyRange.balances)
+        let staker = state.firstEntry(
+            from: last.map { StateKeyRange.positions(of: $0).upper } ?? positions.lower,
+            to: positions.upper
+        ).map(owner)
+        let holder = state.firstEntry(
+            from: last.map { StateKeyRange.balances(of: $0).upper } ?? balances.lower,
+            to: staker.map { StateKeyRange.balances(of: $0).upper } ?? balances.upper)
+        return holder.map(owner) ?? staker
     }
-}
-
-extension StateKeyRange {
-    fileprivate static let stakers = StateKeyRange(
-        from: .staking(.account(Address([UInt8](repeating: 0, count: 32)))),
-        to: .staking(.account(Address([UInt8](repeating: .max, count: 32)))))
 }

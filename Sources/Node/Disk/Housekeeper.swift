@@ -77,35 +77,49 @@ actor Housekeeper {
 
     private func makeSnapshots() async {
         tidy()
-        for await boundary in parts.view.boundaries {
-            let newest = home.snapshots.all().first?.manifest.height
-            let height = boundary.height
-            guard settings.schedule.isDue(at: height, newest: newest, on: parts.genesis),
-                let head = parts.blocks.finalizedHead(at: height)
-            else { continue }
-            await make(boundary.forOthers(), after: head)
+        var boundaries = parts.view.boundaries.makeAsyncIterator()
+        // Only the maker outlives the call, so the state's tree does not stay in memory.
+        while let due = await boundaries.next(isolation: self).map(maker(for:)) {
+            guard let due else { continue }
+            await run(due)
             tidy()
         }
     }
 
-    private func make(_ state: Snapshot, after head: FinalizedHead) async {
-        let folder = home.snapshots.made(at: state.height)
-        var maker: SnapshotMaker<Snapshot, SystemFiles>?
+    /// Nil unless a snapshot of the state is due and can be started.
+    private func maker(for state: Snapshot) -> SnapshotMaker<SystemFiles>? {
+        let newest = home.snapshots.all().first?.manifest.height
+        guard settings.schedule.isDue(at: state.height, newest: newest, on: parts.genesis),
+            let head = parts.blocks.finalizedHead(at: state.height)
+        else { return nil }
+        return attempt {
+            try SnapshotMaker(
+                state, after: head.header, head.certificate.value,
+                into: home.snapshots.made(at: state.height))
+        }
+    }
+
+    private func run(_ maker: consuming SnapshotMaker<SystemFiles>) async {
         _ = await Chore.run {
-            do throws(StorageError) {
-                try DataFolder.checkRoom(at: home.data)
-                if maker == nil {
-                    maker = try SnapshotMaker(
-                        state, after: head.header, head.certificate.value, into: folder)
-                }
-                guard let manifest = try maker?.step() else { return true }
+            attempt {
+                guard let manifest = try maker.step() else { return true }
                 logger.info(
                     "Snapshot created.",
-                    metadata: ["height": "\(state.height)", "chunks": "\(manifest.prefixes.count)"])
-            } catch {
-                logger.warning("Cannot create a snapshot.", metadata: ["cause": "\(error)"])
-            }
-            return false
+                    metadata: [
+                        "height": "\(manifest.height)", "chunks": "\(manifest.prefixes.count)",
+                    ])
+                return false
+            } ?? false
+        }
+    }
+
+    private func attempt<Result>(_ step: () throws -> Result) -> Result? {
+        do {
+            try DataFolder.checkRoom(at: home.data)
+            return try step()
+        } catch {
+            logger.warning("Cannot create a snapshot.", metadata: ["cause": "\(error)"])
+            return nil
         }
     }
 

@@ -51,7 +51,7 @@ extension NodeDocuments {
         let sources = DocumentShelf.Sources(
             state: { view.current.snapshot.forOthers() }, now: { clock.now() },
             hasDisk: {
-                DataFolder.diskBytes(at: home.data)?.free ?? .max >= 2 * AccessParts.diskBytesMin
+                FileSystem.diskBytes(at: home.data)?.free ?? .max >= 2 * AccessParts.diskBytesMin
             },
             isSynced: {
                 clock.now() < view.current.head.timestamp.advanced(by: 2 * Milliseconds.minute)

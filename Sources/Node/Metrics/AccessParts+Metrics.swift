@@ -6,6 +6,7 @@ import Host
 import Ledger
 import Networking
 import Replica
+import Storage
 
 /// What `/metrics` says of the node. Names are CometBFT's where they mean the same, so that its
 /// dashboards show them (https://docs.cometbft.com/v0.38/core/metrics).
@@ -41,7 +42,7 @@ extension AccessParts {
     }
 
     private func aboutDisk() -> [MetricFamily] {
-        guard let disk = DataFolder.diskBytes(at: dataPath) else { return [] }
+        guard let disk = FileSystem.diskBytes(at: dataPath) else { return [] }
         return [
             .gauge(
                 "node_disk_free_bytes", "Free space on the data disk.", .init(disk.free)

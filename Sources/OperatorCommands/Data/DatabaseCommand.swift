@@ -27,16 +27,18 @@ package struct DatabaseCommand: ParsableCommand {
 
         func run() throws {
             let home = try StoredHome(options.files)
-            let (lowest, last, states, sizes, format) = try home.read { blocks, state in
+            let (lowest, last, states, sizes, format, used) = try home.read { blocks, state in
                 let sizes = Column.allCases.map { ("\($0)", blocks.tables.database.size(of: $0)) }
                 return (
                     blocks.lowest, blocks.last?.height ?? state.height,
                     home.oldestState(blocks, state)...state.height, sizes,
-                    blocks.tables.database.recordedFormat ?? Database.format
+                    blocks.tables.database.recordedFormat ?? Database.format,
+                    blocks.tables.database.columns.map { "\($0)" }
                 )
             }
             let keep = home.settings.retention.rawValue
             let total = bytes(below: home.files.data)
+            let tree = bytes(below: "\(home.folder.database)/\(Database.treeDirectory)")
             let snapshots = home.folder.snapshots.all().map { bytes(below: $0.folder.path) }
                 .reduce(0, +)
             let columns = sizes.map { name, size in
@@ -47,16 +49,19 @@ package struct DatabaseCommand: ParsableCommand {
                 "keep": .string(keep), "height": .string("\(states.upperBound)"),
                 "oldestBlock": .string("\(lowest)"), "oldestState": .string("\(states.lowerBound)"),
                 "bytes": .number(total), "snapshotBytes": .number(snapshots),
-                "format": .number(format), "columns": .object(columns),
+                "treeBytes": .number(tree), "format": .number(format), "columns": .object(columns),
             ])
             options.output.show(json, id: "\(total)") {
-                let rows = sizes.map { [$0, sizeText(bytes: $1.bytes), "\($1.rows)"] }
+                let rows = sizes.filter { used.contains($0.0) }.map {
+                    [$0, sizeText(bytes: $1.bytes), "\($1.rows)"]
+                }
                 return [
                     "format     \(format)", "keep       \(keep)",
                     "blocks     " + (lowest <= last ? "\(lowest) to \(last)" : "none yet"),
                     "states     \(states.lowerBound) to \(states.upperBound)",
                     "disk       \(sizeText(bytes: total)), of which snapshots "
-                        + sizeText(bytes: snapshots), "",
+                        + "\(sizeText(bytes: snapshots)) and tree files \(sizeText(bytes: tree))",
+                    "",
                 ] + TextTable(["column", "size", "estimated rows"], rows: rows).lines
             }
         }
@@ -72,10 +77,12 @@ package struct DatabaseCommand: ParsableCommand {
 
         func run() throws {
             let home = try StoredHome(options.files)
-            let (state, count) = try home.read { blocks, state in
+            let (status, entries, count) = try home.read { blocks, state in
                 try home.checkRows(blocks)
                 do {
-                    return (try state.check(), try blocks.checkBlocks(of: home.genesis))
+                    return (
+                        state.status, try state.check(), try blocks.checkBlocks(of: home.genesis)
+                    )
                 } catch {
                     let detail =
                         (error as? BlockFault)?.text
@@ -84,13 +91,13 @@ package struct DatabaseCommand: ParsableCommand {
                 }
             }
             let json = JSON.object([
-                "height": .string("\(state.status.height)"),
-                "stateRoot": .string(state.status.tree.hash.hex),
-                "entries": .number(state.entryCount), "blocks": .number(count),
+                "height": .string("\(status.height)"),
+                "stateRoot": .string(status.root.hex),
+                "entries": .number(entries), "blocks": .number(count),
             ])
-            options.output.show(json, id: "\(state.status.height)") {
+            options.output.show(json, id: "\(status.height)") {
                 [
-                    "Verified the state after block \(state.status.height): \(state.entryCount) "
+                    "Verified the state after block \(status.height): \(entries) "
                         + "entries match its root.",
                     "Verified \(count) stored blocks and their receipts.",
                 ]
@@ -187,9 +194,9 @@ package struct DatabaseCommand: ParsableCommand {
 
         func run() throws {
             let home = try StoredHome(options.files)
-            let height = try home.change { store, state in
+            let height = try home.change(needsHistory: true) { store, state in
                 let height = state.height.lowered(by: blocks)
-                try home.checkRows(store, in: [.meta, .history, .stale])
+                try home.checkRows(store, in: [.meta, .changes])
                 try home.rollBack(store, state, to: height)
                 return height
             }

@@ -39,7 +39,7 @@ package struct SnapshotCommand: ParsableCommand {
                 throw CommandError("file.exists", "\(file) already exists", exit: .refused)
             }
             let manifest = try home.withCopy { copy in
-                try home.open(copy.path) { blocks, state in
+                try home.open(copy.path, needsHistory: true) { blocks, state in
                     let head = try head(in: blocks, below: state.height)
                     try home.rollBack(blocks, state, to: head.header.height)
                     let folder = SnapshotFolder(path: copy.path + "-chunks", on: SystemFiles())

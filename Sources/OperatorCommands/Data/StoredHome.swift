@@ -58,18 +58,27 @@ struct StoredHome {
 
     /// Works on the database itself, while no node runs.
     func change<Result>(
-        _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
+        needsHistory: Bool = false, _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
     ) throws -> Result {
         guard files.exists(folder.database) else { throw noData }
-        return try files.whileStopped { try open(folder.database, work) }
+        return try files.whileStopped {
+            try open(folder.database, needsHistory: needsHistory, work)
+        }
     }
 
+    /// - Parameter needsHistory: migrates a database of an older format, which otherwise stays as
+    ///   its release wrote it.
     func open<Result>(
-        _ path: String, _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
+        _ path: String, needsHistory: Bool = false,
+        _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
     ) throws -> Result {
         try mapped {
-            let database = try Database(
-                path: path, createIfMissing: false, failure: .exit.naming(folder.database))
+            let failure = StorageFailureHandler.exit.naming(folder.database)
+            let database =
+                try needsHistory
+                ? Migration.open(
+                    path, failure: failure, progress: ProgressReport { Console.note($0) })
+                : Database(path: path, createIfMissing: false, failure: failure)
             let blocks = BlockStore(NodeTables(database: database))
             guard let found = blocks.genesisHash, let state = blocks.tables.state() else {
                 throw noData
@@ -111,7 +120,7 @@ struct StoredHome {
         let lacksBlocks =
             blocks.lowest > max(Height(state.status.oldest), genesis.height.advanced(by: 1))
         guard height >= oldest, height <= state.height,
-            (try? blocks.tables.rollBack(to: height)) != nil
+            (try? blocks.tables.states.rollBack(to: height)) != nil
         else {
             throw CommandError(
                 "state.not_kept", "the state after block \(height) is not available",

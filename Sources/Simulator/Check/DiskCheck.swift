@@ -35,7 +35,7 @@ struct DiskCheck {
         let disk = NodeDisk()
         try install(manifest, on: disk)
         let all = [disk.state(), state].map { $0?.values.rows(from: [], to: [.max, .max]) }
-        guard disk.state()?.root.hash == state.root.hash, all[0] == all[1] else {
+        guard disk.state()?.root == state.root, all[0] == all[1] else {
             throw Violation("K3", "the snapshot of \(manifest.height) has another state")
         }
     }

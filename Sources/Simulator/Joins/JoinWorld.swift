@@ -203,7 +203,7 @@ public final class JoinWorld {
     }
 
     private func checkEnd() throws {
-        guard Self.root(of: own.disk) == source.chain.state.root.hash else {
+        guard Self.root(of: own.disk) == source.chain.state.root else {
             throw Violation("J1", "the last state is not the chain's")
         }
         _ = try StateTree.checkNodes(of: own.state)

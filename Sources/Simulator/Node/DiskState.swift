@@ -7,7 +7,7 @@ import StateTree
 /// The committed state as rows of a virtual disk: what blocks are executed over and queries read. A
 /// copy of the tables, so that later commits do not change it.
 struct DiskState: CommittedState {
-    let root: TreeRoot
+    let root: Digest
     let height: Height
     let values: RowTable
     let nodes: RowTable

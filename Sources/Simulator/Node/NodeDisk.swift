@@ -113,7 +113,7 @@ final class NodeDisk: Files, Tables {
 
     private struct Status: CanonicalCodable {
         let height: Height
-        let root: TreeRoot
+        let root: Digest
 
         init(_ changes: StateChanges) {
             height = Height(changes.version)
@@ -128,7 +128,7 @@ final class NodeDisk: Files, Tables {
         }
 
         func encode(into writer: inout ByteWriter) {
-            writer.write(height, root.hash, root.nodeVersion)
+            writer.write(height, root, root.nodeVersion)
         }
     }
 

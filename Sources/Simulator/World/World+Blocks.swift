@@ -112,7 +112,7 @@ extension World {
         node.rules = Rules(over: state)
         for final in blocks {
             let isLast = final.block.header.height == header.height
-            note(final, root: isLast ? state.root.hash : final.execution.changes.root, by: node)
+            note(final, root: isLast ? state.root : final.execution.changes.root, by: node)
         }
         checkSupply(of: node, since: before)
         if faults.renewsKeys { learnKeys(of: node) }

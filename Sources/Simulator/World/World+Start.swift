@@ -73,7 +73,7 @@ extension World {
         node.head = chain.head
         checker.recovered(
             node.member, height: node.head.height, hash: node.head.hash,
-            root: node.published.root.hash)
+            root: node.published.root)
         enter(start, by: node)
         node.blockKeeper = BlockKeeper(
             epochs: epochs, head: chain.head, state: chain.state, instance: chain.instance,

@@ -1,0 +1,79 @@
+import Glibc
+import Host
+import Metering
+
+/// The tree files of a database. They lie inside its directory, so they move with it; RocksDB's
+/// checkpoints, and therefore backups, leave them out.
+struct TreeDirectory: TreeFiles, Sendable {
+    let path: String
+    private let failure: StorageFailureHandler
+
+    init(of database: Database, named name: String = Database.treeDirectory) {
+        (path, failure) = ("\(database.path)/\(name)", database.failure)
+    }
+
+    func names() -> [String] { (try? FileSystem.list(path)) ?? [] }
+
+    func open(_ name: String) -> (any TreeFile)? { OpenTreeFile("\(path)/\(name)", failure) }
+
+    func write(_ bytes: [UInt8], as name: String) -> Bool {
+        let temporary = "\(path)/new"
+        try? FileSystem.makeDirectory(path)
+        // Truncating a leftover could change another hard link to it.
+        unlink(temporary)
+        guard let file = try? FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_EXCL)
+        else { return false }
+        let isWritten = FileSystem.write(bytes, to: file)
+        if close(file) == 0, isWritten, rename(temporary, "\(path)/\(name)") == 0 { return true }
+        unlink(temporary)
+        return false
+    }
+
+    func remove(_ name: String) { unlink("\(path)/\(name)") }
+
+    func removeAll() {
+        for name in names() { remove(name) }
+        rmdir(path)
+    }
+}
+
+private final class OpenTreeFile: TreeFile {
+    let byteCount: Int
+    private let path: String
+    private let descriptor: Int32
+    private let failure: StorageFailureHandler
+
+    init?(_ path: String, _ failure: StorageFailureHandler) {
+        guard let descriptor = try? FileSystem.descriptor(of: path, O_RDONLY) else { return nil }
+        var facts = stat()
+        // Safe because the system keeps no pointer to the result.
+        byteCount = unsafe fstat(descriptor, &facts) == 0 ? facts.st_size : 0
+        (self.path, self.descriptor, self.failure) = (path, descriptor, failure)
+    }
+
+    deinit { close(descriptor) }
+
+    func read(_ range: Range<Int>) -> [UInt8]? {
+        // Safe because the system fills at most the rest of the buffer, and says how much.
+        let bytes = unsafe [UInt8](unsafeUninitializedCapacity: range.count) { buffer, done in
+            while done < range.count {
+                let count = unsafe pread(
+                    descriptor, buffer.baseAddress?.advanced(by: done), range.count - done,
+                    range.lowerBound + done)
+                guard count > 0 || count < 0 && errno == EINTR else { return }
+                done += max(0, count)
+            }
+        }
+        WorkMeter.current?.addRow(bytes)
+        return bytes.count == range.count ? bytes : nil
+    }
+
+    func failDamaged() -> Never {
+        // Without the file, the next start cannot trust it again.
+        unlink(path)
+        failure.fail(
+            "verify", path,
+            "the tree file is damaged\nhint: check the disk, then restart the node, which rebuilds "
+                + "its tree files")
+    }
+}
