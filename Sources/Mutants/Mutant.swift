@@ -110,6 +110,8 @@ public enum Mutant: String, CaseIterable, Sendable {
     case skipsBoundarySync
     /// No certificate is kept outside of the log.
     case forgetsShelf
+    /// Recovered tree files are accepted without comparing their root with the state's.
+    case trustsTreeFiles
     // Finding peers.
     /// An answer has all its records, however short the question is.
     case amplifies

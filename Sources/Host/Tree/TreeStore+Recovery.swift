@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Mutants
 import StateTree
 
 extension TreeStore {
@@ -30,7 +31,9 @@ extension TreeStore {
             let keys = changedKeys(shard, versions[shard])
             apply(keys.map { TreeLeaf(hashing: $0, state.value(for: $0)) }.sortedByKey())
         }
-        guard hashes.hash.digest == state.root else { return false }
+        guard hashes.hash.digest == state.root || Mutant.isActive(.trustsTreeFiles) else {
+            return false
+        }
         let used = Set(shards.indices.map(ShardIndex.name) + shards.compactMap(\.file?.name))
         for name in files.names() where !used.contains(name) { files.remove(name) }
         save(at: state.height.value, in: files)

@@ -1,4 +1,6 @@
 import Chain
+import Codec
+import Cryptography
 import Host
 import Replica
 import StateTree
@@ -60,6 +62,28 @@ struct DiskCheck {
         }
         guard installer.finish() else {
             throw Violation("K3", "the state of \(manifest.height) is not taken")
+        }
+    }
+}
+
+extension DiskState {
+    /// Verifies rule K4 of <doc:CheckedRules>.
+    ///
+    /// - Parameter samples: how many keys to prove at most, each with a prefix of it, which is
+    ///   usually absent.
+    func checkTree(samples: Int = .max) throws(Violation) {
+        guard tree.hashes.hash.digest == root else {
+            throw Violation("K4", "the tree does not have the state root of block \(height)")
+        }
+        let rows = values.rows(from: [], to: StateLimits.keysEnd)
+        for index in stride(from: 0, to: rows.count, by: rows.count / samples + 1) {
+            let present = rows[index].key
+            for key in [present, Array(present.dropLast())] {
+                let proof = StateTree.prove(key, in: self)
+                guard proof.verify(root: root, key: key, value: values[key]) else {
+                    throw Violation("K4", "the proof of key \(key.hex) fails at block \(height)")
+                }
+            }
         }
     }
 }

@@ -61,6 +61,9 @@ extension World {
             let counts = node.replica.facts.compact
             node.facts.namedTransactions = counts.transactions
             node.facts.missingTransactions = counts.missing
+            node.facts.treeRecoveries = node.disk.tree.recoveries
+            node.facts.treeRebuilds = node.disk.tree.rebuilds
+            node.facts.failedTreeWrites = node.disk.tree.files.failedWrites
         }
         return Outcome(
             plan: plan, violations: checker.violations, expected: checker.expected,

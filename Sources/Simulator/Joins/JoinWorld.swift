@@ -112,9 +112,8 @@ public final class JoinWorld {
 
     /// Of the values alone.
     private static func root(of disk: NodeDisk) -> Digest {
-        let rows = disk.rows(.flat, from: [], to: [.max], limit: .max)
-        return StateTree.root(
-            of: rows.map { HashedEntry(StateEntry(key: $0.key, value: $0.value)) })
+        let rows = disk.rows(.values, from: [], to: [.max], limit: .max)
+        return StateTree(rows.map { TreeLeaf(hashing: $0.key, $0.value) }).hashes.hash.digest
     }
 
     /// Takes the blocks that an honest peer has; how a replica gets them is simulated in `World`.
@@ -206,7 +205,7 @@ public final class JoinWorld {
         guard Self.root(of: own.disk) == source.chain.state.root else {
             throw Violation("J1", "the last state is not the chain's")
         }
-        _ = try StateTree.checkNodes(of: own.state)
+        try own.state.checkTree()
         for chain in [own, source.chain] {
             _ = try chain.blocks.checkBlocks(of: chain.genesis)
             let proofs = chain.blocks.epochProofs(from: .zero, limit: .max, over: chain.state)

@@ -20,6 +20,7 @@ extension Trial {
         case .skipsBoundarySync: "S22"
         case .forgetsCommitted: "swarm"
         case .takesFinalityTwice: "stalled"
+        case .trustsTreeFiles: "hailstorm"
         case .forgetsShelf: "lost log"
         case .buildsAboveBoundary, .reproposesOther, .takesOtherEpochs, .givesNoHints,
             .executesOnStaleState:

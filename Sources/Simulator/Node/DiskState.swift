@@ -10,11 +10,9 @@ struct DiskState: CommittedState {
     let root: Digest
     let height: Height
     let values: RowTable
-    let nodes: RowTable
+    let tree: StateTree
 
     func value(for key: [UInt8]) -> [UInt8]? { values[key] }
-
-    func node(_ key: NodeKey) -> [UInt8]? { nodes[key.bytes] }
 
     func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
         values.first(from: lower, to: upper).map { StateEntry(key: $0.key, value: $0.value) }

@@ -8,6 +8,7 @@ import StateTree
 /// node has, over memory that loses what was not synced.
 final class NodeDisk: Files, Tables {
     var memory: VirtualDisk
+    var tree = NodeTree()
     /// How many heights below the newest stay; nil: all.
     private let retainedHeights: UInt64?
     /// Whether somebody reads what only an API does.
@@ -117,18 +118,16 @@ final class NodeDisk: Files, Tables {
 
         init(_ changes: StateChanges) {
             height = Height(changes.version)
-            root = changes.tree
+            root = changes.root
         }
 
         init(from reader: inout ByteReader) throws(DecodeError) {
             height = try Height(from: &reader)
-            root = TreeRoot(
-                hash: try Digest(from: &reader),
-                nodeVersion: try reader.readOptional(of: UInt64.self))
+            root = try Digest(from: &reader)
         }
 
         func encode(into writer: inout ByteWriter) {
-            writer.write(height, root, root.nodeVersion)
+            writer.write(height, root)
         }
     }
 
@@ -136,9 +135,13 @@ final class NodeDisk: Files, Tables {
         guard let bytes = value(.meta, MetaKey.state.bytes),
             let status = try? Status(decoding: bytes)
         else { return nil }
-        return DiskState(
-            root: status.root, height: status.height, values: memory.table(Column.flat.rawValue),
-            nodes: memory.table(Column.nodes.rawValue))
+        let (root, height) = (status.root, status.height)
+        let values = memory.table(Column.values.rawValue)
+        func state(_ tree: StateTree) -> DiskState {
+            DiskState(root: root, height: height, values: values, tree: tree)
+        }
+        // Loading reads only the values.
+        return state(tree.loaded ?? tree.load(state(StateTree([]))))
     }
 
     /// The height of the state that a crash would leave.
@@ -148,20 +151,23 @@ final class NodeDisk: Files, Tables {
     }
 
     func commit(_ versions: [StateChanges], with writes: [RowWrite]) {
+        // Reading the state also loads its tree.
+        let isFirst = state() == nil
         var batch = writes.filter { !isUnread($0) }
         for changes in versions {
-            batch.reserveCapacity(
-                batch.count + changes.writeList.count + changes.nodeList.count + 8)
-            for write in changes.writes {
-                batch.append(
-                    write.value.map { .put(.flat, write.key, $0) } ?? .delete(.flat, write.key))
+            batch += changes.writes.map { write in
+                write.value.map { .put(.values, write.key, $0) } ?? .delete(.values, write.key)
             }
-            for node in changes.nodes { batch.append(.put(.nodes, node.key.bytes, node.bytes)) }
-            for key in changes.stale { batch.append(.delete(.nodes, key.bytes)) }
             batch.append(.put(.meta, MetaKey.state.bytes, Status(changes).encoded()))
             batch += outdated(at: changes.version, beside: writes)
         }
         write(batch)
+        tree.commit(versions, isFirst: isFirst)
+    }
+
+    func stage(_ chunk: StateChunk) -> HashTrie {
+        write(chunk.entries.map { .put(.values, $0.key, $0.value) })
+        return tree.stage(chunk)
     }
 
     /// What only the API of a node reads: where and how many transactions are, their receipts, and

@@ -168,6 +168,11 @@ public struct NodeFacts: Hashable, Sendable {
     public var signerCrashes: UInt64 = 0
     public var lostSignerReplies: UInt64 = 0
     public var fencedRequests: UInt64 = 0
+    /// Starts that loaded the state tree from its files, the first start included.
+    public var treeRecoveries: UInt64 = 0
+    /// Starts that had to rebuild the state tree from the database.
+    public var treeRebuilds: UInt64 = 0
+    public var failedTreeWrites: UInt64 = 0
     /// How often its adversary did anything but what the honest code would have done.
     public var lies: UInt64 = 0
     /// Transactions that proposals named since the last start, and those that were not here.

@@ -91,6 +91,7 @@ extension World {
             VirtualDisk.Tear(
                 keptOf256: UInt8(chances.faults.below(256 as UInt64)),
                 isLastSectorGarbage: chances.faults.chance(900)))
+        node.disk.tree.crash(using: &chances.trees)
         node.certificates.crashed(withoutLog: faults.lostLogs.contains(node.member))
         if faults.lostLogs.contains(node.member) {
             node.disk.removeAll(in: SimulatedNode.logs)

@@ -20,6 +20,8 @@ extension World {
         } catch {
             return checker.fail(error.rule, "node \(offer.giver.member): \(error.detail)")
         }
+        // A real node reopens the database that it has installed.
+        node.disk.tree.close()
         node.facts.jumps += 1
         checker.promised(offer.entry.manifest.height, by: node.member)
         trace.note("\(now / 1_000_000) \(node.endpoint) jumps to \(offer.entry.manifest.height)")

@@ -20,8 +20,14 @@ extension World {
         node.view = .zero
         node.names = PeerNames()
         takeNextKey(node)
+        node.disk.tree.close()
         jump(node)
         loseDamagedBlocks(of: node)
+        do {
+            try node.disk.state()?.checkTree(samples: 32)
+        } catch {
+            return checker.fail(error.rule, "node \(node.member): \(error.detail)")
+        }
         do {
             try open(node)
         } catch {

@@ -25,6 +25,7 @@ public final class World {
         var adversaries: SeededRandom
         var chores: SeededRandom
         var stalls: SeededRandom
+        var trees: SeededRandom
 
         init(seed: UInt64) {
             machines = SeededRandom(seed: seed, purpose: "machines")
@@ -34,6 +35,7 @@ public final class World {
             adversaries = SeededRandom(seed: seed, purpose: "adversaries")
             chores = SeededRandom(seed: seed, purpose: "chores")
             stalls = SeededRandom(seed: seed, purpose: "stalls")
+            trees = SeededRandom(seed: seed, purpose: "trees")
         }
     }
 
