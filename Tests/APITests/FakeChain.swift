@@ -31,9 +31,9 @@ private struct StateWithout: StateReader, Sendable {
     let key: StateKey
     let state: MemoryState
 
-    var root: TreeRoot { state.root }
+    var root: Digest { state.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { state.node(key) }
+    var tree: StateTree { state.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         key == self.key.bytes ? nil : state.value(for: key)

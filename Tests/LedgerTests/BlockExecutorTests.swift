@@ -260,7 +260,7 @@ import Testing
             for _ in 0..<40 {
                 _ = try walk.step()
             }
-            roots.append(walk.world.state.root.hash)
+            roots.append(walk.world.state.root)
             #expect(walk.world.head.height == Height(40))
         }
         #expect(roots[0] == roots[1])

@@ -16,9 +16,9 @@ private struct WatchedState: StateReader {
     let base: MemoryState
     let asked = AskedKeys()
 
-    var root: TreeRoot { base.root }
+    var root: Digest { base.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+    var tree: StateTree { base.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         asked.keys.append(key)

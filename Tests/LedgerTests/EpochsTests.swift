@@ -118,7 +118,7 @@ import Testing
             var copy = MemoryState()
             let writes = world.state.entries.map { StateWrite(key: $0.key, value: $0.value) }
             copy.apply(StateTree.apply(writes, version: world.head.height.value, over: copy))
-            #expect(copy.root.hash == world.state.root.hash)
+            #expect(copy.root == world.state.root)
             let epoch = Queries.epoch(over: copy)
             let instance = Queries.instance(of: epoch, after: world.head, over: copy)
             #expect(epoch == world.epoch)

@@ -55,7 +55,7 @@ import Testing
 
     @Test func `the same genesis gives the same root, another gives another`() {
         let root = Ledger.genesis(chain.genesis).changes.root
-        #expect(root == chain.state.root.hash)
+        #expect(root == chain.state.root)
         #expect(Ledger.genesis(TestChain.genesis(chain: "other")).changes.root != root)
     }
 

@@ -92,10 +92,10 @@ import Testing
             }
             guard let signed = try? SignedTransaction(decoding: bytes) else { continue }
             decodedCount += 1
-            let before = chain.state.root.hash
+            let before = chain.state.root
             let execution = try? chain.execute([signed])
             #expect(execution == nil || execution?.receipts.count == 1)
-            #expect(chain.state.root.hash == before)
+            #expect(chain.state.root == before)
         }
         #expect(decodedCount > 1_000)
     }

@@ -72,7 +72,7 @@ import Testing
             #expect(executed.outcome == built.execution.outcome)
             #expect(executed.receipts == built.execution.receipts)
             #expect(executed.changes.writes == built.execution.changes.writes)
-            #expect(executed.changes.nodes == built.execution.changes.nodes)
+            #expect(executed.changes.leaves == built.execution.changes.leaves)
             executedCount += executed.receipts.count
             failedCount += executed.receipts.count { !$0.status.isOK }
             droppedCount += built.dropped.count

@@ -32,7 +32,7 @@ import Testing
         let collected = Queries.balance(of: ModuleAccounts.feeCollector, over: chain.state)
         #expect(collected == receipt.fee)
         #expect(execution.outcome.gasUsed == receipt.gasUsed)
-        #expect(execution.outcome.stateRoot == chain.state.root.hash)
+        #expect(execution.outcome.stateRoot == chain.state.root)
         #expect(
             execution.outcome.receiptsRoot == Receipt.root(of: [receipt], blockEvents: []))
     }

@@ -12,7 +12,7 @@ import Testing
     private static func plantDebt(to account: Address, in network: TestNetwork) throws {
         let data = try DataFolder.open(network.members[0].home, genesis: network.genesis)
         data.blocks.tables.write([
-            .put(.flat, StateKey.recordDeposit(account, kind: 0).bytes, Amount(1 << 40).encoded())
+            .put(.values, StateKey.recordDeposit(account, kind: 0).bytes, Amount(1 << 40).encoded())
         ])
     }
 

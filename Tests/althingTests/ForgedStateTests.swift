@@ -59,7 +59,7 @@ import Testing
             old.disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
         }
         let (state, real) = (try #require(old.disk.state()), try #require(genesis.continuation))
-        header.stateRoot = state.root.hash
+        header.stateRoot = state.root
         genesis.continuation = Continuation(
             genesisHash: real.genesisHash, height: real.height, blockHash: header.hash,
             stateRoot: header.stateRoot, firstEpoch: real.firstEpoch, seats: real.seats,

@@ -1,6 +1,9 @@
 import API
 import CRocksDB
+import Chain
+import Foundation
 import Metering
+import TestScale
 import Testing
 
 @testable import APIServer
@@ -8,6 +11,9 @@ import Testing
 
 /// Compares each request's charge with its work as RocksDB's own counters see it.
 @Suite struct RequestCostTests {
+    /// Continues the shared history to ten times its length.
+    private static let longHistory = Result { try StoredHistory(scale: 10) }
+
     /// In the meter's nanoseconds, at its lowest prices: this thread's database work so far.
     private static var databaseWork: Int {
         let context = unsafe rocksdb_perfcontext_create()
@@ -22,7 +28,18 @@ import Testing
         }
     }
 
-    /// The highest work per charged unit among a route's requests, in percent.
+    /// A request's work per charged unit, in percent, and its response.
+    private static func measure(
+        _ call: InProcessAPI.Call, _ api: InProcessAPI
+    ) throws -> (ratio: Int, body: [UInt8]) {
+        let (before, charge) = (databaseWork, api.gate.throttle.meteredNanoseconds)
+        let body = try api.send(call).body
+        let sent = body.count * Work.transferredByte.nanoseconds
+        let work = Work.request.nanoseconds + databaseWork - before + sent
+        return (100 * work / (api.gate.throttle.meteredNanoseconds - charge), body)
+    }
+
+    /// The highest ratio among a route's requests.
     private static func ratio(of route: RouteDescription, _ api: InProcessAPI) throws -> Int {
         let book = AddressBook(api.history.chain)
         // Few accounts have a long statement, so finding one takes more requests.
@@ -30,15 +47,12 @@ import Testing
         return try (0..<count).map { seed in
             let call = CallGenerator(api.history, book, seed: seed, isHostile: false).call(
                 to: route)
-            let (work, charge) = (databaseWork, api.gate.throttle.meteredNanoseconds)
-            let sent = try api.send(call).body.count * Work.transferredByte.nanoseconds
-            return 100 * (Work.request.nanoseconds + databaseWork - work + sent)
-                / (api.gate.throttle.meteredNanoseconds - charge)
+            return try measure(call, api).ratio
         }.reduce(0, max)
     }
 
     @Test func `no route's work per charged unit grows with the chain`() throws {
-        let histories = [try InProcessAPI.shared.get().history, try StoredHistory(scale: 10)]
+        let histories = [try InProcessAPI.shared.get().history, try Self.longHistory.get()]
         func growing(_ prefix: String, _ edit: (inout NodeAccess) -> Void) throws -> [String] {
             let apis = histories.map { InProcessAPI($0, edit: edit) }
             return try apis[0].routes.filter { route in
@@ -55,5 +69,33 @@ import Testing
             }
         }
         #expect(planted == [Routes.statement.description.path])
+    }
+
+    @Test func `a proof at a past height is paid for, and equals the one served at that height`()
+        throws
+    {
+        let then = InProcessAPI(try InProcessAPI.shared.get().history)
+        let now = InProcessAPI(try Self.longHistory.get())
+        let (history, routes) = (then.history, then.routes.filter(\.isOfState))
+        let book = AddressBook(history.chain)
+        func json(_ body: [UInt8]) throws -> NSDictionary {
+            try #require(JSONSerialization.jsonObject(with: Data(body)) as? NSDictionary)
+        }
+        var proven: Set<String> = []
+        for route in routes {
+            for seed in 0..<scaled(2, full: 12) {
+                let path = CallGenerator(history, book, seed: UInt64(seed), isHostile: false)
+                    .call(to: route).target.prefix { $0 != "?" }
+                let call = InProcessAPI.Call(
+                    target: "\(path)?proof=1&at=\(history.chain.head.height.value)")
+                let (ratio, body) = try Self.measure(call, now)
+                let (found, expected) = (try json(body), try json(then.send(call).body))
+                #expect(ratio <= 100, "\(call.target)")
+                #expect(found == expected, "\(call.target)")
+                if found["proof"] != nil { proven.insert(route.path) }
+            }
+        }
+        // A few routes require other query parameters.
+        #expect(proven.count > routes.count * 3 / 4)
     }
 }

@@ -3,14 +3,14 @@ import Codec
 import Consensus
 import Cryptography
 import Discovery
-import Host
 import Replica
-import Storage
 import Synchronization
 
+@testable import Host
 @testable import Ledger
 @testable import Networking
 @testable import StateTree
+@testable import Storage
 
 /// One decoder with its property: bytes are refused, or are the one encoding of their value.
 struct Decoder: Sendable {
@@ -165,7 +165,7 @@ extension FuzzTarget {
         "wire", "the reader, messages of every channel, packets, log records, rows",
         bytesMax: 8_192
     ) {
-        channels + messages + rows + [.primitives] + discovery
+        channels + messages + rows + [.primitives] + discovery + stateStorage
     }
 
     /// Through the same entrance as a frame from a peer.
@@ -211,10 +211,24 @@ extension FuzzTarget {
         Decoder(PruneMark.self, [PruneMark(instance: Fixture.four.id, view: View(7))]),
         Decoder(StateStatus.self),
         Decoder(StateProof.self),
-        Decoder(TreeNode.self),
+        Decoder(HashTrie.self, [.empty, trie]),
         Decoder(Lane.self),
         Decoder(LaneTable.self),
         Decoder(SealedKey.self),
+    ]
+
+    private static let leaves = (0..<UInt8(3)).map { TreeLeaf(hashing: [$0], [$0]) }.sortedByKey()
+    private static let trie = StateTree(leaves).hashes
+
+    private static let stateStorage: [Decoder] = [
+        Decoder(SubtreeHash.self, [.empty, trie.hash, SubtreeHash(leaves, 0..<1, depth: 0)]),
+        Decoder(
+            ShardIndex.self,
+            [
+                ShardIndex(shard: 0, version: 0, leafFile: nil, pending: [], hashes: .empty),
+                ShardIndex(shard: 9, version: 7, leafFile: 5, pending: leaves, hashes: trie),
+            ]),
+        .packedRows, .legacyKeys, .legacyValue,
     ]
 }
 

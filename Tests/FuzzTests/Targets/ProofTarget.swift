@@ -36,7 +36,7 @@ extension FuzzTarget {
         _ proof: StateProof, _ key: [UInt8], value: [UInt8]
     ) throws(FuzzFailure) {
         let truth = state.value(for: key)
-        let root = state.root.hash
+        let root = state.root
         for claim in [nil, value, truth, []] as [[UInt8]?] {
             guard proof.verify(root: root, key: key, value: claim) else { continue }
             try require(

@@ -167,7 +167,7 @@ struct CountingHistory {
     /// The root of everything that the history left behind.
     var root: Digest {
         var state = world.stake.state
-        return StateTree.apply(state.takeWrites(), version: 1, over: MemoryState()).tree.hash
+        return StateTree.apply(state.takeWrites(), version: 1, over: MemoryState()).root
     }
 
     private mutating func step() throws {

@@ -1,4 +1,5 @@
 import Codec
+import Cryptography
 import StateTree
 
 /// Counts what is asked of a state: reads and searches alike.
@@ -10,9 +11,9 @@ struct CountedState: StateReader {
     let base: MemoryState
     let counter: SearchCounter
 
-    var root: TreeRoot { base.root }
+    var root: Digest { base.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+    var tree: StateTree { base.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         counter.count += 1

@@ -74,7 +74,7 @@ struct RandomLife {
     /// The root of everything that the life left behind.
     var root: Digest {
         var state = world.state
-        return StateTree.apply(state.takeWrites(), version: 1, over: MemoryState()).tree.hash
+        return StateTree.apply(state.takeWrites(), version: 1, over: MemoryState()).root
     }
 
     /// How some lives begin, so that rare things are not: a decision that fails for want of money,

@@ -14,9 +14,9 @@ private struct CountingState: StateReader {
     let base: MemoryState
     let reads = ReadCount()
 
-    var root: TreeRoot { base.root }
+    var root: Digest { base.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+    var tree: StateTree { base.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         reads.value += 1

@@ -281,7 +281,7 @@ import Testing
             #expect(try Self.run(&world, 120, &random) == nil)
             let base = MemoryState()
             let changes = StateTree.apply(world.state.takeWrites(), version: 1, over: base)
-            roots.append(changes.tree.hash.hex)
+            roots.append(changes.root.hex)
         }
         #expect(roots == Self.recordedRoots)
     }

@@ -269,7 +269,7 @@ import Testing
         try send(
             .undelegate(from: .pool(Self.alice.address), amount: .tokens(Amount(1_500_000))),
             by: Self.bob, on: &chain)
-        #expect(chain.state.root.hash.hex == StakingActionTests.recordedRoot[revision])
+        #expect(chain.state.root.hex == StakingActionTests.recordedRoot[revision])
     }
 
     private static let recordedRoot: [Revision: String] = [

@@ -214,9 +214,9 @@ struct ClockedState: StateReader {
 
     private static let ended = StateKeyRange.ended(before: Timestamp(0)).lower
 
-    var root: TreeRoot { base.root }
+    var root: Digest { base.root }
 
-    func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+    var tree: StateTree { base.tree }
 
     func value(for key: [UInt8]) -> [UInt8]? {
         let value = base.value(for: key)
