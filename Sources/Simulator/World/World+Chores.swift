@@ -8,7 +8,7 @@ struct Chores {
     let schedule: SnapshotSchedule
     /// The state at the newest end of an epoch that has not been looked at.
     var boundary: DiskState?
-    var making: (maker: SnapshotMaker<DiskState, NodeDisk>, state: DiskState)?
+    var making: (maker: SnapshotMaker<NodeDisk>, state: DiskState)?
 }
 
 // Snapshots and pruning, a step at a time between all that the node does, and cut off by every
