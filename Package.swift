@@ -210,6 +210,11 @@ let package = Package(
             name: "LedgerFixtures",
             dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Ledger"],
             path: "Tests/LedgerFixtures"),
+        // Data formats 1 to 4, for the tree's oracle, migration tests and paired benchmarks.
+        .target(
+            name: "LegacyStorage",
+            dependencies: ["Codec", "Cryptography", "StateTree", "Host", "Storage", "CRocksDB"],
+            path: "Tests/LegacyStorage"),
 
         // One test target per target.
         .testTarget(name: "CodecTests", dependencies: ["Codec"]),
@@ -220,7 +225,7 @@ let package = Package(
             resources: [.copy("Vectors")]),
         .testTarget(
             name: "StateTreeTests",
-            dependencies: ["Codec", "Cryptography", "StateTree"]),
+            dependencies: ["Codec", "Cryptography", "StateTree", "LegacyStorage"]),
         .testTarget(name: "ChainTests", dependencies: ["Codec", "Cryptography", "Chain"]),
         .testTarget(name: "TextsTests", dependencies: ["Chain", "Texts"]),
         .testTarget(
@@ -271,6 +276,7 @@ let package = Package(
             name: "StorageTests",
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
+                "LegacyStorage",
             ]),
         .testTarget(
             name: "APITests",
@@ -377,6 +383,7 @@ let unlessShipped: BuildSettingCondition? = isDevelopment ? nil : .when(configur
 let hot: Set = [
     "Mutants", "Codec", "Machine", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
     "Replica", "Host", "Discovery", "Metering", "Storage", "Simulator", "LedgerFixtures",
+    "LegacyStorage",
 ]
 // `-O` would remove the `assert` calls of these.
 let asserting: Set = ["Consensus"]
