@@ -197,7 +197,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
                 "Host", "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
-                "Harness", argumentParser,
+                "Harness", "LegacyStorage", argumentParser,
                 .product(name: "NIOCore", package: "swift-nio"),
                 .product(name: "NIOHTTP1", package: "swift-nio"),
                 .product(name: "NIOPosix", package: "swift-nio"),

@@ -90,7 +90,7 @@ enum Imports {
         "Tools/benchmark": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Dispatch", "NIOCore", "NIOHTTP1", "NIOPosix",
             "GenesisTool", "KeyTool", "Ledger", "Node", "Replica", "StateTree", "Storage",
-            "Terminal", "ContractKit", "Harness", "Host",
+            "Terminal", "ContractKit", "Harness", "Host", "LegacyStorage",
         ]),
     ]
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Chain
 import Foundation
 import Harness
 import Terminal
@@ -47,7 +48,7 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Transfers in one request.")
     var batch = 250
 
-    @Option(help: "How many validators run while latency and throughput are measured.")
+    @Option(help: "How many validators run for latency, throughput, voting and cold.")
     var validators = 4
 
     @Option(help: "Idle accounts in the state then, beside the 1,000 that send.")
@@ -80,7 +81,22 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "How often each binary is measured in those parts.")
     var rounds = 1
 
+    @Option(
+        name: .customLong("protocol"),
+        help: "The nodes' protocol version. (default: 3 with --baseline, otherwise the newest)")
+    var protocolVersion: UInt8?
+
+    @Option(help: "A binary that migrates each older database after the ballots workload.")
+    var migrateTo: String?
+
+    @Option(help: "A new file through which two benchmarks start voting and cold runs together.")
+    var pair: String?
+
     func validate() throws {
+        let versions = Revision.three.rawValue...Revision.newest.rawValue
+        guard protocolVersion.map(versions.contains) ?? true else {
+            throw ValidationError("--protocol must be 3 to \(versions.upperBound)")
+        }
         let sizes = holders + [turnout].compactMap(\.self)
         guard sizes.allSatisfy((10_000...2_000_000).contains) else {
             throw ValidationError("--holders and --turnout must be 10,000 to 2,000,000")
@@ -95,8 +111,10 @@ struct Benchmark: AsyncParsableCommand {
         guard (batch...16_000).contains(window) else {
             throw ValidationError("--window is at least --batch and at most 16,000")
         }
-        guard (4...32).contains(validators) else {
-            throw ValidationError("--validators is 4 to 32: the chain must go on without one")
+        // Other parts stop a validator, and the chain must continue without it.
+        let allowsOne = !only.isEmpty && Set(only).isSubset(of: [.voting, .cold])
+        guard (4...32).contains(validators) || validators == 1 && allowsOne else {
+            throw ValidationError("--validators must be 4 to 32, or 1 for voting and cold")
         }
         guard (0...10_000_000).contains(accounts) else {
             throw ValidationError("--accounts is at most 10,000,000")
@@ -124,6 +142,9 @@ struct Benchmark: AsyncParsableCommand {
         }
         Cleanup.shared.run()
         report.print(as: output)
+        guard report.failures.isEmpty else {
+            throw CommandError("benchmark.incomplete", report.failures.joined(separator: "\n"))
+        }
     }
 
     private func measure(into report: inout Report) async throws {
@@ -185,12 +206,14 @@ struct Benchmark: AsyncParsableCommand {
     }
 
     private func measureVoting(
-        _ programs: [String], _ latency: LatencyFigures, into report: inout Report
+        _ programs: [Program], _ latency: LatencyFigures, into report: inout Report
     ) async throws {
         let sizes = holders.isEmpty ? quick ? [50_000] : [50_000, 1_000_000] : holders
+        let barrier = pair.map(Barrier.init)
         let voting = VotingFigures(
             programs: programs, rounds: rounds, blockInterval: blockInterval, window: window,
-            batch: batch)
+            batch: batch, validators: validators, barrier: barrier,
+            successor: try migrateTo.map(program))
         for size in sizes where only.contains(.voting) {
             let turnout = min(size, turnout ?? (quick ? 10_000 : size))
             let holders = await Holders(count: size, signers: turnout)
@@ -207,11 +230,13 @@ struct Benchmark: AsyncParsableCommand {
                 .measure(into: &report)
         }
         if only.contains(.cold), let size = sizes.max() {
-            try await ColdBlockFigures.measure(program: programs[0], holders: size, into: &report)
+            try await ColdBlockFigures.measure(
+                program: programs[0], holders: size, validators: validators, barrier: barrier,
+                into: &report)
         }
     }
 
-    private func program(_ althing: String?) throws -> String {
+    private func program(_ althing: String?) throws -> Program {
         let own = URL(fileURLWithPath: Bundle.main.executablePath ?? CommandLine.arguments[0])
         let path = althing ?? own.deletingLastPathComponent().path + "/althing"
         guard FileManager.default.isExecutableFile(atPath: path) else {
@@ -220,6 +245,7 @@ struct Benchmark: AsyncParsableCommand {
                 hint: "swift build -c release --product althing, or name one with --althing",
                 exit: .notFound)
         }
-        return path
+        let revision = protocolVersion.flatMap(Revision.init(rawValue:))
+        return Program(path: path, revision: revision ?? (baseline.isEmpty ? .newest : .three))
     }
 }

@@ -1,9 +1,11 @@
 import Chain
 import Codec
 import Cryptography
+import Foundation
 import GenesisTool
 import Host
 import Ledger
+import LegacyStorage
 import Node
 import StateTree
 import Storage
@@ -28,25 +30,61 @@ extension Cluster {
                 StateWrite(key: StateKey.account(address).bytes, value: account.encoded()))
         }
         writes.sort { BytesKey.precedes($0.key, $1.key) }
-        try install(seed(StateTree.apply(writes, version: 0, over: MemoryState())))
+        let state = StateTree.apply(writes, version: 0, over: MemoryState())
+        try install(seeds(of: state, for: [program]))
     }
 
-    /// Gives every node a copy of a seeded database.
-    func install(_ seed: Database) throws {
-        for home in homes { try seed.checkpoint(at: HomeFolder(path: home.path).database) }
+    /// Gives every node a copy of the database that was seeded for its binary.
+    func install(_ seeds: [Program: Database]) throws {
+        guard let seed = seeds[program] else { preconditionFailure("every binary has a seed") }
+        for home in homes {
+            let path = HomeFolder(path: home.path).database
+            try seed.checkpoint(at: path)
+            guard !seed.isLegacy else { continue }
+            // A checkpoint omits the tree files, which the node would have to rebuild.
+            let tree = "/" + Database.treeDirectory
+            try FileManager.default.copyItem(atPath: seed.path + tree, toPath: path + tree)
+        }
     }
 
-    func seed(_ state: StateChanges) throws -> Database {
-        let blocks = BlockStore(NodeTables(database: try Database(path: folder + "/seed")))
+    /// Stores a genesis state once in each data format that the binaries need.
+    func seeds(of state: StateChanges, for programs: [Program]) throws -> [Program: Database] {
+        let probe = HomeFolder(path: homes[0].path)
+        let rows = try writeProbe(at: probe.database)
+        defer { try? FileManager.default.removeItem(atPath: probe.database) }
+        var seeds: [Program: Database] = [:]
+        for program in programs {
+            let isLegacy = try !program.supportsDatabase(in: probe.path)
+            let existing = seeds.values.first { $0.isLegacy == isLegacy }
+            seeds[program] = try existing ?? seed(state, rows, isLegacy: isLegacy)
+        }
+        return seeds
+    }
+
+    /// Writes a small database in the newest format, and returns the rows that identify its chain.
+    private func writeProbe(at path: String) throws -> [RowWrite] {
+        let blocks = BlockStore(NodeTables(database: try Database(path: path)))
         var rows: [RowWrite] = []
         blocks.putGenesisHash(genesis.hash, in: &rows)
-        blocks.tables.commit(state, with: rows)
-        // Else the first validator would begin by reading all of it from the log.
-        blocks.tables.database.emptyLog()
-        // A chain that has grown has merged its tables on the way. Without this every validator
-        // would merge the whole state while it is measured.
-        blocks.tables.database.compact()
-        return blocks.tables.database
+        blocks.tables.commit(Ledger.genesis(genesis).changes, with: rows)
+        blocks.tables.sync()
+        return rows
+    }
+
+    private func seed(_ state: StateChanges, _ rows: [RowWrite], isLegacy: Bool) throws -> Database
+    {
+        let database: Database
+        if isLegacy {
+            database = try LegacyDatabase.seed(
+                at: folder + "/legacy-seed", state.writes, rows: rows)
+        } else {
+            database = try Database(path: folder + "/seed")
+            NodeTables(database: database).commit(state, with: rows)
+        }
+        // Otherwise the nodes would replay and compact the whole state while they are measured.
+        database.emptyLog()
+        database.compact()
+        return database
     }
 }
 
@@ -56,7 +94,7 @@ struct ClusterSize {
     let idleAccounts: Int
 
     /// Makes the homes of such a cluster.
-    func cluster(_ program: String, blockInterval: UInt64) throws
+    func cluster(_ program: Program, blockInterval: UInt64) throws
         -> Cluster
     {
         let cluster = try Cluster(

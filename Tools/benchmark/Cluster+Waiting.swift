@@ -51,7 +51,7 @@ extension Cluster {
                     "benchmark.not_ready",
                     "validator\(index + 1) is not ready after \(secondsMax) s")
             }
-            try await Task.sleep(for: .milliseconds(2))
+            try await Task.sleep(for: .milliseconds(max(2, watch.milliseconds / 100)))
         }
         return watch.microseconds
     }

@@ -11,7 +11,8 @@ final class Cluster {
     let genesis: Genesis
     let accounts: Accounts
     let client = HTTPClient()
-    private var program: String
+    /// The binary that the next start runs.
+    var program: Program
     let folder: String
     let homes: [NodeHome]
     /// The bases of the APIs.
@@ -22,11 +23,10 @@ final class Cluster {
     /// Makes the homes; nothing runs yet.
     ///
     /// - Parameters:
-    ///   - program: the path of `althing`.
     ///   - idleInterval: milliseconds between blocks while there is nothing to put in them.
     ///   - followers: nodes without a seat, which come last.
     init(
-        program: String, blockInterval: UInt64, idleInterval: UInt64, validators: Int = 4,
+        program: Program, blockInterval: UInt64, idleInterval: UInt64, validators: Int = 4,
         followers: Int = 0, accounts: Accounts = Accounts(count: 1_000),
         defaults: Parameters = Parameters(kind: .development),
         editGenesis: (inout Genesis) -> Void = { _ in }
@@ -35,7 +35,9 @@ final class Cluster {
         ports = try FreePorts.take(2 * count)
         self.program = program
         self.accounts = accounts
-        var genesis = Members(ports: Array(ports[..<validators]), defaults: defaults).genesis(
+        let members = Members(
+            ports: Array(ports[..<validators]), defaults: defaults, revision: program.revision)
+        var genesis = members.genesis(
             accounts: accounts,
             [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
         editGenesis(&genesis)
@@ -52,7 +54,7 @@ final class Cluster {
     }
 
     /// Stops the nodes and returns them to the genesis, to run `program` next.
-    func reset(for program: String) async throws {
+    func reset(for program: Program) async throws {
         try await stopAll()
         self.program = program
         for home in homes { try FileManager.default.removeItem(atPath: home.path) }
@@ -64,13 +66,17 @@ final class Cluster {
             try home.makeFolders()
             try home.writeKey(.consensus, seed: Members.consensusSeed(index))
             try home.writeKey(.network, seed: Members.networkSeed(index))
-            var configuration = NodeConfiguration()
-            configuration.moniker = "validator\(index + 1)"
-            configuration.listen = NodeConfiguration.Endpoint(host: "127.0.0.1", port: ports[index])
-            configuration.api = NodeConfiguration.Endpoint(
-                host: "127.0.0.1", port: ports[homes.count + index])
-            try configuration.toml.write(
-                toFile: home.configuration, atomically: true, encoding: .utf8)
+            // An older release would reject the newer keys of a complete settings file.
+            let settings = """
+                [node]
+                moniker = "validator\(index + 1)"
+                [p2p]
+                listen = "127.0.0.1:\(ports[index])"
+                [api]
+                listen = "127.0.0.1:\(ports[homes.count + index])"
+
+                """
+            try settings.write(toFile: home.configuration, atomically: true, encoding: .utf8)
             try FileManager.default.copyItem(atPath: folder + "/genesis.json", toPath: home.genesis)
         }
     }
@@ -92,7 +98,7 @@ final class Cluster {
         }
         try output.seekToEnd()
         let process = Process()
-        process.executableURL = URL(fileURLWithPath: program)
+        process.executableURL = URL(fileURLWithPath: program.path)
         process.arguments = ["node", "start", "--home", home.path] + settings.map { "--set=\($0)" }
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
@@ -110,7 +116,7 @@ final class Cluster {
 
     /// Ends a process by its id and waits until it is gone.
     ///
-    /// - Parameter signal: SIGTERM asks and, after five seconds, becomes SIGKILL.
+    /// - Parameter signal: SIGTERM asks and, after a minute, becomes SIGKILL.
     func stop(_ index: Int, signal: Int32 = SIGTERM) async throws {
         guard let process = processes[index] else { return }
         processes[index] = nil
@@ -118,7 +124,7 @@ final class Cluster {
         kill(id, signal)
         let watch = Stopwatch()
         while process.isRunning {
-            if watch.microseconds > 5_000_000 {
+            if watch.seconds >= 60 {
                 kill(id, SIGKILL)
             }
             try await Task.sleep(for: .milliseconds(2))
@@ -153,13 +159,17 @@ final class Cluster {
     // MARK: What the system says
 
     /// The most memory that one of the processes has resident, in bytes.
-    var residentBytesMax: Int64? { memory("VmRSS:") }
+    var residentBytesMax: Int64? { memory("VmRSS:", of: processes.indices) }
 
     /// The same at any time since they started.
-    var peakResidentBytes: Int64? { memory("VmHWM:") }
+    var peakResidentBytes: Int64? { peakResidentBytes(of: processes.indices) }
 
-    private func memory(_ field: String) -> Int64? {
-        processes.compactMap { $0.flatMap { Cluster.bytes(field, of: $0.processIdentifier) } }.max()
+    func peakResidentBytes(of nodes: Range<Int>) -> Int64? { memory("VmHWM:", of: nodes) }
+
+    private func memory(_ field: String, of nodes: Range<Int>) -> Int64? {
+        processes[nodes].compactMap {
+            $0.flatMap { Cluster.bytes(field, of: $0.processIdentifier) }
+        }.max()
     }
 
     private static func bytes(_ field: String, of process: Int32) -> Int64? {
@@ -200,13 +210,18 @@ final class Cluster {
         return nanoseconds.reduce(0, +) / Int64(max(nanoseconds.count, 1)) / 1_000
     }
 
-    /// The bytes of a node's data, without the room that RocksDB reserves behind its log.
-    func dataBytes(_ index: Int) -> Int64 {
-        let data = homes[index].data
+    func dataBytes(_ index: Int) -> Int64 { Self.bytes(below: homes[index].data) }
+
+    func databaseBytes(_ index: Int) -> Int64 {
+        Self.bytes(below: HomeFolder(path: homes[index].path).database)
+    }
+
+    /// Excludes the disk space that RocksDB preallocates for its log.
+    private static func bytes(below directory: String) -> Int64 {
         var sum: Int64 = 0
-        for file in FileManager.default.enumerator(atPath: data) ?? .init() {
+        for file in FileManager.default.enumerator(atPath: directory) ?? .init() {
             var status = stat()
-            guard let file = file as? String, stat("\(data)/\(file)", &status) == 0 else {
+            guard let file = file as? String, stat("\(directory)/\(file)", &status) == 0 else {
                 continue
             }
             sum += Int64(status.st_size)

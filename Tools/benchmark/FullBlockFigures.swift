@@ -19,7 +19,7 @@ struct FullBlockFigures {
     private var nextSender = 0
 
     static func measure(
-        program: String, idleAccounts: Int, isQuick: Bool, into report: inout Report
+        program: Program, idleAccounts: Int, isQuick: Bool, into report: inout Report
     ) async throws {
         let cluster = try Cluster(
             program: program, blockInterval: blockInterval, idleInterval: blockInterval,

@@ -7,7 +7,7 @@ import Terminal
 /// How long `althing node join` takes on a chain with a large state: beside idle validators, beside
 /// a full load of transfers, and when it is killed again and again.
 struct JoinFigures {
-    let program: String
+    let program: Program
     let accounts: Int
 
     private static let kills = 50
@@ -53,7 +53,7 @@ struct JoinFigures {
 
     private func run(_ words: [String]) throws -> Process {
         let process = Process()
-        process.executableURL = URL(fileURLWithPath: program)
+        process.executableURL = URL(fileURLWithPath: program.path)
         process.arguments = words
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = FileHandle.standardError

@@ -29,7 +29,7 @@ struct LatencyFigures {
         }
     }
 
-    let program: String
+    let program: Program
     let arrivals: Arrivals
     let size: ClusterSize
     let seconds: Int

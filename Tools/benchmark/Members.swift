@@ -10,6 +10,7 @@ struct Members {
     /// How much more each bonds than the one before it.
     var bondStep: UInt64 = 0
     var defaults = Parameters(kind: .development)
+    var revision = Revision.newest
 
     private static func seed(_ kind: UInt8, _ index: Int) -> [UInt8] {
         [kind, UInt8(index)] + [UInt8](repeating: 0xBE, count: 30)
@@ -36,7 +37,8 @@ struct Members {
             preconditionFailure("the parameters exist: \(error)")
         }
         // Mainnet rules count stake only up to 20 times the self-bond.
-        let selfBond: UInt64 = defaults.isRehearsal ? 3_000_000_000_000 : 10_000_000_000
+        let selfBond =
+            defaults.isRehearsal ? 12_000_000_000_000 / UInt64(ports.count) : 10_000_000_000
         let entries = ports.enumerated().map { index, port in
             GenesisEntry(
                 chainID: chainID, operatorKey: SigningKey(seed: Members.seed(3, index)),
@@ -47,7 +49,7 @@ struct Members {
         }
         let now = UInt64(Date().timeIntervalSince1970) * 1_000
         return Genesis(
-            chainID: chainID, revision: .newest, time: Timestamp(now), prefix: "alth",
+            chainID: chainID, revision: revision, time: Timestamp(now), prefix: "alth",
             nativeAsset: Asset(symbol: "alt", decimals: 6), parameters: parameters,
             accounts: accounts.addresses.map {
                 GenesisAccount(

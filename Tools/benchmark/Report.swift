@@ -30,6 +30,7 @@ struct Figure {
 struct Report {
     let isQuick: Bool
     private var figures: [Figure] = []
+    private(set) var failures: [String] = []
 
     init(isQuick: Bool) {
         self.isQuick = isQuick
@@ -51,6 +52,7 @@ struct Report {
 
     /// Adds the median of each figure that runs have, in the order in which they first came.
     mutating func add(mediansOf runs: Report, _ circumstance: String) {
+        failures += runs.failures.map { "\(circumstance): \($0)" }
         var names: Set<String> = []
         for first in runs.figures where names.insert(first.name).inserted {
             let all = runs.values(of: first.name)
@@ -64,15 +66,27 @@ struct Report {
 
     /// Measures the binaries in turns, so that a change in the machine's speed affects them all.
     mutating func compare(
-        _ programs: [String], rounds: Int, _ circumstance: String,
-        _ measure: (String, inout Report) async throws -> Void
+        _ programs: [Program], rounds: Int, _ circumstance: String,
+        _ measure: (Program, inout Report) async throws -> Void
     ) async rethrows {
         var runs = programs.map { _ in Report(isQuick: isQuick) }
+        defer {
+            for (index, run) in runs.enumerated() {
+                add(mediansOf: run, circumstance + (index == 0 ? "" : ", baseline \(index)"))
+            }
+        }
         for _ in 0..<rounds {
             for index in programs.indices { try await measure(programs[index], &runs[index]) }
         }
-        for (index, run) in runs.enumerated() {
-            add(mediansOf: run, circumstance + (index == 0 ? "" : ", baseline \(index)"))
+    }
+
+    /// Records a step's failure and continues, because a large vote is expensive to repeat.
+    mutating func attempt(_ step: (inout Report) async throws -> Void) async {
+        do {
+            try await step(&self)
+        } catch {
+            failures.append("\(error)")
+            Console.note("  failed: \(error)")
         }
     }
 

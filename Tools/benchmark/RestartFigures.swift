@@ -3,7 +3,7 @@ import Terminal
 
 /// How soon a node is back that has many blocks behind it.
 struct RestartFigures {
-    let program: String
+    let program: Program
     let blocks: UInt64
 
     func measure(into report: inout Report) async throws {

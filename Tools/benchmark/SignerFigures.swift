@@ -62,7 +62,7 @@ struct SignerFigures {
 
     private func launch(_ arguments: [String], output: Pipe) throws -> Process {
         let process = Process()
-        process.executableURL = URL(fileURLWithPath: latency.program)
+        process.executableURL = URL(fileURLWithPath: latency.program.path)
         process.arguments = arguments
         process.environment = ["ALTHING_PASSWORD": "benchmark"]
         (process.standardOutput, process.standardError) = (output, FileHandle.nullDevice)

@@ -7,7 +7,7 @@ import Terminal
 struct ThroughputFigures {
     static let timeName = "processor time per transfer"
 
-    let program: String
+    let program: Program
     let size: ClusterSize
     let blockInterval: UInt64
     let window: Int

@@ -10,14 +10,14 @@ import Terminal
 struct AudienceFigures {
     private static let clients = 1_000
 
-    let programs: [String]
+    let programs: [Program]
     let rounds: Int
     let latency: LatencyFigures
 
     func measure(into report: inout Report) async throws {
         let count = latency.transactionCount
         let holders = await Holders(count: 50_000, signers: 2 * count)
-        let chain = try VotingChain(holders, followers: 1)
+        let chain = try VotingChain(holders, for: programs, followers: 1)
         let (cluster, vote) = (chain.cluster, [Action.castBallot(chain.ballot)])
         let ballots = (0..<2 * count).map {
             holders.sign(vote, by: $0, gas: VotingChain.ballotGas, on: chain.facts).encoded()
@@ -29,7 +29,7 @@ struct AudienceFigures {
             var viewers: [Viewer] = []
             for number in 0..<Self.clients {
                 viewers.append(
-                    try await Viewer.connect(number, to: cluster.addresses[VotingChain.validators]))
+                    try await Viewer.connect(number, to: cluster.addresses[chain.validators]))
             }
             let busy = try await latency.submit(Array(ballots[count...]), to: cluster)
             try await Task.sleep(for: .seconds(2))

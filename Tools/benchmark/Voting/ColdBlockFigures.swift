@@ -13,13 +13,16 @@ struct ColdBlockFigures {
 
     private let chain: VotingChain
 
-    static func measure(program: String, holders count: Int, into report: inout Report) async throws
-    {
+    static func measure(
+        program: Program, holders count: Int, validators: Int, barrier: Barrier?,
+        into report: inout Report
+    ) async throws {
         let holders = await Holders(count: count, signers: blocks * Limits.blockTransactionsMax)
-        let figures = ColdBlockFigures(chain: try VotingChain(holders))
+        let figures = ColdBlockFigures(
+            chain: try VotingChain(holders, for: [program], validators: validators))
         for (name, actions) in figures.payments + figures.staking + figures.governance {
-            try await figures.chain.restart(with: program)
-            try await figures.measure(name, actions, into: &report)
+            try await figures.chain.restart(with: program, after: barrier)
+            await report.attempt { try await figures.measure(name, actions, into: &$0) }
         }
         try await figures.chain.cluster.remove()
     }
@@ -80,7 +83,7 @@ struct ColdBlockFigures {
     private var staking: [(String, Actions)] {
         let (genesis, part) = (chain.cluster.genesis, StakeAmount.tokens(Self.amount))
         let own: @Sendable (Int) -> Address = { Holders.validator(of: $0, in: genesis) }
-        return [
+        let actions: [(String, Actions)] = [
             ("delegate", { [.staking(.delegate(validator: own($0 + 1), amount: Self.amount))] }),
             ("undelegate", { [.staking(.undelegate(from: .pool(own($0)), amount: part))] }),
             (
@@ -89,6 +92,7 @@ struct ColdBlockFigures {
             ),
             ("set the reward mode", { [.staking(.setMode(validator: own($0), .paying))] }),
         ]
+        return actions.filter { chain.validators > 1 || $0.0 != "redelegate" }
     }
 
     private var governance: [(String, Actions)] {

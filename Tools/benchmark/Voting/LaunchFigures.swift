@@ -4,12 +4,12 @@ import Harness
 /// The time from starting four validators to their first block, with a large genesis file.
 enum LaunchFigures {
     static func measure(
-        _ programs: [String], rounds: Int, delegators: Int, into report: inout Report
+        _ programs: [Program], rounds: Int, delegators: Int, into report: inout Report
     ) async throws {
         let holders = await Holders(count: delegators, signers: 0)
         let parameters = VotingChain.parameters
         let cluster = try Cluster(
-            program: "", blockInterval: parameters.blockInterval,
+            program: programs[0], blockInterval: parameters.blockInterval,
             idleInterval: parameters.idleInterval, defaults: parameters
         ) { genesis in
             genesis.accounts = holders.addresses.map {

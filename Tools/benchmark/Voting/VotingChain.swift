@@ -5,10 +5,9 @@ import Ledger
 import Storage
 import Terminal
 
-/// Four validators under mainnet rules, with a state of staked holders on disk and two open votes.
+/// Validators under mainnet rules, with a state of staked holders on disk and two open votes.
 /// Every run starts from the same state, with empty node caches.
 struct VotingChain {
-    static let validators = 4
     static let parameters = Parameters.standard.rehearsal
     static let proposalPath = "/v1/gov/proposals/1"
     static let ballotGas: UInt64 = 200_000
@@ -23,18 +22,24 @@ struct VotingChain {
     let ballot: BallotCast
     let ranking: RankingCast
     private let opening: SignedTransaction
-    private let seed: Database
+    private let seeds: [Program: Database]
+
+    var validators: Int { cluster.genesis.validators.count }
+    /// Whether the running binary uses an older data format.
+    var isLegacy: Bool { seeds[cluster.program]?.isLegacy == true }
 
     /// - Parameter isRepresented: whether each holder has delegated its votes, so that its ballot
     ///   overrides that of its representative.
     init(
-        _ holders: Holders, isRepresented: Bool = false,
+        _ holders: Holders, for programs: [Program], validators: Int = 4,
+        isRepresented: Bool = false,
         blockInterval: UInt64 = parameters.blockInterval, followers: Int = 0
     ) throws {
         self.holders = holders
         cluster = try Cluster(
-            program: "", blockInterval: blockInterval, idleInterval: Self.parameters.idleInterval,
-            followers: followers, defaults: Self.parameters)
+            program: programs[0], blockInterval: blockInterval,
+            idleInterval: Self.parameters.idleInterval,
+            validators: validators, followers: followers, defaults: Self.parameters)
         facts = cluster.genesis.facts
         var preview = LedgerChain(cluster.genesis, accounts: cluster.accounts)
         let ranked = ProposalSubmission(
@@ -57,29 +62,32 @@ struct VotingChain {
         let seeded = holders.delegations(in: cluster.genesis).enumerated().map {
             (Accounts.fortune, $1, isRepresented ? choices[($0 + 1) % choices.count] : nil)
         }
-        seed = try cluster.seed(Ledger.genesis(cluster.genesis, seeding: seeded).changes)
+        seeds = try cluster.seeds(
+            of: Ledger.genesis(cluster.genesis, seeding: seeded).changes, for: programs)
     }
 
-    func restart(with program: String) async throws {
+    func restart(with program: Program, after barrier: Barrier? = nil) async throws {
         try await cluster.reset(for: program)
-        try cluster.install(seed)
+        try cluster.install(seeds)
+        try await barrier?.wait()
         try cluster.startAll()
         try await cluster.wait(for: 1)
         _ = try await cluster.client.post(
             cluster.addresses[0], "/v1/txs?wait=final", opening.encoded())
-        let height = try await checkSucceeded(opening.id)
-        try await cluster.wait(for: height + 1)
+        try await cluster.wait(for: openingHeight() + 1)
     }
+
+    func openingHeight() async throws -> UInt64 { try await checkSucceeded(opening.id) }
 
     /// Sends the batches to the validators in turn, and checks the last receipt of each.
     func send(_ batches: [Batch], window: Int) async throws
         -> (load: Load.Result, cpuMicroseconds: Int64)
     {
         let load = Load(
-            client: cluster.client, addresses: Array(cluster.addresses.prefix(Self.validators)),
+            client: cluster.client, addresses: Array(cluster.addresses.prefix(validators)),
             window: window, microsecondsMax: .max)
-        let queues = (0..<Self.validators).map {
-            stride(from: $0, to: batches.count, by: Self.validators).map { batches[$0] }
+        let queues = (0..<validators).map {
+            stride(from: $0, to: batches.count, by: validators).map { batches[$0] }
         }
         let before = cluster.processorMicroseconds
         let result = try await load.run(queues, cluster: cluster)
