@@ -124,6 +124,21 @@ struct NodeAPI: Sendable {
         return Contents(block: block, transactions: transactions)
     }
 
+    /// Omits the finalization, whose signers may differ between nodes.
+    struct Proof: Decodable, Equatable {
+        let records: [[String: String?]]
+        let header: String
+    }
+
+    private struct Proven: Decodable {
+        let proof: Proof
+    }
+
+    func proof(_ account: String, at height: UInt64) async -> Proof? {
+        let proven: Proven? = await get("/v1/accounts/\(account)?proof=1&at=\(height)")
+        return proven?.proof
+    }
+
     private func text(_ path: String) async -> String? {
         guard let data = await data(path) else { return nil }
         return String(decoding: data, as: UTF8.self)

@@ -22,7 +22,7 @@ struct Scenario: Sendable {
 
     static let all =
         CrashScenarios.all + LogScenarios.all + DatabaseScenarios.all + SignerScenarios.all
-        + ClockScenarios.all + DiskScenarios.all + PartitionScenarios.all
+        + ClockScenarios.all + DiskScenarios.all + PartitionScenarios.all + TreeScenarios.all
 
     /// Runs it and ends its network.
     func outcome(_ trial: Trial) async -> Outcome {

@@ -42,6 +42,7 @@ final class TestNode {
     var data: String { home + "/data" }
     var voteLog: String { home + "/data/log" }
     var database: String { home + "/data/db" }
+    var tree: String { database + "/tree" }
     var signedVotes: String { home + "/signer/signed-votes" }
 
     /// What every process of this home printed, without its first bytes; what is no text in it is

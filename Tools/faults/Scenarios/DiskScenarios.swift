@@ -12,10 +12,11 @@ enum DiskScenarios {
     private static func fullDisk(_ trial: Trial) async throws -> String {
         try trial.isolation.require()
         let network = try await trial.network()
+        try await Holders.add(to: network)
         let node = network.node(4)
         let others = network.others(than: node)
         // The database reserves some 36 MiB, and the second start needs 64 MiB beside them.
-        try await Tool.mount.run("-t", "tmpfs", "-o", "size=128m", "tmpfs", node.data)
+        try await Tool.mount.run("-t", "tmpfs", "-o", "size=192m", "tmpfs", node.data)
         try await network.startAll()
         let transfers = Transfers(network)
         let facts = try await transfers.flow {
@@ -34,6 +35,7 @@ enum DiskScenarios {
             try FileManager.default.removeItem(atPath: filler)
             try node.start()
             try await network.awaitBlock(of: node)
+            try await Holders.check(node, in: network, trial)
             return "ended with 74, the others made 10 blocks in \(milliseconds) ms, refused to "
                 + "start, and is back with space"
         }
