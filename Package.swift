@@ -277,6 +277,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
                 "LegacyStorage",
+                "Metering", "TestScale",
             ]),
         .testTarget(
             name: "APITests",

@@ -128,12 +128,12 @@ import Testing
         let database = try Database(path: directory.path("db"))
         let batch = WriteBatch(database)
         for number in 0...500 as ClosedRange<UInt64> {
-            batch.put(.flat, bigEndian(number), [])
-            if number > 0 { batch.delete(.flat, bigEndian(number)) }
+            batch.put(.values, bigEndian(number), [])
+            if number > 0 { batch.delete(.values, bigEndian(number)) }
         }
         database.write(batch, sync: false)
         let skipped = SkippedRows.count {
-            var rows = database.rows(.flat, from: bigEndian(0), to: bigEndian(1))
+            var rows = database.rows(.values, from: bigEndian(0), to: bigEndian(1))
             #expect(rows.next()?.key == bigEndian(0))
             #expect(rows.next()?.key == nil)
         }

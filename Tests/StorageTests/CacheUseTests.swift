@@ -29,8 +29,8 @@ import Testing
                     receipts: XorShift.noise(height), in: &batch)
                 blocks.putFinalization(
                     XorShift.noise(height), height: Height(height), in: &batch)
-                batch.append(.put(.flat, bigEndian(height), XorShift.noise(height)))
-                batch.append(.put(.nodes, bigEndian(height), XorShift.noise(height)))
+                batch.append(.put(.values, bigEndian(height), XorShift.noise(height)))
+                batch.append(.put(.accounts, bigEndian(height), XorShift.noise(height)))
                 blocks.tables.write(batch)
             }
         }
@@ -63,7 +63,7 @@ import Testing
     }
 
     private func readAll(_ rows: DatabaseSnapshot, _ use: CacheUse) {
-        for column in [.flat, .nodes] as [Column] {
+        for column in [.values, .accounts] as [Column] {
             var all = rows.rows(column, from: [], to: [255], cache: use)
             while all.next() != nil {}
             for height in 1...Self.count {
@@ -106,7 +106,7 @@ import Testing
             let database = try Database(path: directory.path("large"))
             for first in stride(from: 0, to: count, by: 2_000) {
                 let batch = WriteBatch(database)
-                for number in first..<first + 2_000 { batch.put(.nodes, bigEndian(number), []) }
+                for number in first..<first + 2_000 { batch.put(.values, bigEndian(number), []) }
                 database.write(batch, sync: false)
             }
         }
@@ -118,21 +118,17 @@ import Testing
         let before = unsafe rocksdb_perfcontext_metric(context, metric)
         let searches: UInt64 = 400
         for number in 0..<searches {
-            #expect(large.get(.nodes, bigEndian(number * 7_919 % count)) == [])
+            #expect(large.get(.values, bigEndian(number * 7_919 % count)) == [])
         }
         let bytes = unsafe rocksdb_perfcontext_metric(context, metric) - before
         #expect(bytes / searches < 16_384)
     }
 
-    @Test func `a state for others uses what is remembered and adds nothing`() throws {
-        let batch = WriteBatch(database)
-        let status = StateStatus(
-            version: 5, oldest: 5, tree: TreeRoot(hash: .zero, nodeVersion: nil))
-        batch.put(.meta, MetaKey.state.bytes, status.encoded())
-        database.write(batch, sync: false)
+    @Test func `a state for others uses what is remembered and adds nothing`() {
+        let status = StateStatus(version: 5, oldest: 5, root: .zero)
         let cache = StateCache()
         cache.begin(at: 5)
-        let own = try #require(Snapshot(database.snapshot(), path: database, cache: cache))
+        let own = Snapshot(database.snapshot(), status, cache: cache, tree: LazyTree())
         let key = bigEndian(UInt64(1))
         #expect(own.forOthers().value(for: key) == XorShift.noise(1))
         #expect(own.forOthers().value(for: [9]) == nil)
@@ -144,6 +140,11 @@ import Testing
         guard case .known(nil) = cache.value(for: [9], at: 5) else {
             Issue.record("the own reads are not remembered")
             return
+        }
+        let account = [1, 0, 0] + SampleKeys.address(7)
+        for (reader, isKept) in [(own.forOthers(), false), (own, true)] {
+            #expect(reader.value(for: account) == nil)
+            #expect((cache.scans.scan(of: .init(accountOf: account), at: 5) != nil) == isKept)
         }
         // A value that only the cache has shows that it was asked.
         cache.found([4], for: [8], at: 5)

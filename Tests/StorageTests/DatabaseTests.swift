@@ -14,13 +14,13 @@ import Testing
     private func put(_ database: Database, _ rows: [([UInt8], [UInt8])], sync: Bool = true) {
         let batch = WriteBatch(database)
         for (key, value) in rows {
-            batch.put(.flat, key, value)
+            batch.put(.values, key, value)
         }
         database.write(batch, sync: sync)
     }
 
     private func keys(_ database: Database, from: [UInt8], to: [UInt8]) -> [[UInt8]] {
-        var rows = database.rows(.flat, from: from, to: to)
+        var rows = database.rows(.values, from: from, to: to)
         var keys: [[UInt8]] = []
         while let row = rows.next() {
             keys.append(row.key)
@@ -33,15 +33,15 @@ import Testing
         do {
             let database = try Database(path: path)
             let batch = WriteBatch(database)
-            for column in Column.allCases where column != .meta {
+            for column in Column.all(isLegacy: false) where column != .meta {
                 batch.put(column, [UInt8(column.rawValue)], [1, 2, UInt8(column.rawValue)])
                 batch.put(column, [9], [])
             }
-            #expect(batch.count == 2 * (Column.allCases.count - 1))
+            #expect(batch.count == 2 * (Column.all(isLegacy: false).count - 1))
             database.write(batch, sync: true)
         }
         let database = try Database(path: path, createIfMissing: false)
-        for column in Column.allCases where column != .meta {
+        for column in Column.all(isLegacy: false) where column != .meta {
             #expect(
                 database.get(column, [UInt8(column.rawValue)]) == [1, 2, UInt8(column.rawValue)])
             #expect(database.get(column, [9]) == [])
@@ -55,10 +55,10 @@ import Testing
         #expect(keys(database, from: [1], to: [3]) == [[1], [1, 0], [2]])
         #expect(keys(database, from: [1, 0], to: [2]) == [[1, 0]])
         #expect(keys(database, from: [4], to: [255]).isEmpty)
-        #expect(database.lastRow(.flat, from: [1], to: [3])?.key == [2])
-        #expect(database.lastRow(.flat, from: [1], to: [3, 0])?.key == [3])
-        #expect(database.lastRow(.flat, from: [4], to: [255])?.key == nil)
-        #expect(database.lastRow(.flat, from: [], to: [1])?.key == nil)
+        #expect(database.lastRow(.values, from: [1], to: [3])?.key == [2])
+        #expect(database.lastRow(.values, from: [1], to: [3, 0])?.key == [3])
+        #expect(database.lastRow(.values, from: [4], to: [255])?.key == nil)
+        #expect(database.lastRow(.values, from: [], to: [1])?.key == nil)
         let batch = WriteBatch(database)
         for key: [UInt8] in [[1], [1, 0], [2], [3], [255]] { batch.put(.certificates, key, []) }
         batch.delete(.certificates, from: [1, 0], to: [3])
@@ -70,7 +70,7 @@ import Testing
     }
 
     /// With hints for these columns RocksDB loses the row, or ends the process.
-    @Test(arguments: [Column.nodes, .certificates, .meta])
+    @Test(arguments: [Column.changes, .certificates, .meta])
     func `a row that is put into a range after its deletion is there`(column: Column) throws {
         let tables = NodeTables(database: try Database(path: directory.path("db")))
         tables.write([.deleteAll(column, from: [1, 0], to: [1, 9]), .put(column, [1, 1], [7])])
@@ -83,30 +83,12 @@ import Testing
         put(database, [([1], [1])])
         let snapshot = database.snapshot()
         put(database, [([1], [2]), ([2], [2])])
-        #expect(snapshot.get(.flat, [1]) == [1])
-        #expect(snapshot.get(.flat, [2]) == nil)
-        var rows = snapshot.rows(.flat, from: [], to: [9])
+        #expect(snapshot.get(.values, [1]) == [1])
+        #expect(snapshot.get(.values, [2]) == nil)
+        var rows = snapshot.rows(.values, from: [], to: [9])
         #expect(rows.next()?.value == [1])
         #expect(rows.next()?.value == nil)
-        #expect(database.get(.flat, [1]) == [2])
-    }
-
-    @Test func `a batch read returns what single reads do, from tables and memory`() throws {
-        let database = try Database(path: directory.path("db"))
-        func key(_ number: Int) -> [UInt8] { Array("\(number)".utf8) }
-        put(database, (0..<500).map { (key($0), $0 % 9 == 0 ? [] : key($0)) })
-        database.emptyLog()
-        put(database, (450..<550).map { (key($0), [1]) })
-        let removal = WriteBatch(database)
-        removal.delete(.flat, key(3))
-        database.write(removal, sync: false)
-        let snapshot = database.snapshot()
-        put(database, [(key(7), [2]), (key(599), [2])])
-        let keys = (0..<700).map { key($0 * 37 % 600) }
-        let values = snapshot.get(.flat, all: keys, cache: .pass)
-        #expect(values == keys.map { snapshot.get(.flat, $0) })
-        #expect(Set(values).isSuperset(of: [nil, [], [1], key(7)]))
-        #expect(snapshot.get(.flat, all: [], cache: .pass).isEmpty)
+        #expect(database.get(.values, [1]) == [2])
     }
 
     @Test func `a database that is open is locked`() throws {
@@ -138,7 +120,7 @@ import Testing
         // Opening writes what only the log had into a table.
         do {
             let database = try Database(path: directory.path("db"))
-            #expect(database.get(.flat, [7]) == rows[7].1)
+            #expect(database.get(.values, [7]) == rows[7].1)
         }
         let tables = try directory.names("db").filter { $0.hasSuffix(".sst") }
         for table in tables {
@@ -150,11 +132,11 @@ import Testing
         await #expect(processExitsWith: .exitCode(74)) {
             [path = directory.path("db") as String] in
             let database = try Database(path: path)
-            _ = database.get(.flat, [7])
+            _ = database.get(.values, [7])
         }
     }
 
-    @Test(arguments: Column.allCases.filter { $0 != .meta })
+    @Test(arguments: Column.all(isLegacy: false).filter { $0 != .meta })
     func `damage in the middle of a column is told, and the process goes on`(column: Column) throws
     {
         let path = directory.path("db")
@@ -200,20 +182,16 @@ import Testing
         }
         await #expect(processExitsWith: .exitCode(74)) {
             [path = directory.path("db") as String] in
-            var rows = try Database(path: path).rows(.flat, from: [], to: [200])
+            var rows = try Database(path: path).rows(.values, from: [], to: [200])
             while rows.next() != nil {}
         }
         await #expect(processExitsWith: .exitCode(74)) {
             [path = directory.path("db") as String] in
-            _ = try Database(path: path).lastRow(.flat, from: [], to: [200])
+            _ = try Database(path: path).lastRow(.values, from: [], to: [200])
         }
         await #expect(processExitsWith: .exitCode(74)) {
             [path = directory.path("db") as String] in
-            _ = try Database(path: path).snapshot().get(.flat, [7])
-        }
-        await #expect(processExitsWith: .exitCode(74)) {
-            [path = directory.path("db") as String] in
-            _ = try Database(path: path).snapshot().get(.flat, all: [[7], [8]], cache: .pass)
+            _ = try Database(path: path).snapshot().get(.values, [7])
         }
     }
 
@@ -285,9 +263,9 @@ import Testing
                 // Enough of one column has gone into tables.
                 if number == 60 { DatabaseTests.blockTables(in: root) }
                 let batch = WriteBatch(database)
-                batch.put(.flat, [number], [UInt8](repeating: number, count: 1 << 20))
+                batch.put(.values, [number], [UInt8](repeating: number, count: 1 << 20))
                 // Each block has rows for all of them.
-                for column in Column.allCases where column != .flat {
+                for column in Column.all(isLegacy: false) where column != .values {
                     batch.put(column, [number], [number])
                 }
                 database.write(batch, sync: false)
@@ -352,16 +330,16 @@ import Testing
         let path = directory.path("db")
         for _ in 0..<2 {
             let database = try Database(path: path)
-            #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(1))
+            #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(5))
             let batch = WriteBatch(database)
             batch.delete(.meta, MetaKey.format.bytes)
             database.write(batch, sync: true)
         }
         let database = try Database(path: path)
-        #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(1))
+        #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(5))
     }
 
-    @Test(arguments: Column.allCases)
+    @Test(arguments: Column.all(isLegacy: false))
     func `a database with rows and without its format is refused`(column: Column) throws {
         let path = directory.path("db")
         do {
@@ -429,9 +407,9 @@ import Testing
         try directory.copy("db", to: "copy")
         put(database, [([3], [3])])
         let copy = try Database(path: directory.path("copy"), createIfMissing: false)
-        #expect(copy.get(.flat, [1]) == [1])
-        #expect(copy.get(.flat, [2]) == [2])
-        #expect(copy.get(.flat, [3]) == nil)
+        #expect(copy.get(.values, [1]) == [1])
+        #expect(copy.get(.values, [2]) == [2])
+        #expect(copy.get(.values, [3]) == nil)
     }
 
     @Test func `a checkpoint opens as a database`() throws {
@@ -440,7 +418,7 @@ import Testing
         try database.checkpoint(at: directory.path("backup"))
         put(database, [([1], [2])])
         let backup = try Database(path: directory.path("backup"), createIfMissing: false)
-        #expect(backup.get(.flat, [1]) == [1])
+        #expect(backup.get(.values, [1]) == [1])
         #expect(throws: StorageError.self) {
             try database.checkpoint(at: directory.path("backup"))
         }
@@ -455,7 +433,7 @@ import Testing
             var limit = rlimit(rlim_cur: 64, rlim_max: 64)
             #expect(setrlimit(__rlimit_resource_t(RLIMIT_FSIZE.rawValue), &limit) == 0)
             let batch = WriteBatch(database)
-            batch.put(.flat, [1], [UInt8](repeating: 1, count: 1 << 20))
+            batch.put(.values, [1], [UInt8](repeating: 1, count: 1 << 20))
             database.write(batch, sync: true)
         }
     }

@@ -16,8 +16,6 @@ import Testing
         #expect(rows.row(for: Self.key(500))?.note == nil)
         rows.remove(Self.key(0))
         #expect(rows.row(for: Self.key(0))?.note == nil)
-        rows.removeAll()
-        #expect(rows.byteCount == 0)
     }
 
     @Test(arguments: [10, 150, 400, 100_000])

@@ -9,26 +9,40 @@ import Testing
             + (record.map { [UInt8($0)] } ?? [])
     }
 
-    @Test func `a scan holds until its account is written`() {
-        let (cache, upper) = (ScanCache(), Self.key(1, 255))
-        let scan = Scan(lower: Self.key(1), entries: [StateEntry(key: Self.key(1, 3), value: [])])
+    @Test func `a scan holds until its account is written`() throws {
+        let cache = ScanCache()
+        let range = try #require(ScanCache.Subject(from: Self.key(1), to: Self.key(1, 255)))
+        let scan = Scan(
+            from: Self.key(1), [StateEntry(key: Self.key(1, 3), value: [])], isComplete: false)
         cache.begin(at: 4)
-        cache.found(scan, to: upper, at: 4)
+        cache.found(scan, of: range, at: 4)
         cache.commit([StateWrite(key: [1], value: [1])], at: 5)
-        #expect((3...6).map { cache.scan(to: upper, at: $0) } == [nil, scan, scan, nil])
+        #expect((3...6).map { cache.scan(of: range, at: $0) } == [nil, scan, scan, nil])
         cache.commit([StateWrite(key: Self.key(1, 2), value: [1])], at: 6)
-        #expect(cache.scan(to: upper, at: 6) == nil)
+        #expect(cache.scan(of: range, at: 6) == nil)
+    }
+
+    @Test(arguments: SampleKeys.grouped)
+    func `a write of any grouped kind invalidates the account's scan`(kind: [UInt8]) {
+        let (cache, address) = (ScanCache(), SampleKeys.address(1))
+        let account = ScanCache.Subject(accountOf: [1, 0, 0] + address)
+        cache.begin(at: 4)
+        cache.found(Scan(from: [], [], isComplete: true), of: account, at: 4)
+        #expect(cache.scan(of: account, at: 4) != nil)
+        cache.commit([StateWrite(key: kind + address + [3], value: [])], at: 5)
+        #expect(cache.scan(of: account, at: 5) == nil)
     }
 
     /// A reader can take its snapshot between the database's commit and the cache's.
-    @Test func `a scan from ahead of the cache does not serve older readers`() {
-        let (cache, upper) = (ScanCache(), Self.key(1, 255))
-        let scan = Scan(lower: Self.key(1), isComplete: true)
+    @Test func `a scan from ahead of the cache does not serve older readers`() throws {
+        let cache = ScanCache()
+        let range = try #require(ScanCache.Subject(from: Self.key(1), to: Self.key(1, 255)))
+        let scan = Scan(from: Self.key(1), [], isComplete: true)
         cache.begin(at: 4)
-        cache.found(scan, to: upper, at: 5)
-        #expect(cache.scan(to: upper, at: 4) == nil)
+        cache.found(scan, of: range, at: 5)
+        #expect(cache.scan(of: range, at: 4) == nil)
         cache.commit([StateWrite(key: Self.key(1, 2), value: nil)], at: 5)
-        #expect((4...5).map { cache.scan(to: upper, at: $0) } == [nil, scan])
+        #expect((4...5).map { cache.scan(of: range, at: $0) } == [nil, scan])
     }
 
     @Test(arguments: [3, 30])

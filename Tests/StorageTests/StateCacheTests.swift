@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    @Test func `after many versions at once the nodes of the last one are known`() throws {
+    @Test func `after many versions at once the values of the last one are known`() throws {
         var state = MemoryState()
         let versions = (0..<4 as Range<UInt8>).map { version in
             let writes = (0..<60 as Range<UInt8>).filter { $0 % (version + 1) == 0 }
@@ -70,8 +70,11 @@ import Testing
         let cache = StateCache()
         cache.commit(ChangeRun([versions[0]]))
         cache.commit(ChangeRun(Array(versions[1...])))
-        for node in versions.flatMap(\.nodes) {
-            #expect(cache.node(node.key) == state.node(node.key))
+        for entry in state.entries {
+            guard case .known(entry.value) = cache.value(for: entry.key, at: 3) else {
+                Issue.record("the last value of \(entry.key) is known")
+                return
+            }
         }
     }
 }

@@ -63,7 +63,8 @@ import Testing
         Self.compare(try #require(store.snapshot()), states[13], &random)
         grow(to: 40)
         Self.compare(try #require(store.snapshot()), states[41], &random)
-        #expect(try store.check()?.status.tree == states[41].root)
+        #expect(store.status?.root == states[41].root)
+        #expect(try store.snapshot()?.check() == states[41].entries.count)
     }
 
     @Test func `a state is the same on disk and in memory, and after reopening`() throws {
@@ -96,7 +97,7 @@ import Testing
                     == memory.firstEntry(from: key, to: upper))
             #expect(
                 StateTree.prove(key, in: snapshot)
-                    .verify(root: memory.root.hash, key: key, value: memory.value(for: key)))
+                    .verify(root: memory.root, key: key, value: memory.value(for: key)))
         }
     }
 
@@ -123,7 +124,7 @@ import Testing
                     #expect(past.value(for: key) == value)
                     #expect(
                         StateTree.prove(key, in: past)
-                            .verify(root: state.root.hash, key: key, value: value))
+                            .verify(root: state.root, key: key, value: value))
                     for upper in [[1, 0, last, 0], [1, 0, last + 7], [1, 1]] {
                         #expect(
                             past.firstEntry(from: key, to: upper)
@@ -138,33 +139,6 @@ import Testing
         #expect(throws: StateStoreError.future(height: 41, newest: 40)) {
             _ = try snapshot.past(Height(41))
         }
-    }
-
-    @Test func `pruning leaves exactly what the kept heights need`() throws {
-        var random = XorShift(seed: 6)
-        let store = try open(retention: 1)
-        for version in UInt64(0)...30 {
-            commit(Self.randomWrites(&random), version: version, to: store)
-        }
-        // Without another write, the last version's stale nodes leave with the next two.
-        commit([], version: 31, to: store)
-        commit([], version: 32, to: store)
-        let found = try store.check()
-        let check = try #require(found)
-        #expect(check.status.oldest == 31)
-        #expect(rowCount(.nodes, store) == check.nodeCount)
-        #expect(rowCount(.flat, store) == check.entryCount)
-        #expect(rowCount(.history, store) == 0)
-        #expect(rowCount(.stale, store) == 1)
-    }
-
-    private func rowCount(_ column: Column, _ store: StateStore) -> Int {
-        var rows = store.database.rows(column, from: [], to: [UInt8](repeating: 255, count: 300))
-        var count = 0
-        while rows.next() != nil {
-            count += 1
-        }
-        return count
     }
 
     private func rows(_ column: Column, _ store: StateStore) -> [Row] {
@@ -204,23 +178,9 @@ import Testing
             }
             guard retention == 12 || states.count == 45 else { continue }
             #expect(together.status == single.status)
-            for column in [Column.flat, .nodes, .stale] {
+            for column in [Column.values, .changes] {
                 #expect(rows(column, together) == rows(column, single), "\(column)")
             }
-            #expect(unpackedHistory(of: together) == rows(.history, single))
-        }
-        // No row has outlived its newest change.
-        #expect(rows(.history, together) == rows(.history, single))
-    }
-
-    /// A row for each change that a kept height needs.
-    private func unpackedHistory(of store: StateStore) -> [Row] {
-        let oldest = store.status?.oldest ?? 0
-        return rows(.history, store).flatMap { stored in
-            let row = HistoryRow(stored, path: store.database)
-            #expect(row.changes[0].version > oldest)
-            return row.changes.reversed().filter { $0.version > oldest }
-                .map { HistoryRow(key: row.key, changes: [$0]).row }
         }
     }
 
@@ -249,19 +209,16 @@ import Testing
             try open("single", retention: 20), try open("together", retention: 20)
         )
         let states = commitTogether(versions, to: together)
-        #expect(rowCount(.history, together) < unpackedHistory(of: together).count / 2)
         try together.rollBack(to: Height(height))
         for (version, writes) in ([[]] + versions.prefix(Int(height))).enumerated() {
             commit(writes, version: UInt64(version), to: single)
         }
         Self.compare(try #require(together.snapshot()), states[Int(height)], &random)
-        #expect(rows(.flat, together) == rows(.flat, single))
-        #expect(unpackedHistory(of: together) == rows(.history, single))
-        for version in height + 1...height + 20 { commit([], version: version, to: together) }
-        #expect(rowCount(.history, together) == 0)
+        #expect(rows(.values, together) == rows(.values, single))
+        #expect(rows(.changes, together) == rows(.changes, single))
     }
 
-    @Test func `a rollback leaves no row whose version is pruned already`() throws {
+    @Test func `a rollback restores a value that was written below the retention`() throws {
         let (store, key) = (try open(retention: 10), [1, 0, 9] as [UInt8])
         let versions = (UInt8(1)...12).map {
             [2, 12].contains($0) ? [StateWrite(key: key, value: [$0])] : []
@@ -271,86 +228,10 @@ import Testing
         #expect(store.status?.oldest == 5)
         try store.rollBack(to: Height(11))
         #expect(store.snapshot()?.value(for: key) == [2])
-        #expect(rowCount(.history, store) == 0)
+        #expect(store.status?.oldest == 5)
     }
 
-    @Test func `the format is the second as long as a row may have several changes`() throws {
-        var random = XorShift(seed: 13)
-        let store = try open(retention: 5)
-        var format: UInt64? {
-            store.database.get(.meta, MetaKey.format.bytes).map { bigEndian($0[...]) }
-        }
-        #expect(format == 1)
-        _ = commitTogether((0..<4).map { _ in Self.randomWrites(&random) }, to: store)
-        for version in UInt64(5)...9 {
-            #expect(format == 2)
-            commit(Self.randomWrites(&random), version: version, to: store)
-        }
-        #expect(format == 1)
-        #expect(unpackedHistory(of: store) == rows(.history, store))
-    }
-
-    @Test func `patches outlive pruning, rollbacks and restarts, under the third format`() throws {
-        var random = XorShift(seed: 14)
-        var states = [MemoryState()]
-        let first = (0..<200).map { StateWrite(key: [1, 0, $0], value: []) }
-        commit(first, version: 0, to: try open())
-        states[0].apply(StateTree.apply(first, version: 0, over: MemoryState()))
-        for _ in 0..<6 {
-            let store = try open(retention: 6)
-            for _ in 0..<15 {
-                var state = states[states.count - 1]
-                let value = random.next(below: 8) == 0 ? nil : random.bytes(2)
-                let writes = [StateWrite(key: [1, 0, UInt8(random.next(below: 8))], value: value)]
-                let (version, snapshot) = (UInt64(states.count), try #require(store.snapshot()))
-                store.commit(
-                    StateTree.apply(writes, version: version, over: snapshot, mayPatch: true),
-                    sync: false)
-                state.apply(StateTree.apply(writes, version: version, over: state, mayPatch: true))
-                states.append(state)
-            }
-            states.removeLast(3)
-            try store.rollBack(to: Height(UInt64(states.count - 1)))
-            let snapshot = try #require(store.snapshot())
-            for version in snapshot.status.oldest...snapshot.status.version {
-                let past = try snapshot.past(Height(version))
-                #expect(past.root == states[Int(version)].root)
-                _ = try StateTree.checkNodes(of: past)
-            }
-        }
-        let store = try open(retention: 1)
-        for version in states.count..<states.count + 8 {
-            commit([], version: UInt64(version), to: store)
-        }
-        let found = try store.check()
-        let check = try #require(found)
-        #expect(rowCount(.nodes, store) == states.last?.nodeCount)
-        #expect(rowCount(.nodes, store) > check.nodeCount)
-        #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(3))
-    }
-
-    @Test func `a patch among versions that are committed together sets the format for good`()
-        throws
-    {
-        let store = try open(retention: 2)
-        let first = (0..<200).map { StateWrite(key: [1, 0, $0], value: []) }
-        var state = commitTogether([first, []], to: store)[2]
-        #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(2))
-        for versions in [3...6, 7...8, 9...9, 10...10, 11...11] as [ClosedRange<UInt8>] {
-            let run = versions.map { version in
-                let changes = StateTree.apply(
-                    [StateWrite(key: [1, 0, version], value: [1])], version: UInt64(version),
-                    over: state, mayPatch: (4...5).contains(version))
-                state.apply(changes)
-                return changes
-            }
-            store.commit(run, sync: false)
-            #expect(store.database.get(.meta, MetaKey.format.bytes) == bigEndian(3))
-            #expect(try store.check()?.status.tree == state.root)
-        }
-    }
-
-    @Test func `long values of one key are spread over rows, and each is found`() throws {
+    @Test func `past values of any length are found`() throws {
         let (store, key) = (try open(retention: 20), [1, 0, 9] as [UInt8])
         let lengths = [700, nil, 0, 700, 700, StateLimits.valueBytesMax, 1, nil, 2_048, 5]
         let states = commitTogether(
@@ -358,23 +239,12 @@ import Testing
                 let value = length.map { [UInt8](repeating: UInt8(version), count: $0) }
                 return [StateWrite(key: key, value: value)]
             }, to: store)
-        #expect(rowCount(.history, store) == 4)
         let snapshot = try #require(store.snapshot())
         for (version, state) in states.enumerated() {
             let past = try snapshot.past(Height(UInt64(version)))
             #expect(past.value(for: key) == state.value(for: key), "\(version)")
             #expect(past.firstEntry(from: [1], to: [2]) == state.firstEntry(from: [1], to: [2]))
         }
-    }
-
-    @Test func `one change has the row of the first release, and several have one of their own`() {
-        func row(_ changes: (UInt64, [UInt8]?)...) -> Row {
-            HistoryRow(key: [7], changes: changes.map { .init(version: $0, old: $1) }).row
-        }
-        let key: [UInt8] = [0, 1, 7, 0, 0, 0, 0, 0, 0, 0, 9]
-        #expect(row((9, [2, 3])) == Row(key: key, value: [1, 2, 3]))
-        #expect(row((9, nil)) == Row(key: key, value: [0]))
-        #expect(row((9, [5]), (6, nil)) == Row(key: key, value: [2, 0, 1, 1, 5, 3, 0]))
     }
 
     @Test func `a database whose log was emptied has all of its rows in tables`() throws {
@@ -410,36 +280,26 @@ import Testing
             commit([], version: version, to: store)
         }
         #expect(store.status?.oldest == 43)
-        #expect(try store.check() != nil)
+        #expect(try store.snapshot()?.check() != nil)
     }
 
-    @Test func `the check finds a changed value, a lost value and a lost node`() throws {
+    @Test(arguments: [Column.values, .accounts], [[7, 7], nil] as [[UInt8]?])
+    func `the check and a rebuild find a changed or lost value`(column: Column, value: [UInt8]?)
+        throws
+    {
         let store = try open()
-        let writes = (UInt8(0)..<50).map { StateWrite(key: [1, 0, $0], value: [$0]) }
-        commit(writes, version: 0, to: store)
-        let found = try store.check()
-        let sound = try #require(found)
-        #expect(sound.entryCount == 50)
-        let root = sound.status.tree.hash
-        for (value, key): ([UInt8]?, [UInt8]) in [([7, 7], [1, 0, 3]), (nil, [1, 0, 4])] {
-            let before = try #require(store.database.get(.flat, key))
-            change(.flat, key, to: value, in: store)
-            let fault = #expect(throws: TreeFault.self) { try store.check() }
-            guard case .wrongRoot(let tree, let entries) = fault else {
-                Issue.record("\(String(describing: fault))")
-                return
-            }
-            #expect(tree == root)
-            #expect(entries != root)
-            change(.flat, key, to: before, in: store)
+        let writes = (UInt8(0)..<50).map {
+            StateWrite(key: [1, 0, $0] + SampleKeys.address(7), value: [$0])
         }
-        var rows = store.database.rows(.nodes, from: [], to: [255])
-        let first = rows.next()
-        let node = try #require(first)
-        change(.nodes, node.key, to: nil, in: store)
-        #expect(throws: TreeFault.self) { try store.check() }
-        change(.nodes, node.key, to: node.value, in: store)
-        #expect(try store.check() == sound)
+        commit(writes, version: 0, to: store)
+        let row = try #require(rows(column, store).first)
+        change(column, row.key, to: value, in: store)
+        let damaged = try #require(NodeTables(database: store.database).state())
+        #expect(throws: damaged.mismatch) { try damaged.check() }
+        TreeDirectory(of: store.database).removeAll()
+        #expect(throws: damaged.mismatch) { try damaged.loadTree(.silent) }
+        change(column, row.key, to: row.value, in: store)
+        #expect(try store.snapshot()?.check() == 50)
     }
 
     private func change(
@@ -467,7 +327,7 @@ import Testing
         }
         #expect(snapshot.value(for: [1]) == [1])
         #expect(snapshot.entries(from: [], to: [9], limit: 100).count == 1)
-        #expect(try snapshot.check().entryCount == 1)
+        #expect(try snapshot.check() == 1)
         let later = try #require(store.snapshot())
         #expect(later.entries(from: [2], to: [3], limit: 5).count == 5)
     }
