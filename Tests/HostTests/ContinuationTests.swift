@@ -69,7 +69,7 @@ import Testing
         let proof = try #require(new.blocks.proof(of: new.head))
         let checked = try client.check(
             proof, at: proof.header.timestamp, signatures: ToySignature.check)
-        #expect(checked.header.stateRoot == new.state.root.hash)
+        #expect(checked.header.stateRoot == new.state.root)
     }
 
     @Test func `a genesis that says anything else than the state is refused`() throws {
@@ -122,7 +122,7 @@ import Testing
             let disk = NodeDisk(old.disk.memory)
             disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
             let state = try #require(disk.state())
-            header.stateRoot = state.root.hash
+            header.stateRoot = state.root
             genesis.continuation = Continuation(
                 genesisHash: real.genesisHash, height: real.height, blockHash: header.hash,
                 stateRoot: header.stateRoot, firstEpoch: real.firstEpoch, seats: real.seats,
@@ -143,7 +143,7 @@ import Testing
         disk.commit(StateTree.apply([write], version: 21, over: old.state), with: [])
         let state = try #require(disk.state())
         var header = head.header
-        header.stateRoot = state.root.hash
+        header.stateRoot = state.root
         let folder = SnapshotFolder(path: "fetched", on: NodeDisk())
         var maker = try SnapshotMaker(state, after: header, head.certificate.value, into: folder)
         try folder.write(EpochProofs([old.proofs[0]]), as: "epochs-0")

@@ -20,9 +20,7 @@ import Testing
             base.apply(Ledger.genesis(genesis).changes)
         }
 
-        var root: TreeRoot { base.root }
-
-        func node(_ key: NodeKey) -> [UInt8]? { base.node(key) }
+        var root: Digest { base.root }
 
         func value(for key: [UInt8]) -> [UInt8]? { values[key] ?? base.value(for: key) }
 

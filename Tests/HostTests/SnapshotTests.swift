@@ -96,9 +96,47 @@ extension ServedChain {
         #expect(folder.disk.names(in: folder.path).count == manifest.prefixes.count + 1)
     }
 
+    /// Proofs come from the tree's hashes down to the piles at depth 6, and from the entries below.
+    @Test(
+        arguments: [
+            (1, 11, 0...0), (3, 11, 2...63), (300, 4_000, 0...0), (300, 1_000, 2...5),
+            (300, 60, 7...12), (300, 11, 13...63),
+        ] as [(UInt64, Int, ClosedRange<Int>)])
+    func `chunks and proofs verify for shallow and deep cuts`(
+        keys: UInt64, chunkBytes: Int, deepest: ClosedRange<Int>
+    ) throws {
+        let head = try #require(try Self.chain(height: 1).blocks.finalizedHead(at: Height(1)))
+        // Each entry takes 11 bytes.
+        let state = StoredTree(keys: keys).state
+        var header = head.header
+        header.stateRoot = state.root
+        let folder = SnapshotFolder(path: "made", on: NodeDisk())
+        var maker = try SnapshotMaker(
+            state, after: header, head.certificate.value, into: folder, chunkBytesMax: chunkBytes)
+        let manifest = try maker.finish()
+        #expect(deepest.contains(try #require(manifest.prefixes.map(\.bits).max())))
+        let disk = NodeDisk()
+        var hashes = HashTrie.empty
+        for index in manifest.prefixes.indices {
+            let chunk = try #require(folder.chunk(index))
+            #expect(chunk.bytes.count <= chunkBytes)
+            hashes = disk.stage(try #require(manifest.open(chunk)))
+            guard !chunk.proof.isEmpty else { continue }
+            var proof = chunk.proof
+            proof[index % chunk.proof.count] ^= 1
+            #expect(manifest.open(Chunk(index: index, bytes: chunk.bytes, proof: proof)) == nil)
+        }
+        disk.commit(StateChanges(version: 1, staged: hashes), with: [])
+        disk.tree.close()
+        let installed = try #require(disk.state())
+        #expect(installed.root == state.root && disk.tree.recoveries == 1)
+        #expect(installed.entries(from: [], to: [.max], limit: .max) == state.memory.entries)
+        try installed.checkTree()
+    }
+
     @Test func `a state whose values do not give its root makes no snapshot`() throws {
         let chain = try Self.chain(height: 3)
-        chain.disk.write([.put(.flat, [9, 9], [1])])
+        chain.disk.write([.put(.values, [9, 9], [1])])
         #expect(throws: StorageError.self) { try ServedChain(chain.cast, chain.disk).snapshot() }
     }
 

@@ -280,6 +280,9 @@ private struct Totals {
     private var snapshots: UInt64 = 0
     private var pruned: UInt64 = 0
     private var jumps: UInt64 = 0
+    private var treeRecoveries: UInt64 = 0
+    private var treeRebuilds: UInt64 = 0
+    private var failedTreeWrites: UInt64 = 0
     private var virtualMilliseconds: UInt64 = 0
     /// Where all faults ended.
     private var healed = 0
@@ -304,6 +307,9 @@ private struct Totals {
         snapshots += outcome.nodes.reduce(0) { $0 + $1.snapshots }
         pruned += outcome.nodes.reduce(0) { $0 + $1.prunedBlocks }
         jumps += outcome.nodes.reduce(0) { $0 + $1.jumps }
+        treeRecoveries += outcome.nodes.reduce(0) { $0 + $1.treeRecoveries }
+        treeRebuilds += outcome.nodes.reduce(0) { $0 + $1.treeRebuilds }
+        failedTreeWrites += outcome.nodes.reduce(0) { $0 + $1.failedTreeWrites }
         virtualMilliseconds += outcome.virtualMilliseconds
         guard let healing = outcome.healing else { return }
         guard !healing.isPartial else {
@@ -335,6 +341,9 @@ private struct Totals {
         Swift.print(
             "recoveries: \(healed), the slowest in \(slowestHeal) ms of virtual time; "
                 + "worst \(worstHeal) % of its bound, \(overdue) above it")
+        Swift.print(
+            "state trees: \(treeRecoveries) recovered, \(treeRebuilds) rebuilt, "
+                + "\(failedTreeWrites) failed writes")
         if snapshots > 0 {
             Swift.print("snapshots: \(snapshots), pruned blocks: \(pruned), jumps: \(jumps)")
         }

@@ -125,7 +125,7 @@ public struct Timeline: Sendable {
         public let at: UInt64
         public let node: Int
         public let bytes: UInt64
-        /// Of the files, then of each column of the database.
+        /// The files, each column of the database, and the tree files.
         public let parts: [Int]
     }
 

@@ -32,6 +32,8 @@ final class VirtualTreeFiles: TreeFiles {
 
     init(_ contents: [String: [UInt8]] = [:]) { self.contents = contents }
 
+    var byteCount: Int { contents.values.reduce(0) { $0 + $1.count } }
+
     func names() -> [String] { contents.keys.sorted() }
 
     func open(_ name: String) -> (any TreeFile)? {

@@ -355,7 +355,7 @@ extension World {
     func sampleDisks() {
         guard timeline.isKept else { return }
         for node in nodes {
-            let parts = node.disk.memory.byteCounts
+            let parts = node.disk.memory.byteCounts + [node.disk.tree.files.byteCount]
             timeline.sizes.append(
                 Timeline.Size(
                     at: now, node: node.endpoint, bytes: UInt64(parts.reduce(0, +)),
