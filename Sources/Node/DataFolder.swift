@@ -43,13 +43,14 @@ enum DataFolder {
             try checkSpace(at: home.data)
             try home.takeFetchedSnapshot(of: genesis, settings)
             database = try Migration.open(
-                home.database, createIfMissing: genesis.continuation == nil, progress: progress)
+                home.database, of: genesis.hash, createIfMissing: genesis.continuation == nil,
+                progress: progress)
         } catch .missing where genesis.continuation != nil {
             throw .noState
         } catch {
             throw .storage(error)
         }
-        let blocks = BlockStore(NodeTables(database: database))
+        let blocks = BlockStore(NodeTables(database: database, report: progress))
         if let found = blocks.genesisHash {
             guard found == genesis.hash else {
                 throw .genesisMismatch(path: home.database, expected: genesis.hash, found: found)

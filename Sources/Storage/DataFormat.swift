@@ -1,5 +1,6 @@
 /// What a release must understand to open a database. `Migration` converts all earlier formats to
-/// the newest.
+/// the newest. Each format includes the protocol versions of the earlier ones, and a new protocol
+/// version needs a new format.
 enum DataFormat: UInt32 {
     case initial = 1
     /// A history row can hold several changes.

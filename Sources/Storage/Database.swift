@@ -8,7 +8,7 @@ import Metering
 /// (`StorageFailureHandler`). Thread-safe, as RocksDB is.
 ///
 /// Memory is bounded: 32 MiB of cache for blocks, indexes and filters together, and 32 MiB of rows
-/// not yet in table files.
+/// not yet in table files. Only the index and filters of `accounts` grow with the state.
 ///
 /// The write-ahead log of RocksDB is read up to the first bad record. What was lost so are the last
 /// blocks, which are fetched again; votes do not rest on it but on `VoteLog` and `SignedVoteFile`.

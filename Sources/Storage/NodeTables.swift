@@ -9,9 +9,9 @@ public struct NodeTables: Tables, Sendable {
     private var use = CacheUse.fill
 
     /// - Parameter retention: how many heights below the newest one can be asked for.
-    public init(database: Database, retention: UInt64 = 1_000) {
+    public init(database: Database, retention: UInt64 = 1_000, report: ProgressReport = .silent) {
         self.database = database
-        states = StateStore(database: database, retention: retention)
+        states = StateStore(database: database, retention: retention, report: report)
     }
 
     /// The same, to answer others from: what they read takes no room in the cache from what the

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// Tells the operator about long storage work.
+/// Tells the operator about long storage work, and about failures that the node survives.
 public final class ProgressReport: Sendable {
     public static let silent = ProgressReport { _ in }
 

@@ -10,7 +10,7 @@ import StateTree
 public struct Snapshot: CommittedState {
     public let status: StateStatus
     private(set) var values: StoredValues
-    private let cache: StateCache
+    let cache: StateCache
     private let lazyTree: LazyTree
 
     init(_ rows: DatabaseSnapshot, _ status: StateStatus, cache: StateCache, tree: LazyTree) {

@@ -5,7 +5,7 @@ import Synchronization
 /// Recently used values, so that a block does not ask RocksDB for what the block before it wrote.
 ///
 /// A value is kept with the versions that it is known for, since the executor may read a state that
-/// is many commits old. At most about 24 MiB.
+/// is many commits old. Values and scans take at most about 24 MiB.
 final class StateCache: Sendable {
     enum Lookup {
         /// The value, or nil for a key that is known to be absent.
@@ -44,6 +44,7 @@ final class StateCache: Sendable {
 
     private let shards = (0..<shardCount).map { _ in Shard() }
     let scans = ScanCache()
+    let changes = ChangeIndex()
     private let gaps = Mutex<(version: UInt64?, known: KnownGaps)>((nil, KnownGaps()))
 
     /// The seed is not that of the shard's own table, whose keys would else crowd into few slots.
@@ -92,6 +93,7 @@ final class StateCache: Sendable {
     func begin(at version: UInt64) {
         for shard in shards { shard.content.withLock { $0 = Shard.Content(version: version) } }
         scans.begin(at: version)
+        changes.forget(before: .max)
         gaps.withLock { $0 = (version, KnownGaps()) }
     }
 

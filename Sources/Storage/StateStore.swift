@@ -37,11 +37,11 @@ public final class StateStore: Sendable {
     private let spareBatch = Mutex<WriteBatch?>(nil)
 
     /// - Precondition: at least one height is kept.
-    public init(database: Database, retention: UInt64) {
+    public init(database: Database, retention: UInt64, report: ProgressReport = .silent) {
         precondition(retention >= 1, "the state before the newest one is kept")
         self.database = database
         self.retention = retention
-        files = TreeDirectory(of: database)
+        files = TreeDirectory(of: database, report: report)
         if let status {
             cache.begin(at: status.version)
         }
@@ -91,7 +91,9 @@ public final class StateStore: Sendable {
                 versions[0].version == before.status.version + 1,
                 "version \(versions[0].version) follows \(before.height)")
             let hashes = [tree.hashes] + versions.map(\.hashes)
-            for (changeset, hashes) in zip(run.changesets(before: before.value), hashes) {
+            // This commit invalidates what these reads would add to the cache.
+            let changesets = run.changesets(before: before.forOthers().value)
+            for (changeset, hashes) in zip(changesets, hashes) {
                 changeset.write(over: hashes, to: batch)
             }
             oldest = prune(for: run, after: before.status, in: batch)
@@ -140,7 +142,10 @@ public final class StateStore: Sendable {
         let oldest = max(before.oldest, min(wanted, allowed))
         for version in before.oldest..<oldest { batch.delete(.meta, MetaKey.root(version)) }
         let (from, to) = (before.oldest / Changeset.eraVersions, oldest / Changeset.eraVersions)
-        if from < to { batch.delete(.changes, from: bigEndian(from), to: bigEndian(to)) }
+        if from < to {
+            batch.delete(.changes, from: bigEndian(from), to: bigEndian(to))
+            cache.changes.forget(before: to)
+        }
         return oldest
     }
 

@@ -7,8 +7,13 @@ import Metering
 struct TreeDirectory: TreeFiles, Sendable {
     let path: String
     private let failure: StorageFailureHandler
+    private let report: ProgressReport
 
-    init(of database: Database, named name: String = Database.treeDirectory) {
+    init(
+        of database: Database, named name: String = Database.treeDirectory,
+        report: ProgressReport = .silent
+    ) {
+        self.report = report
         (path, failure) = ("\(database.path)/\(name)", database.failure)
     }
 
@@ -21,10 +26,14 @@ struct TreeDirectory: TreeFiles, Sendable {
         try? FileSystem.makeDirectory(path)
         // Truncating a leftover could change another hard link to it.
         unlink(temporary)
-        guard let file = try? FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_EXCL)
-        else { return false }
-        let isWritten = FileSystem.write(bytes, to: file)
-        if close(file) == 0, isWritten, rename(temporary, "\(path)/\(name)") == 0 { return true }
+        if let file = try? FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_EXCL) {
+            let isWritten = FileSystem.write(bytes, to: file)
+            if close(file) == 0, isWritten, rename(temporary, "\(path)/\(name)") == 0 {
+                return true
+            }
+        }
+        let cause = systemError()
+        report.update("Cannot write to \(path): \(cause). Memory use grows until you fix this.")
         unlink(temporary)
         return false
     }

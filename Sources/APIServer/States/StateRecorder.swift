@@ -7,6 +7,9 @@ import Synchronization
 
 /// A state that remembers what was read of it: what an answer was made of.
 final class StateRecorder: StateReader, Sendable {
+    /// A past proof can take milliseconds, so other tasks get a turn after this much work.
+    private static let sliceNanoseconds = 10_000_000
+
     private let base: any StateReader & Sendable
     private let keys = Mutex<Set<BytesKey>>([])
     /// What the answer took from the governance archive.
@@ -36,13 +39,17 @@ final class StateRecorder: StateReader, Sendable {
     }
 
     /// What was read, in the order of the keys, each with its proof.
-    func records() -> [StateRecord] {
+    func records() async -> [StateRecord] {
         // Each proof hashes a path of the tree.
         WorkMeter.charge(2 * keys.withLock { $0.count }, .item)
-        return keys.withLock { $0 }.sorted { BytesKey.precedes($0.bytes, $1.bytes) }.map { key in
-            StateRecord(
-                key: key.bytes, value: base.value(for: key.bytes),
-                proof: StateTree.prove(key.bytes, in: base))
+        var (records, pause) = ([StateRecord](), Self.sliceNanoseconds)
+        for key in keys.withLock({ $0 }).map(\.bytes).sorted(by: BytesKey.precedes) {
+            let proof = StateTree.prove(key, in: base)
+            records.append(StateRecord(key: key, value: base.value(for: key), proof: proof))
+            guard let spent = WorkMeter.current?.nanoseconds, spent > pause else { continue }
+            pause = spent + Self.sliceNanoseconds
+            await Task.yield()
         }
+        return records
     }
 }

@@ -15,6 +15,10 @@ struct Shard: Sendable {
 
     var pendingCount: Int { older.count + recent.count }
 
+    /// Pending changes per cost of a rewrite, so that a shard enlarged by crafted keys is rewritten
+    /// less often.
+    var urgency: Int { (pendingCount << 32) / (1_024 + (file?.count ?? 0)) }
+
     var pending: [TreeLeaf] { older.merging(recent[...]) }
 
     mutating func add(_ changes: ArraySlice<TreeLeaf>) {

@@ -10,7 +10,7 @@ import StateTree
 public struct TreeStore: Sendable {
     public static let shardBits = 8
     public static let shardCount = 1 << shardBits
-    /// Shards are saved in turn, so no index is more than 768 versions old. That is within the
+    /// Shards are saved in turn, so no index lacks more than 768 versions. That is within the
     /// 1,000 versions for which recovery finds changesets.
     private static let versionsPerSave: UInt64 = 3
     /// Pending changes may reach this fraction of all leaves, which bounds the bytes rewritten per
@@ -56,14 +56,14 @@ public struct TreeStore: Sendable {
         }
     }
 
-    /// Rewrites the shards with the most pending changes, until the rest fit the memory budget.
-    /// After a failed write the changes stay in memory, and the next call tries again.
+    /// Rewrites the shards with the highest share of pending changes, until the rest fit the memory
+    /// budget. After a failed write the changes stay in memory, and the next call tries again.
     public mutating func compact(at version: UInt64, in files: any TreeFiles) {
         var pending = shards.indices.reduce(0) { $0 + shards[$1].pendingCount }
         guard pending > pendingMin else { return }
         let stored = shards.reduce(0) { $0 + ($1.file?.count ?? 0) }
         while pending > max(pendingMin, stored / Self.leavesPerPendingChange) {
-            let fullest = shards.indices.max { shards[$0].pendingCount < shards[$1].pendingCount }
+            let fullest = shards.indices.max { shards[$0].urgency < shards[$1].urgency }
             guard let fullest, let new = shards[fullest].compacted(in: files) else { return }
             let old = shards[fullest]
             shards[fullest] = new

@@ -33,7 +33,7 @@ extension Queries {
     }
 
     /// A member who has staked everything has no balance, so both kinds of record are searched.
-    /// Storage interleaves balances with other account records, so the next staker bounds that scan.
+    /// Storage interleaves balances with other records, so the next staker bounds that scan.
     private static func nextOwner(after last: Address?, in state: State) -> Address? {
         func owner(_ entry: StateEntry) -> Address {
             Address(Array(entry.key.dropFirst(3).prefix(32)))

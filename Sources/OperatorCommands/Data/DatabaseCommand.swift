@@ -181,7 +181,8 @@ package struct DatabaseCommand: ParsableCommand {
             abstract: "Roll back a stopped node's state by a number of blocks.",
             discussion: """
                 Finalized blocks are kept. On the next start, the node replays them and verifies \
-                each state root, so a rollback cannot cause double-signing.
+                each state root, so a rollback cannot cause double-signing. A database of release \
+                0.3 or earlier is migrated first.
 
                 Example:
                   althing db rollback --blocks 2 --home node
@@ -194,12 +195,14 @@ package struct DatabaseCommand: ParsableCommand {
 
         func run() throws {
             let home = try StoredHome(options.files)
-            let height = try home.change(needsHistory: true) { store, state in
+            // A refused rollback must not migrate the database.
+            let height = try home.change { store, state in
                 let height = state.height.lowered(by: blocks)
-                try home.checkRows(store, in: [.meta, .changes])
-                try home.rollBack(store, state, to: height)
+                try home.checkRows(store, in: [.meta, .changes, .history, .stale])
+                try home.checkKept(height, store, state)
                 return height
             }
+            try home.change(needsHistory: true) { try home.rollBack($0, $1, to: height) }
             options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
                 ["The state is now at block \(height).", "start: " + home.start]
             }

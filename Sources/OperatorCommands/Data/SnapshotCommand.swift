@@ -39,8 +39,14 @@ package struct SnapshotCommand: ParsableCommand {
                 throw CommandError("file.exists", "\(file) already exists", exit: .refused)
             }
             let manifest = try home.withCopy { copy in
-                try home.open(copy.path, needsHistory: true) { blocks, state in
-                    let head = try head(in: blocks, below: state.height)
+                let (head, migrates) = try home.open(copy.path) { blocks, state in
+                    let head = try self.head(in: blocks, below: state.height)
+                    try home.checkKept(head.header.height, blocks, state)
+                    let isPast = head.header.height < state.height
+                    return (head, isPast && blocks.tables.database.isLegacy)
+                }
+                if migrates { Console.note("Working on a temporary copy; the home is unchanged.") }
+                return try home.open(copy.path, needsHistory: migrates) { blocks, state in
                     try home.rollBack(blocks, state, to: head.header.height)
                     let folder = SnapshotFolder(path: copy.path + "-chunks", on: SystemFiles())
                     return try write(head, blocks, of: home.genesis, through: folder)

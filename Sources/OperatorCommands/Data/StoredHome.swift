@@ -44,7 +44,7 @@ struct StoredHome {
             } catch .locked {
                 throw CommandError(
                     "node.no_copy", "the running node did not create a copy of its database",
-                    hint: "release 0.1 cannot do this while running: stop the node and try again",
+                    hint: "wait until the node has started; if it runs release 0.1, stop it first",
                     exit: .timedOut)
             }
         }.get()
@@ -77,7 +77,7 @@ struct StoredHome {
             let database =
                 try needsHistory
                 ? Migration.open(
-                    path, failure: failure, progress: ProgressReport { Console.note($0) })
+                    path, failure: failure, progress: .console)
                 : Database(path: path, createIfMissing: false, failure: failure)
             let blocks = BlockStore(NodeTables(database: database))
             guard let found = blocks.genesisHash, let state = blocks.tables.state() else {
@@ -116,12 +116,17 @@ struct StoredHome {
 
     /// Makes the state of an earlier block the newest.
     func rollBack(_ blocks: BlockStore<NodeTables>, _ state: Snapshot, to height: Height) throws {
+        try checkKept(height, blocks, state)
+        guard (try? blocks.tables.states.rollBack(to: height)) != nil else {
+            throw StorageError.corrupt(path: folder.database, detail: "no root of block \(height)")
+        }
+    }
+
+    func checkKept(_ height: Height, _ blocks: BlockStore<NodeTables>, _ state: Snapshot) throws {
         let oldest = oldestState(blocks, state)
         let lacksBlocks =
             blocks.lowest > max(Height(state.status.oldest), genesis.height.advanced(by: 1))
-        guard height >= oldest, height <= state.height,
-            (try? blocks.tables.states.rollBack(to: height)) != nil
-        else {
+        guard height >= oldest, height <= state.height else {
             throw CommandError(
                 "state.not_kept", "the state after block \(height) is not available",
                 hint: "available heights: \(oldest) to \(state.height)"
@@ -137,6 +142,10 @@ struct StoredHome {
             "home.no_data", "\(files.path) has no database yet", hint: "start the node: " + start,
             exit: .notFound)
     }
+}
+
+extension ProgressReport {
+    static let console = ProgressReport { Console.note($0) }
 }
 
 extension NodeHome {

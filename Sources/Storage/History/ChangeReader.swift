@@ -1,6 +1,7 @@
 import Codec
 import Cryptography
 import Host
+import Metering
 import StateTree
 
 /// Reads the changesets of the versions in `after + 1 ... through`. The first one that names a key
@@ -11,9 +12,34 @@ struct ChangeReader: Sendable {
     let through: UInt64
 
     /// The outer nil means that the key did not change.
-    func oldValue(of key: [UInt8]) -> [UInt8]?? {
+    func oldValue(of key: [UInt8], using index: ChangeIndex) -> [UInt8]?? {
+        let shard = StateTree.keyHash(key).index(bits: TreeStore.shardBits)
+        let size = Changeset.eraVersions
+        let openEra = (through + 1) / size
+        for era in (after + 1) / size..<openEra {
+            let versions = index.versions(changing: key, era: era, shard: shard) { visit in
+                reader(from: max(1, era * size), through: era * size + size - 1).scan(.shard(shard))
+                {
+                    version, row in
+                    for place in 1..<row.count { visit(row.key(at: place), version) }
+                    return true
+                }
+            }
+            for version in versions where version > after {
+                let old = reader(from: version, through: version).search(key, in: shard)
+                if let old { return .some(old) }
+            }
+        }
+        return reader(from: max(after + 1, openEra * size), through: through).search(key, in: shard)
+    }
+
+    private func reader(from first: UInt64, through last: UInt64) -> ChangeReader {
+        ChangeReader(rows: rows, after: first - 1, through: last)
+    }
+
+    private func search(_ key: [UInt8], in shard: Int) -> [UInt8]?? {
         var found: [UInt8]?? = .none
-        scan(.shard(StateTree.keyHash(key).index(bits: TreeStore.shardBits))) { _, row in
+        scan(.shard(shard)) { _, row in
             guard let index = (1..<row.count).first(where: { row.order(ofKeyAt: $0, to: key) == 0 })
             else { return true }
             found = .some(row.oldValue(at: index))
@@ -64,6 +90,7 @@ struct ChangeReader: Sendable {
             var index = firstIndex(of: row.count) { row.order(ofKeyAt: $0, to: lower) >= 0 }
             while index < row.count, row.order(ofKeyAt: index, to: upper) < 0 {
                 body(BytesKey(row.key(at: index)), version)
+                WorkMeter.charge(1, .scannedItem)
                 index += 1
             }
             return true

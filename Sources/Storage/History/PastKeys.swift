@@ -58,7 +58,12 @@ struct PastKeys {
             end = page.count == limit ? page[limit - 1].key + [0] : upper
         }
         changes.forEachKey(Changeset.Part.removed, from: lower, to: end) { key, version in
+            guard BytesKey.precedes(key.bytes, end) else { return }
             removals[key] = min(version, removals[key] ?? .max)
+            guard removals.count > 2 * size else { return }
+            // A whole vote's ballots may be gone, so removed keys shorten the window too.
+            end = removals.keys.map(\.bytes).sorted(by: BytesKey.precedes)[size]
+            removals = removals.filter { BytesKey.precedes($0.key.bytes, end) }
         }
         // For a few keys, looking up their values is cheaper than reading these lists.
         if removals.count >= Self.sizeMin {

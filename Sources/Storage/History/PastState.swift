@@ -29,7 +29,8 @@ public final class PastState: CommittedState {
             WorkMeter.current?.addRow(known)
             return known
         }
-        let value = if let old = changes.oldValue(of: key) { old } else { newest.value(for: key) }
+        let old = changes.oldValue(of: key, using: newest.cache.changes)
+        let value = if let old { old } else { newest.value(for: key) }
         values.withLock { $0[BytesKey(key)] = .some(value) }
         return value
     }

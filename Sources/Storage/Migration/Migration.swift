@@ -16,15 +16,20 @@ public struct Migration {
 
     /// Opens a database, after migrating it if necessary.
     ///
-    /// - Parameter freeBytes: the disk space that it may use; by default, all that is free.
+    /// - Parameters:
+    ///   - genesis: the database of another chain stays as it is, for the caller to refuse.
+    ///   - freeBytes: the disk space that it may use; by default, all that is free.
     public static func open(
-        _ path: String, createIfMissing: Bool = false, failure: StorageFailureHandler = .exit,
+        _ path: String, of genesis: Digest? = nil, createIfMissing: Bool = false,
+        failure: StorageFailureHandler = .exit,
         freeBytes: UInt64? = nil, progress: ProgressReport = .silent
     ) throws(StorageError) -> Database {
         var opened: Database? = try Database(
             path: path, createIfMissing: createIfMissing, failure: failure)
         if let opened {
-            guard opened.isLegacy else { return opened }
+            let stored = opened.get(.meta, MetaKey.genesis.bytes)
+            let isForeign = genesis != nil && stored != nil && stored != genesis?.bytes
+            guard opened.isLegacy, !isForeign else { return opened }
             try prepare(opened, freeBytes)
         }
         opened = nil
@@ -55,7 +60,7 @@ public struct Migration {
         throw .io(
             path: database.path,
             detail: "the disk is full: \(free >> 20) MiB free, but migrating the database needs "
-                + "\(needed >> 20 + 1) MiB; nothing was changed")
+                + "\(needed >> 20 + 1) MiB; nothing was changed, so free some space and try again")
     }
 
     private func run() throws(StorageError) {
@@ -103,8 +108,10 @@ public struct Migration {
     private func convertHistory(from status: StateStatus, _ store: inout TreeStore) -> UInt64 {
         let scratch = TreeDirectory(of: database, named: Self.scratchName)
         defer { scratch.removeAll() }
+        let history =
+            database.damage(in: [.history, .stale]) == nil ? LegacyHistory(database: database) : nil
         for previous in (status.oldest..<status.version).reversed() {
-            let writes = LegacyHistory(database: database).undo(previous + 1)
+            let writes = history?.undo(previous + 1)
             let changeset = Changeset(
                 version: previous + 1, entries: undo(writes ?? [], in: &store))
             let recorded = StateStatus.read(
