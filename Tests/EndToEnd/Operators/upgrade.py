@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 import subprocess
 import time
 
@@ -359,11 +360,16 @@ def roll(cluster, release, protocol):
     approve(cluster, proposal)
     cluster.warp(HOUR)
     wait_announced(first, proposal, "scheduled")
-    # Until the activation, an operator can return to the release.
+    # Until the activation, an operator can return to the release from a backup.
+    nodes[2].attempt("backup create saved", binary=ALTHING, check=True)
     replace(nodes[2])
     nodes[2].wait_voting()
     equal(nodes[2].stop(), 0)
     nodes[2].binary = released
+    equal(nodes[2].start(wait=False).wait_exit(), 74)
+    assert "format 4" in nodes[2].log(), nodes[2].log()
+    shutil.rmtree(nodes[2].home / "data/db")
+    nodes[2].output("backup restore saved")
     nodes[2].start()
     run_mixed_epoch()
     replace(nodes[2])
