@@ -10,7 +10,7 @@ from harness.expect import equal
 MEMBERS = {"alice": "Alice Ash", "nora": "Nora Nyberg", "paul": "Paul Pereira"}
 # A chain has the proposals of either `open_votes` or `fund_work`.
 ELECTION, SPEND, DRAFT, UNFUNDED = range(1, 5)
-BUDGET, GRANT, VESTING, TIMELOCKED = range(1, 5)
+BUDGET, GRANT, VESTING, TIMELOCKED, COUNCIL = range(1, 6)
 PARAMETERS = {
     "community.name": "Harbour",
     "treasury": "20000000alt",
@@ -18,6 +18,7 @@ PARAMETERS = {
     "consensus.idleInterval": "5s",
     "consensus.retryInterval": "3s",
     "consensus.epochLength": 4_000,  # No epoch ends, so a busy machine jails nobody.
+    "gov.peoplePeriod": "7d",
     "gov.spendSmallPeriod": "7d",
     "gov.spendSmallDelay": "2d",
 }
@@ -78,7 +79,11 @@ class Cooperative(Cluster):
         self.advance(7, VESTING, "queued")
         self.advance(2, VESTING, "executed")
         self.approve(TIMELOCKED, "spend nora 40alt --title 'Travel costs'")
-        self.advance(7, TIMELOCKED, "queued")
+        self.send("gov propose election council --seats 2 --threshold 2 --nominations 6d", "alice")
+        for key in "nora", "paul":
+            self.send(f"gov stand {COUNCIL}", key)
+        self.advance(6, COUNCIL, "voting")
+        self.advance(1, TIMELOCKED, "queued")
         self.values |= self.send(f"stream pay {BUDGET} nora 20alt --memo March", "board")
         self.send(f"stream approve {GRANT} design", "alice")
 

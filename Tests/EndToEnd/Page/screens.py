@@ -1,6 +1,7 @@
 """Every screen passes axe, fits a phone and names its accounts, on a real `main` chain.
 
-Screens that need a passed proposal use a `dev` chain, whose clock can advance.
+Screens that need a passed proposal or closed nominations use a `dev` chain, whose clock can
+advance.
 
 With --long, every screen is also checked on a desktop in dark mode. $SCREENSHOTS may name a
 directory for pictures of each screen.
@@ -12,6 +13,7 @@ import newcomer
 from audit import Audit
 from cooperative import (
     BUDGET,
+    COUNCIL,
     DRAFT,
     ELECTION,
     GRANT,
@@ -165,6 +167,8 @@ class Tour:
                 f"do/claim-deposit?id={BUDGET}": "Claim your deposit",
                 f"do/execute?id={TIMELOCKED}": "Retry execution",
                 f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
+                f"proposals/{COUNCIL}": "Vote for candidates",
+                f"do/elect?id={COUNCIL}&shares=<nora>-10000": "Sign and send",
             }
         )
         self.go(f"streams/{GRANT}")
