@@ -128,14 +128,8 @@ static const struct PageFile files[] = {
     {"js/client/light/rights-record.js", (const unsigned char[]){
 #embed "www/js/client/light/rights-record.js" suffix(, 0)
     }},
-    {"js/client/light/rights.js", (const unsigned char[]){
-#embed "www/js/client/light/rights.js" suffix(, 0)
-    }},
     {"js/client/light/seal.js", (const unsigned char[]){
 #embed "www/js/client/light/seal.js" suffix(, 0)
-    }},
-    {"js/client/light/state.js", (const unsigned char[]){
-#embed "www/js/client/light/state.js" suffix(, 0)
     }},
     {"js/client/lists/account-list.js", (const unsigned char[]){
 #embed "www/js/client/lists/account-list.js" suffix(, 0)
@@ -239,14 +233,8 @@ static const struct PageFile files[] = {
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
     }},
-    {"js/components/candidates.js", (const unsigned char[]){
-#embed "www/js/components/candidates.js" suffix(, 0)
-    }},
     {"js/components/cash-flow.js", (const unsigned char[]){
 #embed "www/js/components/cash-flow.js" suffix(, 0)
-    }},
-    {"js/components/comment-form.js", (const unsigned char[]){
-#embed "www/js/components/comment-form.js" suffix(, 0)
     }},
     {"js/components/comments.js", (const unsigned char[]){
 #embed "www/js/components/comments.js" suffix(, 0)
@@ -269,17 +257,14 @@ static const struct PageFile files[] = {
     {"js/components/dom.js", (const unsigned char[]){
 #embed "www/js/components/dom.js" suffix(, 0)
     }},
+    {"js/components/election.js", (const unsigned char[]){
+#embed "www/js/components/election.js" suffix(, 0)
+    }},
     {"js/components/downloads.js", (const unsigned char[]){
 #embed "www/js/components/downloads.js" suffix(, 0)
     }},
     {"js/components/earlier-lists.js", (const unsigned char[]){
 #embed "www/js/components/earlier-lists.js" suffix(, 0)
-    }},
-    {"js/components/election-ballot.js", (const unsigned char[]){
-#embed "www/js/components/election-ballot.js" suffix(, 0)
-    }},
-    {"js/components/file-picker.js", (const unsigned char[]){
-#embed "www/js/components/file-picker.js" suffix(, 0)
     }},
     {"js/components/forms.js", (const unsigned char[]){
 #embed "www/js/components/forms.js" suffix(, 0)
@@ -301,9 +286,6 @@ static const struct PageFile files[] = {
     }},
     {"js/components/motions.js", (const unsigned char[]){
 #embed "www/js/components/motions.js" suffix(, 0)
-    }},
-    {"js/components/nomination.js", (const unsigned char[]){
-#embed "www/js/components/nomination.js" suffix(, 0)
     }},
     {"js/components/options.js", (const unsigned char[]){
 #embed "www/js/components/options.js" suffix(, 0)
@@ -400,6 +382,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/committees.js", (const unsigned char[]){
 #embed "www/js/screens/committees.js" suffix(, 0)
+    }},
+    {"js/screens/confirm.js", (const unsigned char[]){
+#embed "www/js/screens/confirm.js" suffix(, 0)
     }},
     {"js/screens/contracts.js", (const unsigned char[]){
 #embed "www/js/screens/contracts.js" suffix(, 0)

@@ -13,7 +13,7 @@ const { candidateRefund, countElection } = await module('client/governance');
 const check = await module('client/light/answers');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/tally');
-const { candidateList, loadThresholdNotice } = await module('components/candidates');
+const { candidateList, loadThresholdNotice } = await module('components/election');
 const { taskList } = await module('components/tasks');
 
 const people = Array.from({ length: 32 }, (_, index) =>

@@ -9,27 +9,24 @@ import test from 'node:test';
 const LAYERS = ['client', 'components', 'screens', 'app.js', 'load-failure.js'];
 /** Each module takes a request on every visit, even if the browser has cached it. */
 const MODULES_PER_SCREEN_MAX = 60;
-/** Including those that only some visits import, such as an election's. */
-const MODULES_WITH_LAZY_MAX = 66;
 
 const root = new URL('../../../Sources/PageFiles/www/js/', import.meta.url);
 const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.js'));
 const layerOf = (file) => LAYERS.indexOf(file.split('/')[0]);
 const codeOf = (file) =>
   readFileSync(new URL(file, root), 'utf8').replace(/^\s*(\/\/|\/?\*).*/gm, '');
-const graphOf = (pattern) =>
-  new Map(
-    files.map((file) => [
-      file,
-      [...codeOf(file).matchAll(pattern)].map(([, path]) => join(dirname(file), path)),
-    ]),
-  );
-const imports = graphOf(/(?:from|import)[\s(]+'(\.[^']+)'/g);
-const staticImports = graphOf(/(?:from|import)\s+'(\.[^']+)'/g);
+const imports = new Map(
+  files.map((file) => [
+    file,
+    [...codeOf(file).matchAll(/(?:from|import)[\s(]+'(\.[^']+)'/g)].map(([, path]) =>
+      join(dirname(file), path),
+    ),
+  ]),
+);
 
-function dependencies(entry, graph = imports) {
-  const found = new Set(graph.get(entry));
-  for (const file of found) for (const next of graph.get(file)) found.add(next);
+function dependencies(...entries) {
+  const found = new Set(entries.flatMap((file) => imports.get(file)));
+  for (const file of found) for (const next of imports.get(file)) found.add(next);
   return found;
 }
 
@@ -63,11 +60,7 @@ test('the client layer loads without a DOM and never uses one', async () => {
 
 test('a first visit to any screen loads a bounded number of modules', () => {
   for (const file of files) {
-    const [always, atMost] = [staticImports, imports].map(
-      (graph) =>
-        new Set(['app.js', file].flatMap((each) => [each, ...dependencies(each, graph)])).size,
-    );
-    assert.ok(always <= MODULES_PER_SCREEN_MAX, `${file} loads ${always} modules`);
-    assert.ok(atMost <= MODULES_WITH_LAZY_MAX, `${file} can load ${atMost} modules`);
+    const count = dependencies('app.js', file).add('app.js').add(file).size;
+    assert.ok(count <= MODULES_PER_SCREEN_MAX, `${file} loads ${count} modules`);
   }
 });

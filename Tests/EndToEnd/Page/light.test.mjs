@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { fromHex, toHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
-import { Refusal, hashOf } from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
+import { ProvenState, Refusal, hashOf }
+  from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
 import { check, follow, followBack, fromCheckpoint, fromGenesis, isAhead, persistable }
   from '../../../Sources/PageFiles/www/js/client/light/chain.js';
-import { ProvenState } from '../../../Sources/PageFiles/www/js/client/light/state.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../LightClientTests/Vectors/proofs.json', import.meta.url)));

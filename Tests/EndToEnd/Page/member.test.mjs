@@ -12,7 +12,7 @@ const session = await module('client/session');
 const { costNotice, explainShortfall } = await module('components/costs');
 const { loadTasks, taskList } = await module('components/tasks');
 const { possessions } = await module('screens/account');
-const review = await module('screens/review');
+const review = await module('screens/confirm');
 
 const units = (tokens) => String(Math.round(tokens * 1e6));
 const holding = (tokens) => ({ balances: [{ asset: 0, amount: units(tokens) }] });

@@ -16,7 +16,7 @@ const { content, contentBytes, contentHash } = await module('client/actions');
 const { decoded, encoded } = await module('client/codec');
 const fees = await module('client/fees');
 const answers = await module('client/light/answers');
-const { ProvenState } = await module('client/light/state');
+const { ProvenState } = await module('client/light/blocks');
 const protocol = await module('client/protocol');
 const wire = await module('client/wire');
 

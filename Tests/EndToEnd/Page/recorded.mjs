@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { module } from './app.mjs';
 
 const check = await module('client/light/answers');
-const { ProvenState } = await module('client/light/state');
+const { ProvenState } = await module('client/light/blocks');
 const read = (name) => JSON.parse(readFileSync(new URL(`${name}-vectors.json`, import.meta.url)));
 const vectors = { ...read('debate'), ...read('archive'), ...read('election') };
 

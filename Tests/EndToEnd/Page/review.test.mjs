@@ -16,7 +16,7 @@ const { flatten } = await module('components/details');
 const { contractWarning } = await module('components/recipients');
 const { fileText, readFile } = await module('client/signers');
 const [sign, review, proposal] = await Promise.all(
-  ['screens/sign', 'screens/review', 'screens/proposal'].map(module),
+  ['screens/sign', 'screens/confirm', 'screens/proposal'].map(module),
 );
 
 const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');

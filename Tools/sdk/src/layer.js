@@ -14,7 +14,7 @@ import {
   addressOfKey,
   addressText,
 } from '../../../Sources/PageFiles/www/js/client/address.js';
-import { keyOf, keysOf } from '../../../Sources/PageFiles/www/js/client/authority.js';
+import { checkAccount, keyOf, keysOf } from '../../../Sources/PageFiles/www/js/client/authority.js';
 import {
   Reader,
   digest,
@@ -38,6 +38,7 @@ import {
   stake as checkStake,
 } from '../../../Sources/PageFiles/www/js/client/light/answers.js';
 import {
+  ProvenState,
   Refusal,
   decode,
   readHeader,
@@ -52,7 +53,6 @@ import {
   readIdentity,
   readParameters,
 } from '../../../Sources/PageFiles/www/js/client/light/genesis.js';
-import { checkAccount } from '../../../Sources/PageFiles/www/js/client/light/rights.js';
 import {
   blockOf,
   finalBlock,
@@ -60,7 +60,6 @@ import {
   startFrom,
   trust,
 } from '../../../Sources/PageFiles/www/js/client/light/seal.js';
-import { ProvenState } from '../../../Sources/PageFiles/www/js/client/light/state.js';
 import {
   complaint,
   newWords,

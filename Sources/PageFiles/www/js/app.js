@@ -20,7 +20,7 @@ import { seal, warning } from './components/verification.js';
  * Where one module has both, the second is its `loadOne` and `viewOne`.
  */
 export const pages = {
-  '': ['home'], proposals: ['proposals', 'proposal'], do: ['review', 'review'], move: ['leave'],
+  '': ['home'], proposals: ['proposals', 'proposal'], do: ['confirm', 'confirm'], move: ['leave'],
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
   ballots: [null, 'ballots'], committees: ['committees', 'committee'], motions: [null, 'motion'],

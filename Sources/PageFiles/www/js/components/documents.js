@@ -5,7 +5,6 @@ import { held, uploadMatching } from '../client/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
 import { getBytes, pageProblem } from '../client/node.js';
 import { html } from './dom.js';
-import { filePicker } from './file-picker.js';
 import { bdi, button, listed, save, section, trouble } from './parts.js';
 
 async function download({ name, length, root }, page) {
@@ -45,3 +44,23 @@ export const documentList = (page) => page.data.documents.length > 0 && section(
   'Attachments', [listed('voices', page.data.documents, (each) => html`${bdi(each.name)}
     <p>${each.length} bytes, ${each.text}</p>${button('Download', () => download(each, page))}`),
   uploader(page), page.state.documentProblem && trouble(page.state.documentProblem)]);
+
+/**
+ * The input has no name, which keeps it out of a form's saved draft.
+ * @param {string} label
+ * @param {string} hint
+ * @param {(files: File[]) => Promise<void>} onChoose
+ */
+export function filePicker(label, hint, onChoose) {
+  /** @param {{target: HTMLInputElement}} event */
+  const choose = async ({ target }) => {
+    // Keeps the form from being submitted without these files.
+    target.setCustomValidity('Wait until the files have been read.');
+    await onChoose(Array.from(target.files ?? []));
+    target.setCustomValidity('');
+    target.value = '';
+  };
+  return html`<div class="field"><label for="files">${label}</label>
+    <input id="files" type="file" multiple aria-describedby="files-more" @change="${choose}">
+    <span id="files-more" class="hint">${hint}</span></div>`;
+}

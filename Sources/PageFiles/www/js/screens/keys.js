@@ -1,14 +1,13 @@
 // Forms for who may sign: keys, guardians, groups, recovery and session keys.
 
 import { addressBytes } from '../client/address.js';
-import { homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/authority.js';
+import { hashOf, homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/authority.js';
 import { random, toHex } from '../client/bytes.js';
 import { defaultAllowance } from '../client/debate.js';
 import { asTyped, spanText } from '../client/format.js';
 import { renameKey } from '../client/keys.js';
 import { loadLabels } from '../client/labels.js';
 import { lanesOf, unusedLane } from '../client/lanes.js';
-import { hashOf } from '../client/light/rights.js';
 import { unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { inputText } from '../client/numbers.js';

@@ -40,15 +40,12 @@ import { archiveNotice, archived, sure } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
 
-/** Other proposals never load these modules. */
+/** Other proposals never load this module. */
 async function loadElection(proposal) {
-  const [{ candidateList, loadThresholdNotice }, { electionBallot },
-    { loadOwnProfile, nominationPanel }] =
-    await Promise.all([import('../components/candidates.js'),
-      import('../components/election-ballot.js'), import('../components/nomination.js')]);
-  return { electionViews: { candidateList, electionBallot, nominationPanel },
-    thresholdNotice: await loadThresholdNotice(proposal),
-    ownProfile: await loadOwnProfile(proposal) };
+  const electionViews = await import('../components/election.js');
+  return { electionViews,
+    thresholdNotice: await electionViews.loadThresholdNotice(proposal),
+    ownProfile: await electionViews.loadOwnProfile(proposal) };
 }
 
 /**

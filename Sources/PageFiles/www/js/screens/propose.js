@@ -11,8 +11,8 @@ import { canActAs, chain } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
 import { costNotice } from '../components/costs.js';
+import { filePicker } from '../components/documents.js';
 import { html } from '../components/dom.js';
-import { filePicker } from '../components/file-picker.js';
 import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,

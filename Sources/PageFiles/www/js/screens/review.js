@@ -3,14 +3,13 @@
 
 import { createdCommittee } from '../client/address.js';
 import { upload } from '../client/attachments.js';
-import { hasCrypto } from '../client/bytes.js';
 import { splitStorageCosts } from '../client/fees.js';
 import { date } from '../client/format.js';
 import { reserveLane } from '../client/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
 import { earlierAttempt, recordAttempt, sendAttempt } from '../client/payments.js';
-import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn, refreshParameters }
+import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn }
   from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
 import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, send, signWith, signed,
@@ -19,11 +18,11 @@ import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
-import { linkTo, motionWarnings, openingLabel, openingRows, paymentsIn, storageRows }
+import { linkTo, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
 import { outcomeNotice, receipt } from '../components/outcome.js';
-import { button, caution, field, folded, goTo, heading, icon, inFull, instant, link, note,
-  paragraph, paragraphs, select, senderFlags, small, terminal, terms, trouble }
+import { button, caution, field, folded, goTo, icon, inFull, instant, link, note,
+  paragraph, paragraphs, select, senderFlags, small, terminal, trouble }
   from '../components/parts.js';
 import { eventText } from '../components/say.js';
 
@@ -48,18 +47,6 @@ const signerOf = ({ sender = me.address }) => membershipIn(sender)?.member ?? se
  */
 const paymentOf = ({ sender = me.address, action, actions = [action], memo }) =>
   paymentsIn(actions).length > 0 && !membershipIn(sender) && { sender, actions, memo };
-
-/** Asked once: while somebody reads what is to be signed, nothing of it may change. */
-export async function load(page) {
-  if (page.data) return page.data;
-  // The motion screen shares this module, and needs neither of these.
-  const deeds = await (page.id === 'propose' ? import('./submission.js') : import('./deeds.js'));
-  const make = deeds[page.id];
-  if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
-  if (!me) return {};
-  await refreshParameters();
-  return prepareReview(await make(Object.fromEntries(page.query)), page.query);
-}
 
 /** @type {(outline: object, query: URLSearchParams) => Promise<Record<string, any>>} */
 export async function prepareReview(outline, query) {
@@ -157,11 +144,6 @@ async function act(page, typed, isRetry = false) {
   }
   document.getElementById('result')?.focus();
 }
-
-const withoutKey = () => html`${heading('You need a wallet for this', hasCrypto
-  ? 'Create or restore a wallet to sign transactions.'
-  : 'Signing needs HTTPS.')}
-  <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
 
 /** Another account can pay, so that one that a thief has emptied can still be saved. */
 function payer({ section, id, query, data: { deed, problem } }) {
@@ -329,15 +311,4 @@ export function signingDetails({ data: { deed, transaction, isWhole, motion }, s
     commands.length > 0 && terminal(...commands),
     deed.files?.map(([name, text]) => folded(`Proposal file: ${name}`, html`<code>${text}</code>`)),
   ];
-}
-
-export function view(page) {
-  const { data: { deed, motion }, state } = page;
-  if (!deed) return withoutKey();
-  return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
-    ${deed.warning}${motion && motionWarnings(motion)}
-    ${terms([...deed.terms, ...signingRows(page)])}
-    ${signingControls(page)}
-    ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
-    ${signingDetails(page)}</div>`;
 }

@@ -20,7 +20,7 @@ import { committeeRecord, flag, rights } from './rights-record.js';
 import { proven } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('./state.js').ProvenState} ProvenState */
+/** @typedef {import('./blocks.js').ProvenState} ProvenState */
 /** @typedef {(item: Fields, state: ProvenState, header: Fields) => Promise<void>} Check */
 
 const motionStatus = choice('open', 'executed', 'rejected', 'withdrawn', 'expired', 'voided');

@@ -12,7 +12,7 @@ import { proven } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../streams.js').Stream} Stream */
-/** @typedef {import('./state.js').ProvenState} ProvenState */
+/** @typedef {import('./blocks.js').ProvenState} ProvenState */
 /** @typedef {{name: string, statement: string, link: string}} Profile */
 
 const STREAM_MODULE = 6;

@@ -83,7 +83,7 @@ export async function slateHash(owner, stored) {
 /**
  * @param {string} owner the address in hexadecimal
  * @param {Uint8Array} recorded the slate's hash at submission
- * @param {import('./state.js').ProvenState} state
+ * @param {import('./blocks.js').ProvenState} state
  */
 export async function hasSlateChanged(owner, recorded, state) {
   const stored = await state.bytes(`010003${owner}`);

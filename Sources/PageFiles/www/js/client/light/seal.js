@@ -5,11 +5,10 @@ import { date } from '../format.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';
-import { Refusal, refuseUnless } from './blocks.js';
+import { ProvenState, Refusal, refuseUnless } from './blocks.js';
 import { EPOCHS_PER_REQUEST, check, follow, followBack, fromCheckpoint, fromGenesis, hasLapsed,
   isAhead, isDevnet, persistable, unbondingOf } from './chain.js';
 import { readIdentity, readParameters } from './genesis.js';
-import { ProvenState } from './state.js';
 
 /** What is known of the chain. */
 export let known;

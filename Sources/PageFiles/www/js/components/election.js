@@ -1,0 +1,462 @@
+// An election on the proposal screen: its candidate list, nomination forms and ballot. The ballot
+// lists candidates in the order of nomination, so that incoming votes never move a checkbox.
+
+import {
+  CANDIDATES_MAX,
+  allocationProblem,
+  areCandidatesLocked,
+  candidateIdentity,
+  minimumDeposit,
+  sharesFrom,
+  sharesText,
+  spreadWarning,
+  withBallot,
+} from '../client/election.js';
+import { date, part, percent } from '../client/format.js';
+import { candidacyOf, countElection, hasPart, isLive } from '../client/governance.js';
+import { profileOf } from '../client/light/community.js';
+import { get } from '../client/node.js';
+import { inputText } from '../client/numbers.js';
+import { chain, me } from '../client/session.js';
+import { verdict } from '../client/tally.js';
+import { costNotice } from './costs.js';
+import { html } from './dom.js';
+import { Mistake, handOver, inputs, read, reading } from './forms.js';
+import {
+  accountTag,
+  bar,
+  bold,
+  button,
+  caution,
+  folded,
+  form,
+  goTo,
+  icon,
+  link,
+  listed,
+  note,
+  paragraph,
+  quoted,
+  section,
+  senderFlags,
+  small,
+  soft,
+  terminal,
+  userText,
+} from './parts.js';
+import { profileStatement } from './profile.js';
+import { series } from './say.js';
+import { sure } from './verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {ReturnType<typeof countElection>} Count */
+
+/** @type {(proposal: Fields, addresses: string[]) => unknown} */
+const candidateNames = (proposal, addresses) =>
+  series(addresses.map((each) => accountTag(candidateIdentity(proposal, each), null)));
+
+/**
+ * A receipt proves who stood and who was seated, but not each candidate's votes.
+ * @type {(proposal: Fields, value: unknown) => unknown}
+ */
+const counted = (proposal, value) => sure(proposal.isReceipt ? null : proposal, value);
+
+/** @type {(proposal: Fields, count: Count | null, candidate: Fields) => unknown} */
+function standing(proposal, count, { account, seated, votes, deposit }) {
+  if (seated) return [icon('check', 'good'), ' ', bold('Seated')];
+  if (!isLive(proposal)) return 'Not seated';
+  if (!count) return `Deposit: ${chain.exact(deposit)}`;
+  if (count.winners.includes(account)) {
+    return [
+      icon('check'),
+      ' ',
+      bold(proposal.status === 'voting' ? 'Projected winner' : 'Elected'),
+    ];
+  }
+  if (count.leaders.includes(account)) return 'Leading, without a mandate';
+  if (!BigInt(votes)) return 'No votes';
+  return BigInt(votes) < count.minimum ? 'Below the minimum share' : 'No seat';
+}
+
+/** @type {(proposal: Fields, count: Count | null, candidate: Fields) => unknown} */
+function row(proposal, count, candidate) {
+  const { account, votes, profile = {} } = candidate;
+  const statement = profileStatement(profile);
+  const { yes } = proposal.tally;
+  const support = count &&
+    yes !== '0' && [
+      bar([['yes', part(votes, yes)]], part(count.minimum, yes)),
+      small(counted(proposal, `${chain.staked(votes)}, ${percent(votes, yes)} of the Yes votes`)),
+    ];
+  return html`<p class="threshold"><b>${accountTag(candidateIdentity(proposal, account))}</b>
+    <span>${sure(proposal, standing(proposal, count, candidate))}</span></p>${support}
+    ${statement && html`<blockquote class="said">${statement}</blockquote>`}`;
+}
+
+/** @type {(proposal: Fields, count: Count) => unknown} */
+const tieNotice = (proposal, { tied }) =>
+  tied.length > 0 &&
+  caution('care', counted(proposal, 'Tie for the last seat.'), [
+    'The earlier nomination wins, in this order: ',
+    candidateNames(proposal, tied),
+    '.',
+  ]);
+
+/** @type {(proposal: Fields, count: Count) => unknown} */
+const unanimityNotice = ({ election: { seats, threshold } }, { winners }) =>
+  winners.length === threshold &&
+  threshold < seats &&
+  caution(
+    'care',
+    `With ${threshold} of ${seats} seats filled, every member must approve.`,
+    'Any one of them can block motions, or freeze the committee by resigning.',
+  );
+
+/** @type {(proposal: Fields) => Promise<unknown>} */
+export async function loadThresholdNotice(proposal) {
+  if (!isLive(proposal)) return null;
+  const { committee, threshold } = proposal.election;
+  const { items } = await get('committees', { elected: 1, limit: 100 });
+  const sitting = [...items].find(({ address }) => address === committee);
+  if (!sitting || sitting.threshold === threshold) return null;
+  return caution(
+    'care',
+    sure(null, `This election changes the threshold from ${sitting.threshold} to ${threshold}.`),
+    'Vote No unless you can back that many candidates whom you trust.',
+  );
+}
+
+/** @type {(proposal: Fields, count: Count) => unknown} */
+function countingRules(proposal, { winners }) {
+  const { seats, threshold } = proposal.election;
+  const mark = proposal.tally.yes === '0' ? '' : ', marked on each bar';
+  return [
+    proposal.status === 'voting' &&
+      paragraph(`Projected: ${winners.length} of ${seats} seats filled, if the election passes.`),
+    small(`A winner needs the minimum share${mark}: ${percent(1, 4 * seats)} of the Yes votes.
+      Any ${threshold} of the winners can approve a motion, so their combined votes must reach
+      the minimum support. This is the mandate. Without it, the weakest seats stay empty.`),
+  ];
+}
+
+/** @param {Fields} proposal */
+export function candidateList(proposal) {
+  const { status, totalPower, election } = proposal;
+  const count =
+    totalPower && election.seats && hasPart(proposal, 'timeline') ? countElection(proposal) : null;
+  const ranked = [...election.candidates].sort((one, other) =>
+    Number(BigInt(other.votes) - BigInt(one.votes)),
+  );
+  return section(
+    'candidates',
+    `Candidates: ${ranked.length}`,
+    [
+      count && tieNotice(proposal, count),
+      count && (isLive(proposal) || status === 'executed') && unanimityNotice(proposal, count),
+      listed('stack support candidates', ranked, row.bind(null, proposal, count)),
+    ],
+    [
+      status === 'executed' &&
+        election.committee &&
+        paragraph(link(`committees/${election.committee}`, 'See the committee')),
+      count && countingRules(proposal, count),
+      ranked.length > 0 &&
+        small('Names and statements come from current profiles, which candidates can change.'),
+    ],
+  );
+}
+
+const DEPOSIT = { name: 'deposit', description: 'Total deposit', type: 'amount', required: true };
+const PROFILE = [
+  {
+    name: 'name',
+    description: 'Display name',
+    bytesMax: 64,
+    hint: 'Always shown with your address.',
+  },
+  {
+    name: 'statement',
+    bytesMax: 1_024,
+    hint: 'Your name and statement update your public profile, for a small storage deposit.',
+  },
+].map((each) => ({ ...each, type: 'text', fallback: '' }));
+
+const REFUND = `Claim your deposit after the election. You lose a fifth if others are seated and
+  you miss the minimum share, or if an election with ${CANDIDATES_MAX} candidates is
+  rejected or vetoed.`;
+
+/** @param {Fields} proposal */
+const isFull = ({ election }) => election.candidates.length >= CANDIDATES_MAX;
+
+/** @param {Fields} proposal */
+const formKey = ({ contentHash }) => `candidacy.${contentHash}.${me.address}`;
+
+/** @param {Fields} proposal */
+export const loadOwnProfile = ({ status }) => status === 'draft' && me && profileOf(me.address);
+
+/** @type {(proposal: Fields, deed: Fields) => void} */
+const review = ({ id, title }, deed) =>
+  handOver('actions', {
+    subject: title,
+    sender: me.address,
+    back: [`proposals/${id}`, 'Back to the election'],
+    ...deed,
+  });
+
+/** @type {(proposal: Fields, typed: FormData, minimum: bigint) => Fields} */
+function candidacy(proposal, typed, minimum) {
+  /** @type {Fields} */
+  const { deposit } = read([DEPOSIT], typed, 'stand', []);
+  if (BigInt(deposit) < minimum)
+    throw new Mistake('stand.deposit', `Enter at least ${chain.exact(minimum)}.`);
+  const withdrawal = areCandidatesLocked(proposal)
+    ? 'You can no longer withdraw.'
+    : `You can withdraw with a full refund until ${date(proposal.discussion.revisableUntilMs)},
+      unless all ${CANDIDATES_MAX} places are taken.`;
+  return {
+    actions: [{ type: 'stand', proposal: proposal.id, deposit }],
+    after: [
+      ['Refund', REFUND],
+      ['Withdrawal', withdrawal],
+    ],
+    command: `gov stand ${proposal.id} --deposit ${chain.typed(deposit)}`,
+  };
+}
+
+/** @param {Fields} page */
+function standForm(page) {
+  const { proposal, ownProfile } = page.data;
+  const minimum = minimumDeposit(proposal.election);
+  // Set once, so that a refresh cannot overwrite what is being typed.
+  page.state.candidacy ??= JSON.parse(sessionStorage.getItem(formKey(proposal)) ?? 'null') ?? {
+    'stand.name': ownProfile.name,
+    'stand.statement': ownProfile.statement,
+    'stand.deposit': inputText(minimum, chain.decimals),
+  };
+  /** @param {FormData} typed */
+  const submit = (typed) => {
+    /** @type {Fields} */
+    const { name, statement } = read(PROFILE, typed, 'stand', []);
+    const deed = candidacy(proposal, typed, minimum);
+    if (name !== ownProfile.name || statement !== ownProfile.statement) {
+      deed.actions.push({ type: 'setProfile', name, statement, link: ownProfile.link });
+      deed.command += ` --name ${quoted(name)} --statement ${quoted(statement)}`;
+    }
+    sessionStorage.setItem(formKey(proposal), JSON.stringify(Object.fromEntries(typed)));
+    review(proposal, {
+      ...deed,
+      title: 'Stand for election',
+      done: 'You are a candidate',
+      formKey: formKey(proposal),
+    });
+  };
+  return form(reading(submit), 'Review candidacy', [
+    costNotice(page, { amount: minimum, text: `a deposit of at least ${chain.exact(minimum)}` }),
+    inputs([...PROFILE, { ...DEPOSIT, hint: REFUND }], 'stand', { typed: page.state.candidacy }),
+  ]);
+}
+
+/** @type {(page: Fields, deposit: bigint) => unknown} */
+function ownCandidacy(page, deposit) {
+  const { proposal } = page.data;
+  /** @param {FormData} typed */
+  const raise = (typed) =>
+    review(proposal, {
+      ...candidacy(proposal, typed, deposit + 1n),
+      title: 'Raise your deposit',
+      done: 'Deposit raised',
+    });
+  const withdraw = () =>
+    review(proposal, {
+      title: 'Withdraw your candidacy',
+      actions: [{ type: 'withdrawCandidacy', proposal: proposal.id }],
+      after: [['Refund', chain.exact(deposit), 'If you stand again, you are last in any tie.']],
+      command: `gov stand ${proposal.id} --withdraw`,
+      done: 'Candidacy withdrawn',
+    });
+  const hint = `With ${CANDIDATES_MAX} candidates, a newcomer can displace the smallest deposit by
+    doubling it. A higher deposit wins no votes.`;
+  return [
+    html`<h3>You are standing</h3>`,
+    paragraph([
+      `Your deposit is ${chain.exact(deposit)}. `,
+      link('profile', 'Edit your statement'),
+    ]),
+    areCandidatesLocked(proposal)
+      ? small('You can no longer withdraw or be displaced.')
+      : [
+          folded(
+            'Raise your deposit',
+            form(
+              reading(raise),
+              'Review deposit',
+              [
+                costNotice(page, { text: 'the increase' }),
+                inputs([{ ...DEPOSIT, hint }], 'stand', { typed: {} }),
+              ],
+              'plain',
+            ),
+          ),
+          isFull(proposal)
+            ? small('You cannot withdraw while all places are taken.')
+            : button('Withdraw candidacy', withdraw),
+        ],
+  ];
+}
+
+/** @param {Fields} page of an election whose nominations are open */
+export function nominationPanel(page) {
+  const { proposal } = page.data;
+  if (!me) return link('wallet', 'Set up a wallet to stand', 'button');
+  if (me.member) return paragraph('A committee cannot stand. Switch to your own account.');
+  const own = candidacyOf(proposal, me.address);
+  if (own) return ownCandidacy(page, BigInt(own.deposit));
+  const taken = `All ${CANDIDATES_MAX} places are taken.`;
+  if (isFull(proposal) && areCandidatesLocked(proposal))
+    return paragraph(`${taken} The list is final.`);
+  return html`<h3>Stand for election</h3>
+    ${isFull(proposal) && small(`${taken} You would displace the smallest deposit.`)}
+    ${standForm(page)}`;
+}
+
+/** @typedef {import('../client/election.js').Share} Share */
+/** @typedef {{points: Record<string, string>, isUneven?: boolean}} Selection */
+
+const CHOICES = { yes: 'Vote for candidates', no: 'No', abstain: 'Abstain', veto: 'Veto' };
+const POINTS_PROBLEM = 'Give each chosen candidate 1 to 100 points.';
+
+/** @param {Fields} page */
+const storageKey = ({ data }) => `ballot.${data.proposal.contentHash}.${me.address}`;
+
+/**
+ * The selection survives a visit to the review or to a candidate's account.
+ * @type {(page: Fields, selection: Selection) => void}
+ */
+function select(page, selection) {
+  page.set({ selection });
+  sessionStorage.setItem(storageKey(page), JSON.stringify(selection));
+}
+
+/**
+ * `field` is the input at which to report the problem.
+ * @type {(proposal: Fields, selection: Selection) =>
+ *   {shares: Share[], problem?: string, field: string}}
+ */
+function readSelection(proposal, { points, isUneven }) {
+  const all = [...proposal.election.candidates].map(({ account }) => account);
+  const chosen = all.filter((account) => account in points);
+  const invalid =
+    isUneven && chosen.find((account) => !/^([1-9]\d?|100)$/.test(points[account].trim()));
+  if (invalid) return { shares: [], problem: POINTS_PROBLEM, field: `points.${invalid}` };
+  const shares = sharesFrom(
+    chosen.map((account) => [account, isUneven ? Number(points[account]) : 1]),
+  );
+  return { shares, problem: allocationProblem(proposal, shares), field: chosen.at(-1) ?? all[0] };
+}
+
+/** @type {(page: Fields, shares: Share[], candidate: Fields) => unknown} */
+function candidateChoice(page, shares, { account, profile }) {
+  const {
+    isUneven,
+    points: { [account]: own, ...others },
+  } = page.state.selection;
+  /** @param {string | null} text */
+  const give = (text) =>
+    select(page, { isUneven, points: text === null ? others : { ...others, [account]: text } });
+  /** @param {{target: HTMLInputElement}} event */
+  const edit = ({ target }) => give(target.value);
+  const isChosen = own !== undefined;
+  const name = candidateNames(page.data.proposal, [account]);
+  const share = shares.find(({ candidate }) => candidate === account);
+  const points = html`<div class="field points"><label for="points.${account}">Points<span
+    class="hear"> for ${name}</span></label><input id="points.${account}" inputmode="numeric"
+    autocomplete="off" .value="${own}" @input="${edit}"></div>`;
+  return html`<div class="answers"><label><input type="checkbox" name="${account}"
+      .checked="${isChosen}" @change="${() => give(isChosen ? null : '1')}">${name}
+      ${profile?.statement && html`<small class="excerpt">${userText(profile.statement)}</small>`}
+      <small>${share ? bold(`${share.weight / 100}% of your votes`) : '\u00a0'}</small></label>
+    </div>${isUneven && isChosen && points}`;
+}
+
+/** @type {(page: Fields, shares: Share[]) => unknown} */
+function candidateChoices(page, shares) {
+  const { seats, candidates } = page.data.proposal.election;
+  const { points, isUneven } = page.state.selection;
+  const toggle = () => select(page, { points, isUneven: !isUneven });
+  return html`<fieldset class="stack"><legend>Choose up to ${seats}</legend>
+    ${small(`Your votes are split ${isUneven ? 'in proportion to the points' : 'evenly'}.`)}
+    ${candidates.map(candidateChoice.bind(null, page, shares))}
+    ${seats > 1 && button(isUneven ? 'Split evenly' : 'Split unevenly', toggle)}</fieldset>`;
+}
+
+/** @type {(data: Fields, answer: string, shares: Share[]) => unknown} */
+function preview({ proposal, weight }, answer, shares) {
+  const projected = withBallot(proposal, weight, shares);
+  const [before, after] = [proposal, projected].map(countElection);
+  const gaining = after.winners.filter((each) => !before.winners.includes(each));
+  const losing = before.winners.filter((each) => !after.winners.includes(each));
+  const staying = after.winners.filter((each) => before.winners.includes(each));
+  const groups = {
+    'Would gain a seat': gaining,
+    'Would lose a seat': losing,
+    'Would still win': staying,
+  };
+  const { failing } = verdict(projected, weight, answer);
+  const warning = answer === 'yes' && spreadWarning(proposal.election, shares);
+  return [
+    warning && note('care', 'alert', warning),
+    !gaining.length &&
+      !losing.length &&
+      paragraph('This vote would not change the projected winners.'),
+    Object.entries(groups).map(
+      ([label, addresses]) =>
+        addresses.length > 0 &&
+        paragraph([bold(`${label}: `), candidateNames(proposal, addresses)]),
+    ),
+    tieNotice(proposal, after),
+    unanimityNotice(proposal, after),
+    soft([
+      'If voting ended with this vote, ',
+      failing
+        ? `nobody would be seated. ${failing.name}: ${failing.state}.`
+        : 'the election would pass.',
+    ]),
+  ];
+}
+
+/**
+ * @param {Fields} page
+ * @param {Record<string, string>} remarks help for Abstain and Veto
+ */
+export function electionBallot(page, remarks) {
+  const { data, state, id } = page;
+  state.selection ??= JSON.parse(sessionStorage.getItem(storageKey(page)) ?? '{"points":{}}');
+  const { answer = 'yes' } = state;
+  const isFor = answer === 'yes';
+  const { shares, problem, field } = readSelection(data.proposal, state.selection);
+  const submit = reading(() => {
+    if (!isFor) return goTo('do/vote', { id, answer });
+    if (problem) throw new Mistake(field, problem);
+    return goTo('do/elect', {
+      id,
+      shares: shares.map(({ candidate, weight }) => `${candidate}-${weight}`),
+    });
+  });
+  /** @type {Record<string, string>} */
+  const help = { ...remarks, yes: 'Counts as Yes', no: 'Seat nobody. Any sitting members stay' };
+  const choices = Object.entries(CHOICES).map(
+    ([value, name]) =>
+      html`<label class="${value}"><input type="radio" name="answer" value="${value}"
+      .checked="${answer === value}" @change="${() => page.set({ answer: value })}">
+      <span>${name}</span><small>${help[value]}</small></label>`,
+  );
+  const outlook =
+    isFor && problem ? paragraph(problem) : preview(data, answer, isFor ? shares : []);
+  const argument = `--for ${problem ? 'CANDIDATES' : sharesText(shares)}`;
+  return html`<form class="stack" novalidate @submit="${submit}">${costNotice(page)}
+      <fieldset class="answers"><legend class="hear">Your vote</legend>${choices}</fieldset>
+      ${isFor && candidateChoices(page, shares)}
+      <div class="preview stack" aria-live="polite">${outlook}</div>
+      <button class="button">Review vote</button></form>
+    ${terminal(`gov vote ${id} ${isFor ? argument : answer} ${senderFlags()}`)}`;
+}

@@ -1,0 +1,45 @@
+// The screen of `do/…` links: builds the transaction that a link describes, and shows its review.
+
+import { hasCrypto } from '../client/bytes.js';
+import { pageProblem } from '../client/node.js';
+import { me, refreshParameters } from '../client/session.js';
+import { html } from '../components/dom.js';
+import { motionWarnings } from '../components/intents.js';
+import { heading, link, terms } from '../components/parts.js';
+import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
+
+/**
+ * Loads once, so that the transaction cannot change while the user reviews it.
+ * @param {Record<string, any>} page
+ */
+export async function load(page) {
+  if (page.data) return page.data;
+  /** @type {Record<string, any>} */
+  const deeds = await (page.id === 'propose' ? import('./submission.js') : import('./deeds.js'));
+  const make = deeds[page.id];
+  if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
+  if (!me) return {};
+  await refreshParameters();
+  return prepareReview(await make(Object.fromEntries(page.query)), page.query);
+}
+
+const withoutKey = () => html`${heading(
+  'You need a wallet for this',
+  hasCrypto ? 'Create or restore a wallet to sign transactions.' : 'Signing needs HTTPS.',
+)}
+  <p>${link('wallet', 'Open the wallet', 'button')}</p>`;
+
+/** @param {Record<string, any>} page */
+export function view(page) {
+  const {
+    data: { deed, motion },
+    state,
+  } = page;
+  if (!deed) return withoutKey();
+  return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
+    ${deed.warning}${motion && motionWarnings(motion)}
+    ${terms([...deed.terms, ...signingRows(page)])}
+    ${signingControls(page)}
+    ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
+    ${signingDetails(page)}</div>`;
+}
