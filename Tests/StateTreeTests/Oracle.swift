@@ -1,4 +1,6 @@
+import Codec
 import Cryptography
+import LegacyStorage
 import Testing
 
 @testable import StateTree
@@ -33,6 +35,20 @@ func oracleRoot(of entries: [StateEntry]) -> Digest {
         entries.map { (key: Digest(.stateKey, $0.key), value: Digest(.stateValue, $0.value)) })
 }
 
+/// The sibling hashes on the path to a prefix, the highest first.
+func oracleProof(of prefix: KeyPrefix, in entries: [StateEntry]) -> [UInt8] {
+    let leaves = entries.map {
+        (key: Digest(.stateKey, $0.key), value: Digest(.stateValue, $0.value))
+    }
+    .sorted { $0.key < $1.key }.map { (bits: bits(of: $0.key), leaf: $0) }
+    let path = bits(of: prefix.firstHash)
+    return (0..<prefix.bits).flatMap { depth in
+        let sibling = Array(path[..<depth]) + [1 - path[depth]]
+        return oracleRoot(leaves.filter { $0.bits.starts(with: sibling) }[...], depth: depth + 1)
+            .bytes
+    }
+}
+
 /// Marsaglia's xorshift64: the same numbers for the same seed.
 struct XorShift {
     private var state: UInt64
@@ -65,52 +81,56 @@ struct XorShift {
     }
 }
 
-/// A tree over key hashes that the test chooses, with the nodes that it stored.
-struct HashTree: TreeReader {
-    private var nodes: [NodeKey: [UInt8]] = [:]
-    private var leaves: [Digest: Digest] = [:]
-    private(set) var root = TreeRoot.empty
+/// A tree over key hashes that the test chooses, beside the legacy tree with the same history.
+struct HashTree {
+    private(set) var hashes = HashTrie.empty
+    private var stored = MemoryLeaves()
+    private var values: [Digest: Digest] = [:]
+    private var legacy = LegacyTree()
     private var version: UInt64 = 0
 
-    func node(_ key: NodeKey) -> [UInt8]? { nodes[key] }
+    var current: StateTree { StateTree(hashes: hashes, leaves: stored) }
+    var root: Digest { hashes.hash.digest }
+    var expectedRoot: Digest { oracleRoot(values.map { (key: $0.key, value: $0.value) }) }
+    var leaves: [TreeLeaf] { values.map { TreeLeaf(key: $0.key, value: $0.value) }.sortedByKey() }
 
-    var expectedRoot: Digest { oracleRoot(leaves.map { (key: $0.key, value: $0.value) }) }
-    var nodeCount: Int { nodes.count }
-
-    /// Applies one batch and expects the stored nodes to be exactly those that the root reaches.
+    /// Applies one batch, and expects the legacy root and the legacy proofs of the changed keys.
     mutating func apply(_ changes: [(Digest, Digest?)]) {
+        let sorted = changes.map { TreeLeaf(key: $0, value: $1) }.sortedByKey()
+        hashes = current.hashes(after: sorted)
+        stored.apply(sorted)
         version += 1
-        let update = StateTree.update(
-            changes.enumerated().map {
-                TreeChange(key: $0.element.0, value: $0.element.1, write: $0.offset)
-            }, version: version, over: self)
-        for (key, value) in changes {
-            leaves[key] = value
-        }
-        for key in update.stale {
-            #expect(nodes.removeValue(forKey: key) != nil)
-        }
-        for node in (0..<update.nodes.count).map({ update.nodes[$0] }) {
-            #expect(nodes.updateValue(node.bytes, forKey: node.key) == nil)
-        }
-        root = update.root
-        #expect(reachableNodes(of: self) == Set(nodes.keys))
+        legacy.apply(changes.map { LegacyTree.Change(key: $0, value: $1) }, version: version)
+        for (key, value) in changes { values[key] = value }
+        #expect(root == legacy.root, "version \(version)")
+        expectLegacyProofs(of: sorted.map(\.key))
+    }
+
+    /// - Parameter other: a tree with the same leaves, to prove the keys in instead.
+    func expectLegacyProofs(of keys: [Digest], in other: StateTree? = nil) {
+        let tree = other ?? current
+        let wrong = keys.filter { tree.prove(keyHash: $0).encoded() != legacy.proof(keyHash: $0) }
+        #expect(wrong.isEmpty, "version \(version)")
     }
 }
 
-/// Every node below the root, by walking.
-func reachableNodes(of reader: some TreeReader) -> Set<NodeKey> {
-    var found: Set<NodeKey> = []
-    var waiting = reader.rootKey.map { [$0] } ?? []
-    while let key = waiting.popLast() {
-        found.insert(key)
-        guard case .branch(let branch) = StateTree.load(key, from: reader) else { continue }
-        for (nibble, child) in branch.children.enumerated() {
-            guard case .branch(_, let version) = child else { continue }
-            waiting.append(NodeKey(version: version, path: key.path.appending(nibble)))
-        }
+extension HashTrie {
+    /// The prefixes of the buckets that have leaves.
+    func buckets(under prefix: KeyPrefix = .whole) -> [KeyPrefix] {
+        guard !isBucket else { return hash.isEmpty ? [] : [prefix] }
+        return (0..<4).flatMap { self[$0].buckets(under: prefix.quarter($0)) }
     }
-    return found
+
+    /// The depth of the deepest bucket, in bits.
+    var depth: Int { buckets().map(\.bits).max() ?? 0 }
+}
+
+/// Up to 256 distinct key hashes that share exactly their first `bits` bits, at most 248.
+func keyHashes(_ count: Int, sharing bits: Int) -> [Digest] {
+    (0..<count).map { number in
+        (0..<8).filter { number >> $0 & 1 == 1 }
+            .reduce(Digest(.stateKey, [0])) { digest($0, turning: bits + $1) }
+    }
 }
 
 /// A digest whose bits are those of `base` with bit `index` turned.
@@ -118,17 +138,4 @@ func digest(_ base: Digest, turning index: Int) -> Digest {
     var bytes = base.bytes
     bytes[index / 8] ^= 0x80 >> UInt8(index % 8)
     return Digest(bytes)
-}
-
-/// A tree with one node replaced or taken away.
-struct DamagedTree: TreeReader {
-    let base: MemoryState
-    let key: NodeKey
-    let bytes: [UInt8]?
-
-    var root: TreeRoot { base.root }
-
-    func node(_ key: NodeKey) -> [UInt8]? {
-        key == self.key ? bytes : base.node(key)
-    }
 }

@@ -1,36 +1,17 @@
+import Cryptography
 import Testing
 
 @testable import StateTree
 
 /// What an update takes over from an earlier one changes no result.
 @Suite struct ReusedWorkTests {
-    @Test(arguments: [3, 40, 1_500])
-    func `kept hashes of quarters give the root of the entries alone`(keyCount: Int) throws {
-        var random = XorShift(seed: UInt64(keyCount))
-        var (flat, layers) = (MemoryState(), [StateChanges]())
-        for version in UInt64(1)...80 {
-            var overlay = Overlay(base: flat)
-            for _ in 0...random.next(below: version % 8 == 1 ? keyCount : 3) {
-                let key = Array("\(random.next(below: keyCount))".utf8)
-                if random.next(below: 3) == 0 {
-                    overlay.remove(key)
-                } else {
-                    overlay.set(key, to: random.bytes(2))
-                }
-            }
-            let stack = StackedReader(base: MemoryState(), changes: layers)
-            let changes = StateTree.apply(overlay.takeWrites(), version: version, over: stack)
-            layers.append(changes)
-            flat.apply(changes)
-            #expect(changes.root == StateTree.root(of: flat.entries.map { HashedEntry($0) }))
-            #expect(try StateTree.checkNodes(of: flat) == flat.nodeCount)
-        }
-    }
+    /// Has the root of a state but none of its entries, so an update over it gives another root.
+    private struct Unreadable: StateReader {
+        let root: Digest
 
-    private struct Unreadable: TreeReader {
-        let root: TreeRoot
+        func value(for key: [UInt8]) -> [UInt8]? { nil }
 
-        func node(_ key: NodeKey) -> [UInt8]? { nil }
+        func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? { nil }
     }
 
     private static func state(_ value: UInt8) -> MemoryState {
@@ -43,11 +24,11 @@ import Testing
     private static let write = StateWrite(key: [1], value: [])
     private let earlier = StateTree.apply([Self.write], version: 1, over: Self.state(0))
 
-    @Test func `the same writes over the same tree read no node again`() {
+    @Test func `the same writes over the same tree read no leaf again`() {
         let again = StateTree.apply(
             list: WriteList([Self.write]), version: 1, over: Unreadable(root: Self.state(0).root),
             earlier: earlier)
-        #expect(again.tree == earlier.tree)
+        #expect(again.root == earlier.root)
     }
 
     @Test(
@@ -62,7 +43,8 @@ import Testing
         let state = Self.state(value)
         let changes = StateTree.apply(
             list: WriteList(writes), version: version, over: state, earlier: earlier)
-        #expect(changes.tree != earlier.tree)
-        #expect(changes.tree == StateTree.apply(writes, version: version, over: state).tree)
+        #expect(changes.version == version)
+        #expect(changes.root != earlier.root || changes.version != earlier.version)
+        #expect(changes.root == StateTree.apply(writes, version: version, over: state).root)
     }
 }

@@ -26,9 +26,9 @@ import Testing
             let stack = StackedReader(base: base, changes: changes)
             let change = StateTree.apply(writes, version: version, over: stack)
             let expected = StateTree.apply(writes, version: version, over: flat)
-            #expect(change.tree == expected.tree)
-            #expect(change.nodes == expected.nodes)
-            #expect(change.stale == expected.stale)
+            #expect(change.root == expected.root)
+            #expect(change.leaves == expected.leaves)
+            #expect(change.keyHashes == expected.keyHashes)
             #expect(change.writes == expected.writes)
             flat.apply(expected)
             changes.append(change)
@@ -52,7 +52,7 @@ import Testing
             #expect(
                 stack.firstEntry(from: key, to: upper) == flat.firstEntry(from: key, to: upper))
             let proof = StateTree.prove(key, in: stack)
-            #expect(proof.verify(root: flat.root.hash, key: key, value: flat.value(for: key)))
+            #expect(proof.verify(root: flat.root, key: key, value: flat.value(for: key)))
         }
     }
 

@@ -44,33 +44,30 @@ import Testing
     @Test(
         arguments: [(0, [0]), (1, [0]), (2, [0]), (40, [1, 1]), (700, [1, 3, 5, 5, 4, 2])]
             as [(Int, [UInt8])])
-    func `the chunks of a state give the very nodes that its updates gave`(
+    func `the chunks of a state give the trie that its updates gave`(
         count: Int, lengths: [UInt8]
     ) throws {
         let state = Self.state(count: count)
-        var builder = TreeBuilder(version: 5)
-        var nodes: [StoredNode] = []
+        var tree = HashTree()
         for prefix in try #require(KeyPrefix.tiling(lengths)) {
             let chunk = StateChunk(
                 bytes: Self.bytes(Self.entries(of: state, at: prefix)),
-                proof: StateTree.prove(prefix, in: state), at: prefix, under: state.root.hash)
-            nodes += builder.add(try #require(chunk))
+                proof: oracleProof(of: prefix, in: state.entries), at: prefix, under: state.root)
+            tree.apply(try #require(chunk).leaves.map { ($0.key, $0.value) })
         }
-        let last = builder.finish()
-        #expect(last.tree == state.root)
-        #expect(last.root == oracleRoot(of: state.entries))
-        #expect(nodes.count + last.nodes.count == state.nodeCount)
-        #expect((nodes + last.nodes).allSatisfy { state.node($0.key) == $0.bytes })
+        #expect(tree.root == oracleRoot(of: state.entries))
+        #expect(tree.hashes.encoded() == state.tree.hashes.encoded())
     }
 
     @Test func `a chunk with anything missing, added, moved or changed is refused`() throws {
         let state = Self.state(count: 60)
         let prefixes = try #require(KeyPrefix.tiling([2, 2, 1]))
         let (entries, proof) = (
-            Self.entries(of: state, at: prefixes[1]), StateTree.prove(prefixes[1], in: state)
+            Self.entries(of: state, at: prefixes[1]),
+            oracleProof(of: prefixes[1], in: state.entries)
         )
         func holds(_ bytes: [UInt8], _ proof: [UInt8], at place: Int = 1) -> Bool {
-            StateChunk(bytes: bytes, proof: proof, at: prefixes[place], under: state.root.hash)
+            StateChunk(bytes: bytes, proof: proof, at: prefixes[place], under: state.root)
                 != nil
         }
         let bytes = Self.bytes(entries)

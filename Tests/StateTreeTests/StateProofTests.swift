@@ -18,7 +18,7 @@ import Testing
     @Test(arguments: [0, 1, 2, 3, 16, 17, 300])
     func `presence and absence are proven`(count: Int) {
         let state = Self.state(count: count)
-        let root = state.root.hash
+        let root = state.root
         for entry in state.entries {
             let proof = StateTree.prove(entry.key, in: state)
             #expect(proof.verify(root: root, key: entry.key, value: entry.value))
@@ -40,7 +40,7 @@ import Testing
         for number in UInt8(0)..<200 {
             let proof = StateTree.prove([9, number], in: state)
             kinds.insert(proof.end == .empty)
-            #expect(proof.verify(root: state.root.hash, key: [9, number], value: nil))
+            #expect(proof.verify(root: state.root, key: [9, number], value: nil))
         }
         #expect(kinds == [true, false])
     }
@@ -51,12 +51,12 @@ import Testing
         let value = state.value(for: key)
         let bytes = StateTree.prove(key, in: state).encoded()
         #expect(
-            try StateProof(decoding: bytes).verify(root: state.root.hash, key: key, value: value))
+            try StateProof(decoding: bytes).verify(root: state.root, key: key, value: value))
         for bit in 0..<bytes.count * 8 {
             var changed = bytes
             changed[bit / 8] ^= 1 << UInt8(bit % 8)
             guard let proof = try? StateProof(decoding: changed) else { continue }
-            #expect(!proof.verify(root: state.root.hash, key: key, value: value), "bit \(bit)")
+            #expect(!proof.verify(root: state.root, key: key, value: value), "bit \(bit)")
         }
     }
 
@@ -67,14 +67,14 @@ import Testing
         let value = Digest(.stateValue, [1])
         tree.apply([(one, value)])
         tree.apply([(other, value)])
-        let proof = StateTree.prove(keyHash: one, in: tree)
+        let proof = tree.current.prove(keyHash: one)
         #expect(proof.siblings.count == 256)
-        #expect(proof.verify(root: tree.root.hash, keyHash: one, valueHash: value))
+        #expect(proof.verify(root: tree.root, keyHash: one, valueHash: value))
         let absent = digest(one, turning: 200)
-        let absence = StateTree.prove(keyHash: absent, in: tree)
+        let absence = tree.current.prove(keyHash: absent)
         #expect(absence.end == .empty)
         #expect(absence.siblings.count == 201)
-        #expect(absence.verify(root: tree.root.hash, keyHash: absent, valueHash: nil))
+        #expect(absence.verify(root: tree.root, keyHash: absent, valueHash: nil))
     }
 
     @Test func `SEC-48 a leaf elsewhere does not prove absence`() {
@@ -82,7 +82,7 @@ import Testing
         let present = state.entries[0].key
         let other = state.entries[1].key
         let proof = StateTree.prove(other, in: state)
-        #expect(!proof.verify(root: state.root.hash, key: present, value: nil))
+        #expect(!proof.verify(root: state.root, key: present, value: nil))
     }
 
     @Test func `more than 256 steps are refused before they are read`() {

@@ -15,7 +15,7 @@ import Testing
 
     @Test func `the empty tree has the root of zeros`() {
         let state = MemoryState()
-        #expect(StateTree.root(of: state) == .zero)
+        #expect(state.root == .zero)
         #expect(StateTree.apply([], version: 1, over: state).root == .zero)
     }
 
@@ -23,22 +23,22 @@ import Testing
         var tree = HashTree()
         let keys = (0..<count).map { Self.key("key \($0)") }
         tree.apply(keys.map { ($0, Self.value(1)) })
-        #expect(tree.root.hash == tree.expectedRoot)
+        #expect(tree.root == tree.expectedRoot)
         for key in keys {
             tree.apply([(key, nil)])
-            #expect(tree.root.hash == tree.expectedRoot)
+            #expect(tree.root == tree.expectedRoot)
         }
-        #expect(tree.root == .empty)
-        #expect(tree.nodeCount == 0)
+        #expect(tree.root == .zero)
+        #expect(tree.hashes.isBucket)
     }
 
     @Test func `the roots are those of the published vectors`() {
         var state = MemoryState()
-        var roots: [String] = [state.root.hash.hex]
+        var roots: [String] = [state.root.hex]
         for number in UInt8(0)..<3 {
             let write = StateWrite(key: [1, 0, number], value: [number])
             state.apply(StateTree.apply([write], version: UInt64(number) + 1, over: state))
-            roots.append(state.root.hash.hex)
+            roots.append(state.root.hex)
         }
         #expect(roots == goldenRoots)
     }
@@ -50,13 +50,11 @@ import Testing
         let other = digest(one, turning: bits)
         tree.apply([(one, Self.value(1))])
         tree.apply([(other, Self.value(2))])
-        #expect(tree.root.hash == tree.expectedRoot)
-        #expect(tree.nodeCount == bits / 4 + 1)
+        #expect(tree.root == tree.expectedRoot)
         tree.apply([(one, Self.value(3))])
-        #expect(tree.root.hash == tree.expectedRoot)
+        #expect(tree.root == tree.expectedRoot)
         tree.apply([(one, nil)])
-        #expect(tree.root.hash == tree.expectedRoot)
-        #expect(tree.nodeCount == 1)
+        #expect(tree.root == tree.expectedRoot)
     }
 
     @Test func `a removal collapses every level that is left with one leaf`() {
@@ -67,16 +65,13 @@ import Testing
         let far = digest(base, turning: 0)
         let all = [base, deep, middle, far].map { ($0, Optional(Self.value(7))) }
         tree.apply(all)
-        #expect(tree.root.hash == tree.expectedRoot)
-        #expect(tree.nodeCount == 64)
+        #expect(tree.root == tree.expectedRoot)
         tree.apply([(deep, nil)])
-        #expect(tree.root.hash == tree.expectedRoot)
-        #expect(tree.nodeCount == 130 / 4 + 1)
+        #expect(tree.root == tree.expectedRoot)
         tree.apply([(base, nil), (far, nil)])
-        #expect(tree.root.hash == tree.expectedRoot)
-        #expect(tree.nodeCount == 1)
+        #expect(tree.root == tree.expectedRoot)
         tree.apply([(middle, nil), (deep, nil)])
-        #expect(tree.root == .empty)
+        #expect(tree.root == .zero)
     }
 
     @Test(arguments: [UInt64(1), 77, 4_242]) func `random batches follow the definition`(
@@ -100,9 +95,8 @@ import Testing
             }
             let changes = StateTree.apply(overlay.takeWrites(), version: version, over: state)
             state.apply(changes)
-            #expect(state.root.hash == oracleRoot(of: state.entries), "seed \(seed)")
+            #expect(state.root == oracleRoot(of: state.entries), "seed \(seed)")
         }
-        #expect(reachableNodes(of: state).count == state.nodeCount)
     }
 
     @Test func `random hashes with long common prefixes follow the definition`() {
@@ -118,7 +112,7 @@ import Testing
                     random.next(below: 2) == 0 ? nil : Self.value(UInt8(random.next(below: 3))))
             }
             tree.apply(batch.map { ($0.key, $0.value) })
-            #expect(tree.root.hash == tree.expectedRoot)
+            #expect(tree.root == tree.expectedRoot)
         }
     }
 
@@ -141,8 +135,8 @@ import Testing
             }
             let removals = temporary.map { StateWrite(key: $0.key, value: nil) }
             state.apply(StateTree.apply(removals, version: version + 1, over: state))
-            #expect(state.root.hash == expected ?? state.root.hash)
-            expected = state.root.hash
+            #expect(state.root == expected ?? state.root)
+            expected = state.root
         }
     }
 
@@ -153,9 +147,9 @@ import Testing
         let again = StateTree.apply(
             writes + [StateWrite(key: [9, 9], value: nil)], version: 2, over: state)
         #expect(again.writes.isEmpty)
-        #expect(again.nodes.isEmpty)
-        #expect(again.stale.isEmpty)
-        #expect(again.tree == state.root)
+        #expect(again.leaves.isEmpty)
+        #expect(again.keyHashes.isEmpty)
+        #expect(again.root == state.root)
     }
 
     @Test func `an empty value is not absence`() {
@@ -163,60 +157,17 @@ import Testing
         state.apply(
             StateTree.apply([StateWrite(key: [1, 0], value: [])], version: 1, over: state))
         #expect(state.value(for: [1, 0]) == [])
-        #expect(state.root.hash == oracleRoot(of: [StateEntry(key: [1, 0], value: [])]))
+        #expect(state.root == oracleRoot(of: [StateEntry(key: [1, 0], value: [])]))
     }
 
-    @Test func `the stale list names each node once that is no longer used`() {
-        var random = XorShift(seed: 31)
+    @Test(arguments: [0, 1, 2, 3, 17, 200, StateLimits.pageEntries + 1])
+    func `the entries alone give the root of the updates`(count: Int) {
         var state = MemoryState()
-        var live: Set<NodeKey> = []
-        for version in UInt64(1)...60 {
-            var overlay = Overlay(base: state)
-            for _ in 0..<30 {
-                let key = [UInt8(1), 0, UInt8(random.next(below: 200))]
-                if random.next(below: 2) == 0 {
-                    overlay.remove(key)
-                } else {
-                    overlay.set(key, to: random.bytes(4))
-                }
-            }
-            let changes = StateTree.apply(overlay.takeWrites(), version: version, over: state)
-            #expect(Set(changes.stale).count == changes.stale.count)
-            let keys = changes.nodes.map(\.key.bytes)
-            #expect(keys == keys.sorted { $0.lexicographicallyPrecedes($1) })
-            #expect(live.isSuperset(of: changes.stale))
-            live.subtract(changes.stale)
-            live.formUnion(changes.nodes.map(\.key))
-            state.apply(changes)
-            #expect(reachableNodes(of: state) == live)
+        let writes = (0..<count).map {
+            StateWrite(key: [UInt8($0 >> 8), UInt8($0 & 0xFF)], value: [7])
         }
-    }
-
-    @Test func `node keys order by version, then by path`() {
-        let path = TreePath.empty.appending(0xA).appending(0xB).appending(0xC)
-        let key = NodeKey(version: 0x0102, path: path)
-        #expect(key.bytes == [0, 0, 0, 0, 0, 0, 1, 2, 3, 0xAB, 0xC0])
-    }
-
-    @Test func `a stored node is decoded to what it was`() throws {
-        var branch = TreeBranch()
-        branch[3] = .leaf(TreeLeaf(key: Self.key("a"), value: Self.value(1)))
-        branch[9] = .branch(hash: Self.key("b"), version: 77)
-        for node in [
-            TreeNode.branch(branch),
-            .leaf(TreeLeaf(key: Self.key("c"), value: Self.value(2))),
-        ] {
-            #expect(try TreeNode(decoding: node.encoded()) == node)
-        }
-    }
-
-    @Test(arguments: [
-        [UInt8](repeating: 0, count: 67),
-        [1, 0, 2, 0] + [UInt8](repeating: 0, count: 64),
-        [1, 0, 1, 0] + [UInt8](repeating: 0, count: 64),
-        [1, 0, 0, 0] + [UInt8](repeating: 0, count: 41),
-    ]) func `bytes that are no node are refused`(bytes: [UInt8]) {
-        #expect(throws: DecodeError.self) { try TreeNode(decoding: bytes) }
+        state.apply(StateTree.apply(writes, version: 1, over: state))
+        #expect(StateTree(state.allLeaves()).hashes.hash.digest == state.root)
     }
 
     @Test func `unsorted writes are a broken invariant`() async {
