@@ -1,92 +1,88 @@
 import Chain
-import Codec
 import Cryptography
 import Host
+import LegacyStorage
 import StateTree
 import Testing
 
 @testable import Storage
 
 @Suite struct DataFormatTests {
-    private static let unnamed = ProtocolVersion.hash(of: "future")
-
     private let directory: TemporaryDirectory
-    private let store: StateStore
 
-    private var format: UInt32? { store.database.recordedFormat }
+    init() throws { directory = try TemporaryDirectory() }
 
-    init() throws {
-        directory = try TemporaryDirectory()
-        store = StateStore(database: try Database(path: directory.path("db")), retention: 3)
+    @Test func `a new database has format 5 and needs no migration`() throws {
+        let path = directory.path("db")
+        #expect(throws: StorageError.missing(path: path)) { try Migration.open(path) }
+        let database = try Migration.open(path, createIfMissing: true, freeBytes: 0)
+        #expect(database.recordedFormat == 5)
+        #expect(Set(database.columns.map(\.name) + ["default"]) == LegacyChain.migratedNames)
     }
 
-    private static func activation(of version: Digest) -> StateWrite {
-        StateWrite(
-            key: StateKey.upgrades(.version).bytes,
-            value: ProtocolVersion(number: 2, hash: version, since: Epoch(1)).encoded())
-    }
-
-    /// Commits the blocks in one batch.
-    private func commit(_ blocks: [StateWrite]..., over state: inout MemoryState) {
-        let first = store.status.map { $0.version + 1 } ?? 0
-        let run = zip(first..., blocks).map { version, writes in
-            let changes = StateTree.apply(writes, version: version, over: state, mayPatch: true)
-            state.apply(changes)
-            return changes
+    @Test(arguments: UInt32(1)...4)
+    func `plain opening reads a legacy database and leaves it unchanged`(format: UInt32) throws {
+        let chain = try LegacyChain(format: format)
+        let before = try chain.rows()
+        do {
+            let database = try Database(path: chain.path)
+            #expect(database.isLegacy)
+            #expect(database.recordedFormat == format)
+            let state = try #require(StateStore(database: database, retention: 1).snapshot())
+            try chain.expectValues(of: state)
+            #expect(try state.check() == before[.flat]?.count)
+            #expect(database.damage() == nil)
         }
-        store.commit(run, sync: false)
+        #expect(chain.columnNames() == LegacyChain.legacyNames)
+        #expect(try chain.treeDirectories() == [])
+        #expect(try chain.rows() == before)
     }
 
-    @Test(arguments: zip(Revision.allCases, [1, 1, 1, 4] as [UInt32]))
-    func `a genesis has the format of its protocol version`(revision: Revision, expected: UInt32) {
-        var state = MemoryState()
-        commit([Self.activation(of: revision.version)], over: &state)
-        #expect(format == expected)
+    @Test func `a newer format is refused before any column is dropped`() throws {
+        let chain = try LegacyChain()
+        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(6)))
+        let error = StorageError.newerFormat(path: chain.path, found: 6, supported: 5)
+        #expect(throws: error) { try Database(path: chain.path) }
+        #expect(throws: error) { try Migration.open(chain.path) }
+        #expect(chain.columnNames() == LegacyChain.legacyNames)
     }
 
-    @Test func `the activating commit raises the format, and nothing lowers it`() throws {
-        var state = MemoryState()
-        commit((0..<200).map { StateWrite(key: [1, 0, $0], value: []) }, over: &state)
-        commit([], [], over: &state)
-        #expect(format == 2)
-        let before = state
-        commit([], [Self.activation(of: Revision.four.version)], [], over: &state)
-        #expect(format == 4)
+    @Test func `a legacy database without its format is refused and keeps its columns`() throws {
+        let chain = try LegacyChain()
+        try chain.write(.delete(.meta, MetaKey.format.bytes))
+        let error = StorageError.corrupt(path: chain.path, detail: "the format is not recorded")
+        #expect(throws: error) { try Migration.open(chain.path) }
+        #expect(chain.columnNames() == LegacyChain.legacyNames)
+    }
 
-        try store.rollBack(to: Height(2))
-        state = before
-        #expect(format == 4)
-        // Shared rows, their pruning and patches each set a format of their own.
-        commit([], [], over: &state)
-        for value in UInt8(0)..<6 {
-            commit([StateWrite(key: [1, 0, 0], value: [value])], over: &state)
-            #expect(format == 4)
+    /// The history rows are the golden vectors of release 0.3.
+    @Test func `legacy history rows have the released encoding`() throws {
+        var legacy = try LegacyDatabase(path: directory.path("db"), format: 2, firstVersion: 5)
+        func block(_ value: [UInt8]?) -> [StateWrite] { [StateWrite(key: [7], value: value)] }
+        legacy.commit([[]])
+        legacy.commit([block([5]), [], [], block([2, 3])])
+        legacy.commit([block(nil)])
+        legacy.commit([block([])])
+        let rows = NodeTables(database: legacy.database).rows(.history, from: [], to: [1], limit: 9)
+        #expect(rows.first?.key == [0, 1, 7, 0, 0, 0, 0, 0, 0, 0, 9])
+        #expect(rows.map(\.value) == [[2, 0, 1, 1, 5, 3, 0], [1, 2, 3], [0]])
+        let undone = (UInt64(6)...11).map(LegacyHistory(database: legacy.database).undo)
+        #expect(undone == [block(nil), [], [], block([5]), block([2, 3]), block(nil)])
+    }
+
+    @Test func `a seeded database has the rows of a first legacy commit`() throws {
+        let writes = LegacyChain.keys.map { StateWrite(key: $0, value: $0) }
+        let seeded = try LegacyDatabase.seed(
+            at: directory.path("seeded"), writes, rows: [.put(.index, [1], [2])])
+        var committed = try LegacyDatabase(path: directory.path("committed"))
+        committed.commit([writes])
+        for column in [Column.nodes, .stale, .flat, .history, .meta] {
+            let rows = [seeded, committed.database].map {
+                NodeTables(database: $0).rows(
+                    column, from: [], to: StateLimits.keysEnd, limit: .max)
+            }
+            #expect(rows[0] == rows[1])
         }
-    }
-
-    @Test(arguments: [Revision.three.version, unnamed])
-    func `only version 4 takes a patched database beyond format 3`(other: Digest) {
-        var state = MemoryState()
-        commit((0..<200).map { StateWrite(key: [1, 0, $0], value: []) }, over: &state)
-        commit([StateWrite(key: [1, 0, 0], value: [1])], over: &state)
-        commit([Self.activation(of: other)], over: &state)
-        #expect(format == 3)
-        commit([Self.activation(of: Revision.four.version)], over: &state)
-        #expect(format == 4)
-    }
-
-    /// State sync writes such rows, and so does an older release that stops at the activation.
-    @Test(arguments: [Revision.four.version, unnamed])
-    func `rows from before the commit raise the format`(active: Digest) throws {
-        let batch = WriteBatch(store.database)
-        let write = Self.activation(of: active)
-        var history = RevisionHistory()
-        history.append(active == Self.unnamed ? .four : .three, since: .zero)
-        batch.put(.flat, write.key, try #require(write.value))
-        batch.put(.flat, StateKey.revisions.bytes, history.encoded())
-        store.database.write(batch, sync: false)
-        var state = MemoryState()
-        commit([], over: &state)
-        #expect(format == 4)
+        #expect(seeded.get(.index, [1]) == [2])
     }
 }
