@@ -167,6 +167,33 @@ import Testing
         #expect(reported.contains { $0.contains("history of block 4 is damaged") })
     }
 
+    @Test(arguments: [(Column.history, UInt64(6)), (.stale, 6), (.nodes, 0)])
+    func `a damaged legacy table costs at most the history`(column: Column, oldest: UInt64) throws {
+        let chain = try LegacyChain()
+        try chain.write(.put(column, [200], [UInt8](0..<100)))
+        let before = try chain.directory.names("db")
+        try Database(path: chain.path).emptyLog()
+        let tables = try chain.directory.names("db").filter {
+            $0.hasSuffix(".sst") && !before.contains($0)
+        }
+        try #require(tables.count == 1)
+        var bytes = try chain.directory.bytes("db/\(tables[0])")
+        bytes[20] ^= 1
+        try chain.directory.write(bytes, to: "db/\(tables[0])")
+        let store = try migrate(chain.path)
+        #expect(store.database.damage() == nil)
+        try chain.expectHeights(oldest...6, in: store)
+    }
+
+    @Test func `the database of another chain is not migrated`() throws {
+        let (chain, genesis) = (try LegacyChain(), Digest(.stateValue, [1]))
+        try chain.write(.put(.meta, MetaKey.genesis.bytes, genesis.bytes))
+        let before = try chain.rows()
+        _ = try Migration.open(chain.path, of: .zero)
+        #expect(try chain.rows() == before)
+        #expect(try Migration.open(chain.path, of: genesis).recordedFormat == 5)
+    }
+
     // MARK: Interruptions
 
     /// Migrates in another process, which is killed when it reports this text.
