@@ -114,6 +114,8 @@ enum DatabaseOptions {
         // byte.
         if column.isHinted { return "memtable_insert_with_hint_prefix_extractor=capped:1" }
         if column == .accounts { return "memtable_prefix_bloom_size_ratio=0.01" }
+        // The migration is about to drop these.
+        if [.nodes, .stale, .history].contains(column) { return "disable_auto_compactions=true" }
         // Each merge would unpack and pack a block's large rows again. They are written once into
         // files beside the tables, which go when no row names them.
         guard [.blocks, .receipts].contains(column) else { return "" }

@@ -3,7 +3,7 @@ import CRocksDB
 /// RocksDB's own count of the deleted rows that this thread's searches have walked over.
 enum SkippedRows {
     static var count: UInt64 {
-        // RocksDB 9.1 and later count only on request, per thread.
+        // The level is per thread, and its default is not guaranteed.
         rocksdb_set_perf_level(Int32(rocksdb_enable_count))
         // Safe because the object is destroyed after its only use, on the thread that it counts.
         let context = unsafe rocksdb_perfcontext_create()

@@ -50,7 +50,8 @@ public struct WriteBatch: ~Copyable, @unchecked Sendable {
         }
     }
 
-    /// Deletes the rows with lower <= key < upper.
+    /// Deletes the rows with lower <= key < upper. Avoid ranges that overlap earlier ones: RocksDB
+    /// 9 can then write a manifest that version 7 refuses.
     ///
     /// - Precondition: the column is neither `values` nor `index`.
     public func delete(_ column: Column, from lower: [UInt8], to upper: [UInt8]) {
