@@ -112,6 +112,26 @@ import Testing
         try model.checkHistory(&random)
     }
 
+    @Test func `a completed era is indexed once, and again after a rollback`() throws {
+        let model = try ModelStore()
+        try model.commit([[1]: [0], [2]: [0]])
+        try model.commit(together: (UInt8(1)...62).map { [[1]: [$0]] })
+        func read(_ key: [UInt8]) throws -> Int {
+            let past = try model.snapshot().forOthers().past(Height(62))
+            let (value, meter) = WorkMeter.measure { past.value(for: key) }
+            #expect(value == model.states[62].values[key])
+            return meter.nanoseconds
+        }
+        _ = try read([2])
+        try model.commit([[2]: [1]])
+        _ = try read([2])
+        #expect(try read([1]) > 62 * Work.row.nanoseconds)
+        #expect(try read([1]) < Work.seek.nanoseconds)
+        try model.rollBack(to: 62)
+        try model.commit([[1]: nil])
+        #expect(try read([1]) > 62 * Work.row.nanoseconds)
+    }
+
     @Test func `a past proof is charged for each changeset that it reads`() throws {
         let (model, key) = (try ModelStore(), [5, 0, 4] as [UInt8])
         for version in UInt8(0)...70 {
