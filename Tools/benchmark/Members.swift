@@ -37,8 +37,7 @@ struct Members {
             preconditionFailure("the parameters exist: \(error)")
         }
         // Mainnet rules count stake only up to 20 times the self-bond.
-        let selfBond =
-            defaults.isRehearsal ? 12_000_000_000_000 / UInt64(ports.count) : 10_000_000_000
+        let selfBond: UInt64 = defaults.isRehearsal ? 3_000_000_000_000 : 10_000_000_000
         let entries = ports.enumerated().map { index, port in
             GenesisEntry(
                 chainID: chainID, operatorKey: SigningKey(seed: Members.seed(3, index)),

@@ -39,7 +39,8 @@ struct VotingChain {
         cluster = try Cluster(
             program: programs[0], blockInterval: blockInterval,
             idleInterval: Self.parameters.idleInterval,
-            validators: validators, followers: followers, defaults: Self.parameters)
+            validators: validators, followers: followers,
+            defaults: validators == 1 ? Self.soloParameters() : Self.parameters)
         facts = cluster.genesis.facts
         var preview = LedgerChain(cluster.genesis, accounts: cluster.accounts)
         let ranked = ProposalSubmission(
@@ -64,6 +65,15 @@ struct VotingChain {
         }
         seeds = try cluster.seeds(
             of: Ledger.genesis(cluster.genesis, seeding: seeded).changes, for: programs)
+    }
+
+    /// Mainnet rules require four validators, so this is a development chain with mainnet values.
+    private static func soloParameters() throws -> Parameters {
+        var solo = Parameters.development
+        for (id, value) in parameters.all where id != .general(.minValidators) {
+            try solo.set(id.name, to: value)
+        }
+        return solo
     }
 
     func restart(with program: Program, after barrier: Barrier? = nil) async throws {
