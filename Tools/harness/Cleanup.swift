@@ -64,8 +64,11 @@ public final class Cleanup: Sendable {
             let source = DispatchSource.makeSignalSource(
                 signal: number, queue: DispatchQueue.global())
             source.setEventHandler {
-                Cleanup.shared.run()
-                exit(128 + number)
+                // Keeps the lock, so that the main task cannot call `exit` at the same time.
+                self.work.withLock { _ in
+                    self.finish()
+                    exit(128 + number)
+                }
             }
             source.resume()
             return source
