@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Foundation
 import Harness
 import Ledger
 import StateTree
@@ -52,7 +53,7 @@ enum CoreFigures {
             return (message: message, signature: key.sign(message))
         }
         let isValid = check(key.publicKey)
-        let watch = Stopwatch()
+        let (watch, before) = (Stopwatch(), threadMicroseconds)
         var count = 0
         while watch.microseconds < time {
             for sample in samples {
@@ -61,7 +62,14 @@ enum CoreFigures {
             }
             count += samples.count
         }
-        return perSecond(count, watch.microseconds)
+        return perSecond(count, threadMicroseconds - before)
+    }
+
+    /// CPU time, which excludes waiting for a core during a simultaneous benchmark.
+    private static var threadMicroseconds: Int64 {
+        var time = timespec()
+        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+        return Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000
     }
 
     /// Nanoseconds for each key, which are thousandths of a microsecond.
