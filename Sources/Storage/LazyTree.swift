@@ -12,7 +12,7 @@ final class LazyTree: Sendable {
     func get(for state: Snapshot, _ progress: ProgressReport) throws(StorageError) -> TreeStore {
         try store.withLock { store throws(StorageError) in
             if let store { return store }
-            let loaded = try Self.load(state.forOthers(), progress)
+            let loaded = try Self.load(state, progress)
             store = loaded
             return loaded
         }
