@@ -70,7 +70,7 @@ import Testing
     }
 
     @Test func `recovery needs at most 768 versions of changes, and none after a save`() {
-        var tree = StoredTree(pendingMin: .max)
+        var tree = StoredTree(pendingMin: 10_000)
         tree.commit(tree.keys.map { StateWrite(key: $0, value: [1]) })
         #expect(!tree.recovers(retention: 0))
         for _ in 0..<768 { tree.commit([]) }
@@ -111,6 +111,8 @@ import Testing
     @Test func `removing every key leaves no leaf file`() {
         var tree = StoredTree(pendingMin: 0)
         tree.commit(tree.keys.map { StateWrite(key: $0, value: nil) })
+        // The first compaction still has the budget of the full state.
+        tree.commit([])
         #expect(tree.leafFiles == [])
         #expect(tree.recovers())
     }
