@@ -21,6 +21,7 @@ PARAMETERS = {
     "gov.peoplePeriod": "7d",
     "gov.spendSmallPeriod": "7d",
     "gov.spendSmallDelay": "2d",
+    "staking.unbonding": "21d",  # It must outlast an election.
 }
 
 
