@@ -10,7 +10,8 @@ import Testing
 @testable import LedgerFixtures
 
 /// Compares each request's charge with its work as RocksDB's own counters see it.
-@Suite struct RequestCostTests {
+/// Serialized, because waiting for the long history would block a thread of the test runner.
+@Suite(.serialized) struct RequestCostTests {
     /// Continues the shared history to ten times its length.
     private static let longHistory = Result { try StoredHistory(scale: 10) }
 
