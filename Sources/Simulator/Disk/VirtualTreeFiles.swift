@@ -8,9 +8,11 @@ final class VirtualTreeFiles: TreeFiles {
         case missing, stale, truncated, bitFlipped
     }
 
-    private struct OpenFile: TreeFile {
+    private final class OpenFile: TreeFile {
         let name: String
         let bytes: [UInt8]
+
+        init(name: String, bytes: [UInt8]) { (self.name, self.bytes) = (name, bytes) }
 
         var byteCount: Int { bytes.count }
 
