@@ -277,7 +277,7 @@ let package = Package(
             dependencies: [
                 "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
                 "LegacyStorage",
-                "Metering", "TestScale",
+                "Metering",
             ]),
         .testTarget(
             name: "APITests",

@@ -295,6 +295,8 @@ public final class Node: Service {
             if case .divergence(let value)? = failure as? NodeFailure { divergence.write(value) }
             // A port that is taken says nothing of what this node does at its height.
             if !(failure is NodeFailure) { starts.end() }
+            // A role change reopens the database, and a failover must not wait for its recovery.
+            if failure is RoleChange { parts.blocks.tables.states.flush() }
             if let failure { throw failure }
             if Task.isShuttingDownGracefully { parts.blocks.tables.states.flush() }
         }

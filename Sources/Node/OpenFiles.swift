@@ -11,8 +11,8 @@ import Storage
 /// and clients of the API share the rest.
 struct OpenFiles: Hashable, Sendable {
     /// Besides its open tables, RocksDB needs its logs and the files that it compacts. The tree
-    /// of a large state has a file per shard, and recent versions keep a few replaced ones.
-    private static let databaseExtra = 64 + TreeStore.shardCount + 32
+    /// of a large state has a file per shard, and recent versions can keep as many replaced ones.
+    private static let databaseExtra = 64 + 2 * TreeStore.shardCount
     /// Logs, locks and what the event loops wait on.
     private static let ownMax = 64
     /// More than all need together: some systems allow a billion, and some libraries count to the

@@ -22,7 +22,7 @@ final class LazyTree: Sendable {
         _ state: Snapshot, _ progress: ProgressReport
     ) throws(StorageError) -> TreeStore {
         var store = TreeStore()
-        let files = TreeDirectory(of: state.database)
+        let files = TreeDirectory(of: state.database, report: progress)
         let isRecovered = store.recover(state, from: files) { shard, version in
             var keys: [[UInt8]] = []
             let changes = state.changes(after: max(version, state.status.oldest))

@@ -11,14 +11,16 @@ import Testing
             OpenFiles(limit: limit).connectionsOfAPI(wanted: 1_024, peers: peers)
         }
         #expect(connections(65_536) == 1_024)
-        #expect((512..<1_024).contains(connections(2_100)))
-        #expect(connections(2_101) == connections(2_100) + 1)
+        #expect((512..<1_024).contains(connections(2_400)))
+        #expect(connections(2_401) == connections(2_400) + 1)
+        // The tree files of a large state leave no more at this limit.
+        #expect(connections(1_024) == 16)
         #expect(connections(64) == 16)
         var more = peers
         more.inboundPeersMax += 10
         #expect(
-            OpenFiles(limit: 2_100).connectionsOfAPI(wanted: 1_024, peers: more)
-                == connections(2_100) - 10)
+            OpenFiles(limit: 2_400).connectionsOfAPI(wanted: 1_024, peers: more)
+                == connections(2_400) - 10)
     }
 
     @Test func `a higher limit keeps more tables open, at the expense of API clients`() {

@@ -20,6 +20,16 @@ import Testing
         #expect(Set(database.columns.map(\.name) + ["default"]) == LegacyChain.migratedNames)
     }
 
+    /// A new version stops this from compiling: its activation must then record a new format.
+    @Test func `the newest format covers the newest protocol version`() {
+        let required: DataFormat =
+            switch Revision.newest {
+            case .one, .two, .three: .initial
+            case .four: .protocolFour
+            }
+        #expect(required.rawValue <= Database.format)
+    }
+
     @Test(arguments: UInt32(1)...4)
     func `plain opening reads a legacy database and leaves it unchanged`(format: UInt32) throws {
         let chain = try LegacyChain(format: format)

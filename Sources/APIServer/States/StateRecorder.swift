@@ -1,3 +1,4 @@
+import API
 import Codec
 import Cryptography
 import Ledger
@@ -9,6 +10,9 @@ import Synchronization
 final class StateRecorder: StateReader, Sendable {
     /// A past proof can take milliseconds, so other tasks get a turn after this much work.
     private static let sliceNanoseconds = 10_000_000
+    /// A query keeps its version of the tree in memory, so it must end. Only hundreds of proofs at
+    /// an old height of a busy chain are charged this much.
+    static let nanosecondsMax = 20_000_000_000
 
     private let base: any StateReader & Sendable
     private let keys = Mutex<Set<BytesKey>>([])
@@ -39,7 +43,7 @@ final class StateRecorder: StateReader, Sendable {
     }
 
     /// What was read, in the order of the keys, each with its proof.
-    func records() async -> [StateRecord] {
+    func records() async throws(Problem) -> [StateRecord] {
         // Each proof hashes a path of the tree.
         WorkMeter.charge(2 * keys.withLock { $0.count }, .item)
         var (records, pause) = ([StateRecord](), Self.sliceNanoseconds)
@@ -47,6 +51,11 @@ final class StateRecorder: StateReader, Sendable {
             let proof = StateTree.prove(key, in: base)
             records.append(StateRecord(key: key, value: base.value(for: key), proof: proof))
             guard let spent = WorkMeter.current?.nanoseconds, spent > pause else { continue }
+            guard spent <= Self.nanosecondsMax else {
+                throw Problem(
+                    .badParameter, "Proving this many records at this height takes too long.",
+                    hint: "Use a smaller page or a more recent height.")
+            }
             pause = spent + Self.sliceNanoseconds
             await Task.yield()
         }

@@ -42,7 +42,7 @@ struct StateRule: Sendable {
             // A CLI that does not know the version in force reads the earlier ones instead.
             _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
         }
-        let records = hasProof ? await recorder.records() : []
+        let records = hasProof ? try await recorder.records() : []
         // Release 0.3 crashes on a record that it cannot decode, but handles a missing proof.
         let isUnreadable =
             request.headers[.userAgent] == "althing" && records.contains(where: \.seatsCommittee)

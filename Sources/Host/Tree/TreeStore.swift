@@ -62,11 +62,12 @@ public struct TreeStore: Sendable {
         var pending = shards.indices.reduce(0) { $0 + shards[$1].pendingCount }
         guard pending > pendingMin else { return }
         let stored = shards.reduce(0) { $0 + ($1.file?.count ?? 0) }
+        var urgencies = shards.map(\.urgency)
         while pending > max(pendingMin, stored / Self.leavesPerPendingChange) {
-            let fullest = shards.indices.max { shards[$0].urgency < shards[$1].urgency }
+            let fullest = shards.indices.max { urgencies[$0] < urgencies[$1] }
             guard let fullest, let new = shards[fullest].compacted(in: files) else { return }
             let old = shards[fullest]
-            shards[fullest] = new
+            (shards[fullest], urgencies[fullest]) = (new, 0)
             save(fullest, at: version, in: files)
             if let name = old.file?.name, name != new.file?.name { files.remove(name) }
             pending -= old.pendingCount

@@ -42,6 +42,7 @@ package struct SnapshotCommand: ParsableCommand {
                 let (head, migrates) = try home.open(copy.path) { blocks, state in
                     let head = try self.head(in: blocks, below: state.height)
                     try home.checkKept(head.header.height, blocks, state)
+                    try checkSpace(for: blocks.tables.database, in: home)
                     let isPast = head.header.height < state.height
                     return (head, isPast && blocks.tables.database.isLegacy)
                 }
@@ -53,6 +54,20 @@ package struct SnapshotCommand: ParsableCommand {
                 }
             }
             manifest.show(of: file, options.output)
+        }
+
+        /// The temporary tree and chunks must not fill the disk of a running node.
+        private func checkSpace(for database: Database, in home: StoredHome) throws {
+            let sizes = [Column.values, .accounts, .flat].map(database.size)
+            // A rebuild stores each leaf twice, and chunks are not compressed.
+            let needed = sizes.reduce(16 << 20) { $0 + 160 * $1.rows + 2 * $1.bytes }
+            guard let free = FileSystem.diskBytes(at: database.path)?.free, free < needed else {
+                return
+            }
+            throw StorageError.io(
+                path: home.folder.data,
+                detail: "the disk is full: \(free >> 20) MiB free, but exporting the state needs "
+                    + "\(needed >> 20 + 1) MiB; free some space and try again")
         }
 
         /// The block that was asked for, or the newest that shows by itself that it is final.

@@ -6,7 +6,7 @@ import StateTree
 /// Drives the real `TreeStore` of a simulated node, as `StateStore` does in a real node.
 struct NodeTree {
     /// Small enough that the simulator's states have leaf files and compactions.
-    private static let pendingMin = 24
+    private static let pendingMin = 64
     /// The retention of a real node.
     private static let historyMax = 1_000
 

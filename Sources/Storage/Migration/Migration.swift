@@ -38,7 +38,7 @@ public struct Migration {
         let result = Result { () throws(StorageError) in
             try Migration(database: Database(migrating: path, failure), progress: progress).run()
         }
-        // After a failure, this leaves the database as the older release wrote it.
+        // After a root mismatch, this leaves the database as the older release wrote it.
         let database = try Database(path: path, createIfMissing: false, failure: failure)
         if database.isLegacy { TreeDirectory(of: database).removeAll() }
         try result.get()
@@ -51,6 +51,10 @@ public struct Migration {
     ) throws(StorageError) {
         TreeDirectory(of: database).removeAll()
         TreeDirectory(of: database, named: scratchName).removeAll()
+        // A failed read would end the process, and leave columns that the older release refuses.
+        if let damage = database.damage(in: [.flat]) {
+            throw .corrupt(path: database.path, detail: damage)
+        }
         // Compaction and sorting each need a second copy for a while.
         let rows = [Column.flat, .history, .stale].reduce(0) { $0 + database.size(of: $1).bytes }
         let tree = database.size(of: .flat).rows * 80
