@@ -35,7 +35,7 @@ import Testing
     @Test func `a query is refused as soon as it exceeds the work limit`() async {
         let meter = WorkMeter()
         let problem = await #expect(throws: Problem.self) { try await prove(200, meter) }
-        #expect(problem?.status == 400)
+        #expect(problem?.kind.status == 400)
         #expect(meter.nanoseconds < StateRecorder.nanosecondsMax + 1_000_000_000)
     }
 }
