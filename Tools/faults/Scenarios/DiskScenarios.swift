@@ -34,8 +34,8 @@ enum DiskScenarios {
             try await requireRefusal(of: node, code: 74, naming: ["the disk is full", node.data])
             try FileManager.default.removeItem(atPath: filler)
             try node.start()
-            try await network.awaitBlock(of: node)
             try await Holders.check(node, in: network, trial)
+            try await network.awaitBlock(of: node)
             return "ended with 74, the others made 10 blocks in \(milliseconds) ms, refused to "
                 + "start, and is back with space"
         }
