@@ -22,7 +22,7 @@ enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
         _ home: HomeFolder, _ settings: DiskSettings = DiskSettings(), genesis: Genesis,
-        _ software: SoftwareVersions = SoftwareVersions(), progress: ProgressReport = .silent
+        _ software: SoftwareVersions = SoftwareVersions(), _ progress: ProgressReport = .silent
     ) throws(NodeError) -> OpenedData {
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
