@@ -36,8 +36,10 @@ struct Members {
         } catch {
             preconditionFailure("the parameters exist: \(error)")
         }
-        // Mainnet rules count stake only up to 20 times the self-bond.
-        let selfBond: UInt64 = defaults.isRehearsal ? 3_000_000_000_000 : 10_000_000_000
+        // Mainnet rules count stake only up to 20 times the self-bond. A single validator backs
+        // the holders of four.
+        let usualBond: UInt64 = defaults.isRehearsal ? 3_000_000_000_000 : 10_000_000_000
+        let selfBond = ports.count == 1 ? 12_000_000_000_000 : usualBond
         let entries = ports.enumerated().map { index, port in
             GenesisEntry(
                 chainID: chainID, operatorKey: SigningKey(seed: Members.seed(3, index)),
