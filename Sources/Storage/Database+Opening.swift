@@ -2,7 +2,7 @@ import CRocksDB
 import Host
 
 extension Database {
-    /// RocksDB would begin anew without `CURRENT`, and delete the tables that it does not know.
+    /// Without `CURRENT`, RocksDB would create an empty database and delete the existing tables.
     static func checkNew(_ path: String) throws(StorageError) {
         guard FileSystem.exists(path) else { return }
         let names = try FileSystem.list(path)

@@ -74,8 +74,8 @@ enum DatabaseOptions {
         if [.changes, .index].contains(column) {
             unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 12)
         }
-        // Busy records lie among all others, so each merge of values writes the whole first level
-        // anew. RocksDB would keep up to 256 MiB of idle records there.
+        // Hot records are spread among the others, so each compaction rewrites the whole first
+        // level. By default, that level holds up to 256 MiB.
         if column == .values || column == .flat {
             unsafe rocksdb_options_set_max_bytes_for_level_base(options, 4 << 20)
             unsafe rocksdb_options_set_target_file_size_base(options, 16 << 20)

@@ -109,7 +109,7 @@ public final class StateStore: Sendable {
             if changes.version == newest { batch.put(.meta, MetaKey.state.bytes, status.encoded()) }
         }
         extra(batch)
-        // Whoever sees the new rows must find their tree.
+        // Publish the tree first, so that every reader of the new rows finds it.
         trees.withLock { [tree] in $0[newest] = LazyTree(tree) }
         database.write(batch, sync: sync)
         // The first state may be far larger than the cache.
