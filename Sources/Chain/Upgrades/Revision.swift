@@ -22,7 +22,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .one: "1"
         case .two: "2"
         case .three: "3"
-        case .four: "4-draft-2"
+        case .four: "4"
         }
     }
 
