@@ -159,6 +159,26 @@ import Testing
         #expect((18...30).contains((whole - power) / Community.token))
     }
 
+    @Test func `ballot priority reads only 64 of the voter's unbondings`() throws {
+        let net = try Mainnet(age: 0)
+        let id = try net.propose([])
+        var ballot = net.chain.transaction([try net.ballot(on: id)], from: alice)
+        ballot.gasLimit = 2_000_000
+        let (validator, height) = (Community.operators[0], net.chain.head.height.advanced(by: 1))
+        var stored = net.chain.state
+        var state = State(over: stored)
+        _ = try Staking.withdraw(.all, of: alice, from: .pool(validator), at: height, in: &state)
+        for exit in 1...UInt64(100) {
+            let bucket = BucketID(validator: validator, exit: Epoch(exit), origin: nil)
+            try Staking.deposit(1_000, of: alice, into: bucket, at: height, in: &state)
+        }
+        let changes = StateTree.apply(
+            list: state.takeWriteList(), version: height.value, over: stored)
+        stored.apply(changes)
+        #expect(Ledger.firstBallotPower(of: ballot, Rules(over: stored), over: stored) == 64_000)
+        #expect(GovernanceQueries.weight(of: alice, on: id, over: stored)?.power == 100_000)
+    }
+
     @Test func `a ranking is capped like any ballot`() throws {
         let net = try Mainnet(age: 7)
         try delegateVotes(of: alice, to: bob, net)

@@ -7,6 +7,8 @@ import StateTree
 extension Ledger {
     /// Bounds the unpaid work on a representative, whose further pools and lots are ignored.
     private static let delegationSlotsMax = 64
+    /// The same for the voter's own positions, because an account can open hundreds of unbondings.
+    private static let positionsMax = 64
 
     /// The voting power behind a transaction that a leader would try in the reserved block space,
     /// before overrides. Zero for any other transaction.
@@ -22,7 +24,9 @@ extension Ledger {
         else { return 0 }
         var prices = StakePrices(at: vote.snapshot)
         let own = VotingPower.held(by: voter, proposal.group, &prices, in: state) { _ in }.own
-        let locked = LockedStake(rules)?.cap(own, of: voter, until: vote.end, in: state) { _ in }
+        let locked = LockedStake(rules)?.cap(
+            own, of: voter, until: vote.end, positionsMax: positionsMax, in: state,
+            counting: SearchMeter.uncounted)
         let received = VotingPower.received(
             by: voter, proposal.group, &prices, slotsMax: delegationSlotsMax, in: state,
             counting: SearchMeter.uncounted)

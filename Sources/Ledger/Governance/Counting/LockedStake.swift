@@ -18,12 +18,14 @@ struct LockedStake {
     ///
     /// - Parameter count: charges searches, and may end them.
     func cap<Failure: Error>(
-        _ power: UInt64, of account: Address, until end: Timestamp, in state: State,
-        counting count: (Int) throws(Failure) -> Void
+        _ power: UInt64, of account: Address, until end: Timestamp, positionsMax: Int = .max,
+        in state: State, counting count: (Int) throws(Failure) -> Void
     ) throws(Failure) -> UInt64 {
         var locked: UInt64 = 0
         var range = StateKeyRange.positions(of: account)
-        while locked < power, let entry = state.firstEntry(in: range) {
+        var left = positionsMax
+        while locked < power, left > 0, let entry = state.firstEntry(in: range) {
+            left -= 1
             try count(2)
             guard let holding = StakeHolding(positionKey: entry.key) else {
                 corruptStorage("a position's key names a record")
