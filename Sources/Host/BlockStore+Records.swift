@@ -14,10 +14,10 @@ extension BlockStore {
     /// Writes the network keys that an epoch's seats had when it began, encoded, and forgets those
     /// of the epochs before it.
     public func putSeatKeys(_ keys: [UInt8], of epoch: Epoch) {
-        tables.write([
-            .deleteAll(.meta, from: Self.seatsKey(.zero), to: Self.seatsKey(epoch)),
-            .put(.meta, Self.seatsKey(epoch), keys),
-        ])
+        // A range deletion would overlap those of earlier epochs.
+        let key = Self.seatsKey(epoch)
+        let earlier = tables.rows(.meta, from: Self.seatsKey(.zero), to: key, limit: .max)
+        tables.write(earlier.map { .delete(.meta, $0.key) } + [.put(.meta, key, keys)])
     }
 
     /// Nil for an epoch that is over, has not begun, or began under a program that kept none.

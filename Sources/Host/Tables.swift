@@ -90,6 +90,7 @@ public enum RowWrite: Hashable, Sendable {
     /// Many rows, which are written soonest in the order of their keys.
     case putAll(Column, RowList)
     case delete(Column, [UInt8])
-    /// The rows with lower <= key < upper; not in `values` or `index`.
+    /// The rows with lower <= key < upper; not in `values` or `index`. Avoid ranges that overlap
+    /// earlier ones: RocksDB 9 can then write a manifest that version 7 refuses.
     case deleteAll(Column, from: [UInt8], to: [UInt8])
 }

@@ -1,3 +1,4 @@
+import CRocksDB
 import Chain
 import Codec
 import Cryptography
@@ -46,6 +47,19 @@ import Testing
         #expect(store.seatKeys(of: .zero) == nil)
         #expect(store.seatKeys(of: Epoch(256)) == [3])
         #expect(store.seatKeys(of: Epoch(257)) == nil)
+    }
+
+    @Test func `replacing seat keys writes no range deletion`() throws {
+        let database = try Database(path: directory.path("db"))
+        defer { withExtendedLifetime(database) {} }
+        let store = BlockStore(NodeTables(database: database))
+        for epoch in UInt64(1)...3 { store.putSeatKeys([1], of: Epoch(epoch)) }
+        database.emptyLog()
+        let properties = rocksdb_property_value_cf(
+            database.handle, database.columnHandle(.meta), "rocksdb.aggregated-table-properties")
+        defer { rocksdb_free(properties) }
+        let text = properties.map { String(cString: $0) } ?? ""
+        #expect(text.contains("# range deletions=0;"))
     }
 
     @Test func `a decision keeps the block and deletes its rivals up to that height`() throws {
