@@ -94,6 +94,15 @@ public struct StateTree: Sendable {
         return found
     }
 
+    /// Ends the process if any leaf under the prefix, cut to `HashTrie.depthMin`, is damaged.
+    public func verifyLeaves(around prefix: KeyPrefix) {
+        let bits = min(prefix.bits, HashTrie.depthMin)
+        let index = prefix.index(bits: bits)
+        let found = bucket(at: KeyPrefix(index: index, bits: bits))
+        let hash = SubtreeHash(found, found.indices, depth: bits)
+        if hash != hashes.descendant(index, bits: bits).hash { leaves.failDamaged(under: prefix) }
+    }
+
     public static func keyHash(_ key: [UInt8]) -> Digest { keyHash(in: key, key.indices) }
 
     public static func valueHash(_ value: [UInt8]) -> Digest { valueHash(in: value, value.indices) }

@@ -181,6 +181,53 @@ import Testing
         try Self.reopen(model, rebuilds: true)
     }
 
+    @Test(arguments: [false, true])
+    func `a failed past proof blames the changeset or the leaf file, whichever is wrong`(
+        damagesFile: Bool
+    ) async throws {
+        let model = try Self.model()
+        try model.commit(SampleKeys.run([5, 0, 4], 0..<(damagesFile ? 0 : 100), [2]))
+        // A shard's row ends with an old value.
+        let wrong = try model.rows(.changes).filter { $0.key[8] == 1 }
+            .map { RowWrite.put(.changes, $0.key, $0.value.dropLast() + [9]) }
+        NodeTables(database: try model.store().database).write(wrong)
+        model.close()
+        let result = await #expect(
+            processExitsWith: .exitCode(74), observing: [\.standardErrorContent]
+        ) { [path = model.directory.path("db") as String, damagesFile = damagesFile as Bool] in
+            try TreeDirectoryTests.proveFirstState(path, damagesFile: damagesFile)
+        }
+        let message = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self)
+        #expect(message.contains(damagesFile ? "tree file is damaged" : "changesets do not give"))
+        try Self.reopen(model, rebuilds: damagesFile)
+    }
+
+    private static func proveFirstState(_ path: String, damagesFile: Bool) throws {
+        let snapshot =
+            try damagesFile
+            ? openAndDamage(path, truncates: false)
+            : NodeTables(database: Database(path: path)).state()
+        let past = try #require(snapshot).past(Height(0))
+        for entry in past.pages().joined() { _ = StateTree.prove(entry.key, in: past) }
+    }
+
+    @Test func `a reader keeps its tree while a commit replaces the leaf files`() throws {
+        let model = try Self.model()
+        try model.commit(SampleKeys.run([5, 0, 4], 0..<10, nil))
+        let (old, names) = (try model.snapshot(), try model.directory.names("db/tree"))
+        // Enough to exceed the memory budget.
+        let writes = (UInt64(0)..<42_000).map {
+            StateWrite(key: [9, 0] + bigEndian($0), value: [])
+        }
+        try model.store().commit(StateTree.apply(writes, version: 2, over: old), sync: false)
+        try #require(try !Set(names).isSubset(of: model.directory.names("db/tree")))
+        let past = try old.past(Height(0))
+        for key in model.states[0].entries.map(\.key) + [writes[0].key] {
+            try model.states[1].checkProof(of: key, in: old)
+            try model.states[0].checkProof(of: key, in: past)
+        }
+    }
+
     private static func openAndDamage(_ path: String, truncates: Bool) throws -> Snapshot {
         let snapshot = try #require(NodeTables(database: try Database(path: path)).state())
         try snapshot.loadTree(.silent)

@@ -33,6 +33,10 @@ struct ChangeReader: Sendable {
         return reader(from: max(after + 1, openEra * size), through: through).search(key, in: shard)
     }
 
+    func failMismatch() -> Never {
+        rows.database.failRead("the changesets do not give block \(after)'s root")
+    }
+
     private func reader(from first: UInt64, through last: UInt64) -> ChangeReader {
         ChangeReader(rows: rows, after: first - 1, through: last)
     }

@@ -58,25 +58,27 @@ public final class PastState: CommittedState {
         shards[shard] = HashTrie(joining: changes.revert(groups, by: .shard(shard))[...])
         WorkMeter.charge(shards.count, .scannedItem)
         let hashes = HashTrie(joining: shards[...])
-        let leaves = PastLeaves(newest: tree.leaves, changes: changes)
-        guard hashes.hash.digest == root else {
-            changes.rows.database.failRead("the changesets do not give block \(height)'s root")
-        }
+        let leaves = PastLeaves(newest: tree, changes: changes)
+        guard hashes.hash.digest == root else { changes.failMismatch() }
         return StateTree(hashes: hashes, leaves: leaves)
     }
 }
 
 private struct PastLeaves: LeafReader {
-    let newest: any LeafReader
+    let newest: StateTree
     let changes: ChangeReader
 
     func leaves(under prefix: KeyPrefix) -> [TreeLeaf] {
         var old: [TreeLeaf] = []
         changes.forEachChange(around: prefix) { old.append(TreeLeaf(hashing: $0, $1)) }
-        let leaves = newest.leaves(under: prefix).merging(old.sortedByKey()[...])
+        let leaves = newest.leaves.leaves(under: prefix).merging(old.sortedByKey()[...])
         WorkMeter.charge(leaves.count, .scannedItem)
         return leaves.filter { !$0.isRemoval && prefix.contains($0.key) }
     }
 
-    func failDamaged(under prefix: KeyPrefix) -> Never { newest.failDamaged(under: prefix) }
+    func failDamaged(under prefix: KeyPrefix) -> Never {
+        // Rebuilding the tree helps only if the newest leaves are at fault.
+        newest.verifyLeaves(around: prefix)
+        changes.failMismatch()
+    }
 }
