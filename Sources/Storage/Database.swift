@@ -72,6 +72,9 @@ public final class Database: @unchecked Sendable {
         // RocksDB syncs what is in its directory, and not the directory's own name.
         try FileSystem.syncDirectory(FileSystem.parent(of: path))
         isLegacy = try checkFormat() < DataFormat.changesets.rawValue
+        // Discard what a migration has left, whether or not it finished.
+        TreeDirectory(of: self, named: Migration.scratchName).removeAll()
+        if isLegacy { TreeDirectory(of: self).removeAll() }
         try keep(Column.all(isLegacy: isLegacy))
     }
 

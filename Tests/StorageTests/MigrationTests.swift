@@ -75,6 +75,32 @@ import Testing
         try expectMigration(of: LegacyChain(versions: version...version))
     }
 
+    /// State sync leaves no block for the first state, and pruning none for several states.
+    @Test(arguments: [UInt64(501), 504])
+    func `a database without its early blocks keeps its states and later blocks`(lowest: UInt64)
+        throws
+    {
+        let chain = try LegacyChain(format: 3, versions: 500...506)
+        do {
+            let blocks = BlockStore(NodeTables(database: try Database(path: chain.path)))
+            var writes = [RowWrite.put(.meta, MetaKey.lowest.bytes, bigEndian(lowest))]
+            for height in lowest...506 {
+                let hash = Digest(.block, bigEndian(height))
+                blocks.putFinal(hash: hash, header: [1], body: [2], in: &writes)
+                blocks.finalize(height: Height(height), hash: hash, receipts: [3], in: &writes)
+            }
+            blocks.tables.write(writes)
+        }
+        let before = try chain.rows()
+        try expectMigration(of: chain)
+        let after = try chain.rows()
+        for column in [Column.blocks, .receipts, .index] {
+            #expect(after[column] == before[column])
+        }
+        let blocks = BlockStore(NodeTables(database: try Database(path: chain.path)))
+        #expect(blocks.lowest == Height(lowest))
+    }
+
     @Test func `a database without a state migrates and accepts its first commit`() throws {
         _ = try LegacyDatabase(path: directory.path("db"))
         let store = try migrate(directory.path("db"))
@@ -170,6 +196,28 @@ import Testing
     @Test(arguments: [(Column.history, UInt64(6)), (.stale, 6), (.nodes, 0)])
     func `a damaged legacy table costs at most the history`(column: Column, oldest: UInt64) throws {
         let chain = try LegacyChain()
+        try addDamagedTable(to: column, of: chain)
+        let store = try migrate(chain.path)
+        #expect(store.database.damage() == nil)
+        try chain.expectHeights(oldest...6, in: store)
+    }
+
+    @Test(arguments: [Column.flat, .meta])
+    func `a damaged table of values or roots is refused before any column is added`(column: Column)
+        throws
+    {
+        let chain = try LegacyChain()
+        try addDamagedTable(to: column, of: chain)
+        let progress = ProgressReport { Issue.record("The migration started: \($0)") }
+        let error = try #require(throws: StorageError.self) {
+            try Migration.open(chain.path, progress: progress)
+        }
+        #expect(error.description.contains("the database is corrupt"))
+        #expect(chain.columnNames() == LegacyChain.legacyNames)
+        #expect(try Database(path: chain.path).recordedFormat == 1)
+    }
+
+    private func addDamagedTable(to column: Column, of chain: LegacyChain) throws {
         try chain.write(.put(column, [200], [UInt8](0..<100)))
         let before = try chain.directory.names("db")
         try Database(path: chain.path).emptyLog()
@@ -180,9 +228,6 @@ import Testing
         var bytes = try chain.directory.bytes("db/\(tables[0])")
         bytes[20] ^= 1
         try chain.directory.write(bytes, to: "db/\(tables[0])")
-        let store = try migrate(chain.path)
-        #expect(store.database.damage() == nil)
-        try chain.expectHeights(oldest...6, in: store)
     }
 
     @Test func `the database of another chain is not migrated`() throws {
@@ -239,15 +284,21 @@ import Testing
                 #expect(TreeDirectory(of: database, named: name).write([1], as: "00.leaves"))
             }
         }
+        // An operator who returns to the older release only opens the database.
+        #expect(try Database(path: chain.path).isLegacy)
+        #expect(try chain.treeDirectories() == [])
         try expectMigration(of: chain)
         #expect(try !chain.directory.names("db/tree").contains("00.leaves"))
     }
 
-    @Test func `legacy columns that outlive the format switch are dropped`() throws {
+    @Test func `legacy columns and scratch files that outlive the format switch are dropped`()
+        throws
+    {
         let chain = try LegacyChain()
         _ = try migrate(chain.path)
         NodeTables(database: try Database(migrating: chain.path, .exit))
             .write([.put(.flat, LegacyChain.counter, [9])])
+        try chain.directory.copy("db/tree", to: "db/tree-migration")
         #expect(chain.columnNames().isSuperset(of: LegacyChain.legacyNames))
         try expectMigration(of: chain)
     }

@@ -6,10 +6,10 @@ import StateTree
 /// Converts a database of formats 1 to 4 to format 5 (<doc:StorageLayout#Migration>).
 ///
 /// It only adds columns, until one last write switches the format. Opening a database drops the
-/// columns that its format does not use. So after a crash at any moment, the migration either
-/// starts again or is complete.
+/// columns and tree files that its format does not use. So after a crash at any moment, the
+/// migration either starts again or is complete.
 public struct Migration {
-    private static let scratchName = "tree-migration"
+    static let scratchName = "tree-migration"
 
     private let database: Database
     private let progress: ProgressReport
@@ -40,7 +40,6 @@ public struct Migration {
         }
         // After a root mismatch, this leaves the database as the older release wrote it.
         let database = try Database(path: path, createIfMissing: false, failure: failure)
-        if database.isLegacy { TreeDirectory(of: database).removeAll() }
         try result.get()
         progress.say("Migrated the database and verified its state root.")
         return database
@@ -49,10 +48,8 @@ public struct Migration {
     private static func prepare(
         _ database: Database, _ freeBytes: UInt64?
     ) throws(StorageError) {
-        TreeDirectory(of: database).removeAll()
-        TreeDirectory(of: database, named: scratchName).removeAll()
         // A failed read would end the process, and leave columns that the older release refuses.
-        if let damage = database.damage(in: [.flat]) {
+        if let damage = database.damage(in: [.flat, .meta]) {
             throw .corrupt(path: database.path, detail: damage)
         }
         // Compaction and sorting each need a second copy for a while.
@@ -111,7 +108,6 @@ public struct Migration {
     /// - Returns: the oldest version that can be queried.
     private func convertHistory(from status: StateStatus, _ store: inout TreeStore) -> UInt64 {
         let scratch = TreeDirectory(of: database, named: Self.scratchName)
-        defer { scratch.removeAll() }
         let history =
             database.damage(in: [.history, .stale]) == nil ? LegacyHistory(database: database) : nil
         for previous in (status.oldest..<status.version).reversed() {
