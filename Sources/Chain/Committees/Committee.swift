@@ -105,6 +105,27 @@ extension Committee {
         }
     }
 
+    /// When an elected committee was last seated, and the tracks that applied to that vote.
+    public struct Seating: CanonicalCodable, Hashable, Sendable {
+        public let height: Height
+        public let tracks: [Track]
+
+        public init(height: Height, tracks: [Track]) {
+            self.height = height
+            self.tracks = tracks
+        }
+
+        public init(from reader: inout ByteReader) throws(DecodeError) {
+            height = try reader.read()
+            tracks = try reader.readList(limit: Track.allCases.count)
+        }
+
+        public func encode(into writer: inout ByteWriter) {
+            writer.write(height)
+            writer.writeList(tracks)
+        }
+    }
+
     public struct Member: CanonicalCodable, Hashable, Sendable {
         public let account: Address
         /// Whether the member was elected or has acted in the committee. Anyone can list an

@@ -4,7 +4,7 @@ import Cryptography
 public indirect enum CommitteeKey: Hashable, Sendable {
     /// `Committee`.
     case committee(Address)
-    /// `Height`: when an elected committee was last seated.
+    /// `Committee.Seating`.
     case elected(Address)
     /// `Address`: a committee, by member. Active memberships have their own range, which other
     /// accounts cannot fill.

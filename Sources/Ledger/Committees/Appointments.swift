@@ -11,7 +11,8 @@ enum Appointments {
             Committees.find(address, in: state)
             ?? Committee(name: appointment.name, control: .elected(tracks: []))
         committee.termEnd = appointment.term == 0 ? nil : now.advanced(by: appointment.term)
-        state.write(.committees(.elected(address)), height)
+        let seating = Committee.Seating(height: height, tracks: committee.tracks)
+        state.write(.committees(.elected(address)), seating)
         Committees.seat(appointment.roster, in: committee, at: address, &state)
     }
 

@@ -16,16 +16,18 @@ enum CommitteeRoles {
         for address in Set(beneficiaries(of: decision)).sorted() {
             try state.work(GasSchedule.search)
             try Committees.checkNotDissolved(address, in: state)
-            guard let seated: Height = state.read(.committees(.elected(address))),
-                let old = Committees.find(address, in: state)?.tracks
+            guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
             else { continue }
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
             let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
             let new = try add(tracks, to: address, in: &state)
             // Otherwise a shorter, cheaper vote could swap the members before the funds arrive.
+            // Tracks added since the seating prove nothing: small budgets can add up to any track.
             let parameters = context.parameters
-            let row = old.reduce(parameters.row(.people)) { $0.strictest(parameters.row($1)) }
-            if let vote, seated > vote.openedHeight, !row.covers(new, parameters) {
+            let row = seating.tracks.reduce(parameters.row(.people)) {
+                $0.strictest(parameters.row($1))
+            }
+            if let vote, seating.height > vote.openedHeight, !row.covers(new, parameters) {
                 throw .committee(.seatedDuringVote(address))
             }
         }

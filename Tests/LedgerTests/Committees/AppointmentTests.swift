@@ -127,6 +127,34 @@ import Testing
         #expect((reason?.code == "committee.seated_during_vote") == (status == .failed))
     }
 
+    @Test func `smaller budgets do not unlock a large one for members seated during its vote`()
+        throws
+    {
+        let world = try CommitteeWorld(term: 0)
+        let net = world.net
+        let swap = try net.approve(.appointing(others))
+        try net.skip(days: 7)
+        let large = try net.approve(.budgeting(20_000))
+        try #require(try net.skipToEnd(of: swap) == .executed)
+        _ = try net.approve(.budgeting(6_000))
+        try net.enactQuickly(.budgeting(6_000))
+        try #require(world.committee?.tracks == [.spendMedium, .spendLarge])
+        try #require(try net.proposal(large).status == .queued)
+        #expect(try net.skipToEnd(of: large) == .failed)
+        #expect(try net.proposal(large).steps.last?.told?.code == "committee.seated_during_vote")
+    }
+
+    @Test func `members seated during a funding vote under equally strict rules are funded`() throws
+    {
+        let world = try CommitteeWorld(term: 0)
+        try world.net.enactQuickly(.budgeting(3_000))
+        let swap = try world.net.approve(.appointing(others))
+        try world.net.skip(days: 2)
+        let renewal = try world.net.approve(.budgeting(3_000))
+        for id in [swap, renewal] { #expect(try world.net.skipToEnd(of: id) == .executed) }
+        #expect(world.committee?.tracks == [.spendMedium])
+    }
+
     @Test func `an election cannot hand a funded committee to a single winner`() throws {
         let net = try CommitteeWorld(term: 0).net
         func propose(_ election: Decision) throws -> String {
