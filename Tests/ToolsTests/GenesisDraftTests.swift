@@ -148,6 +148,13 @@ import Testing
             ])
     }
 
+    @Test func `the turnout advice includes Minimum Yes`() throws {
+        var genesis = GenesisSample.genesis
+        genesis.parameters = .standard
+        try genesis.parameters.set(.track(.constitution, .quorum), to: ParameterValue(Ratio(3, 20)))
+        #expect(GenesisAdvice(genesis).turnout.contains("25.0 % to lower a quorum"))
+    }
+
     @Test func `what works badly is warned of`() {
         var genesis = GenesisSample.genesis
         let parts = GenesisAdvice(genesis).supplyParts

@@ -53,7 +53,9 @@ struct GenesisAdvice {
     /// The share of the stake that must vote for the community to decide anything.
     var turnout: String {
         func quorum(_ track: Track, dividedBy divisor: UInt64 = 1) -> String {
-            let ratio = genesis.parameters.row(track).quorum
+            let row = genesis.parameters.row(track)
+            // Even a unanimous first call must reach Minimum Yes.
+            let ratio = divisor == 1 ? row.quorum.maximum(row.minYes) : row.quorum
             return percent(UInt64(ratio.numerator), of: divisor * UInt64(ratio.denominator))
         }
         let full =
