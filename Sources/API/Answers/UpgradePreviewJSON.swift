@@ -65,11 +65,16 @@ extension Revision {
         case .four:
             [
                 "Activates stake per position, so nobody inherits the power of stake that leaves.",
+                "Gives waiting stake a share of its validator's counted stake at once. Under "
+                    + "mainnet rules, first pause staking and let that stake activate.",
                 "Gives no vote to stake that can be paid out before the vote ends.",
                 "Limits second calls to polls, small and medium spends, and upgrades. Everything "
                     + "else needs its full quorum, including a proposal to lower a quorum.",
                 "Lets a recall offset the same proposal's spending, and refunds a deposit whose "
                     + "requirement rose.",
+                "Tightens the limits on parameter changes, and applies the opening delay to them "
+                    + "and to upgrades.",
+                "Lets an emergency cancellation skip targets that have ended.",
                 "Keeps all contract deadlines running while a single contract is paused.",
                 "Enables committees, their motions, and elections for several seats.",
             ]
