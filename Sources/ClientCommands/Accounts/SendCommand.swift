@@ -15,7 +15,7 @@ package struct SendCommand: AsyncParsableCommand {
               althing send bob all --from alice
             """)
 
-    @Argument(help: "An address, or the name of a key.")
+    @Argument(help: "An address, or the name of a key, contact or committee.")
     var to = ""
 
     @Argument(

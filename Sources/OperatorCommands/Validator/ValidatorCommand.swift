@@ -20,8 +20,8 @@ package struct ValidatorCommand: ParsableCommand {
             commandName: "list",
             abstract: "List validators with their current, next and forecast voting power.",
             discussion: """
-                The `next` column is already fixed; `then` shows the result of an election held \
-                now.
+                The `next` column is already fixed; `projected` shows the result of an election \
+                held now.
 
                 Example:
                   althing validator list
