@@ -70,7 +70,8 @@ import Testing
         (committee.executed, committee.discarded) = ([MotionID(5)], [MotionID(6)])
         try expect(committee, "0161 01 0104 01 A 01 01 01 #9 01 #7 00 01 #5 01 #6")
         try expect(Committee.Control.selfGoverned(creator: a, deposit: Amount(5)), "00 A #5")
-        try expect(Committee.Seating(height: Height(3), tracks: [.spendLarge]), "#3 0104")
+        let row = Parameters.standard.row(.spendLarge)
+        try expect(Committee.Seating(height: Height(3), row: row), "#3 \(row.encoded().hex)")
         let change = MembershipChange(of: a, from: committee, to: Roster([b], threshold: 1))
         let events: KeyValuePairs<CommitteeEvent, String> = [
             .membersChanged(change): "00 A 0161 01 01 B 01 01 #9 01 A 01 #7",

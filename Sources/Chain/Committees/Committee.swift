@@ -105,24 +105,22 @@ extension Committee {
         }
     }
 
-    /// When an elected committee was last seated, and the tracks that applied to that vote.
+    /// When an elected committee was last seated, and the rules of that vote.
     public struct Seating: CanonicalCodable, Hashable, Sendable {
         public let height: Height
-        public let tracks: [Track]
+        public let row: TrackRow
 
-        public init(height: Height, tracks: [Track]) {
+        public init(height: Height, row: TrackRow) {
             self.height = height
-            self.tracks = tracks
+            self.row = row
         }
 
         public init(from reader: inout ByteReader) throws(DecodeError) {
-            height = try reader.read()
-            tracks = try reader.readList(limit: Track.allCases.count)
+            (height, row) = try reader.read()
         }
 
         public func encode(into writer: inout ByteWriter) {
-            writer.write(height)
-            writer.writeList(tracks)
+            writer.write(height, row)
         }
     }
 

@@ -3,24 +3,34 @@ import Cryptography
 
 /// Seats elected committees (<doc:Committees#Elected-committees>).
 enum Appointments {
-    static func seat(
-        _ appointment: Appointment, at now: Timestamp, height: Height, in state: inout State
+    static func seat(_ appointment: Appointment, by context: DecisionContext, in state: inout State)
+    {
+        // A dry run can precede the vote.
+        let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
+        let seating = Committee.Seating(
+            height: context.block.height, row: vote?.row ?? context.parameters.row(.people))
+        seat(appointment, seating, at: context.block.now, in: &state)
+    }
+
+    private static func seat(
+        _ appointment: Appointment, _ seating: Committee.Seating, at now: Timestamp,
+        in state: inout State
     ) {
         let address = appointment.committee
         var committee =
             Committees.find(address, in: state)
             ?? Committee(name: appointment.name, control: .elected(tracks: []))
         committee.termEnd = appointment.term == 0 ? nil : now.advanced(by: appointment.term)
-        let seating = Committee.Seating(height: height, tracks: committee.tracks)
         state.write(.committees(.elected(address)), seating)
         Committees.seat(appointment.roster, in: committee, at: address, &state)
     }
 
     /// Call this after all balances, stake and streams are written.
     static func writeGenesis(_ genesis: Genesis, into state: inout State) throws(Rejection) {
+        let seating = Committee.Seating(height: .genesis, row: genesis.parameters.row(.people))
         for appointment in genesis.committees {
             let address = appointment.committee
-            seat(appointment, at: genesis.time, height: .genesis, in: &state)
+            seat(appointment, seating, at: genesis.time, in: &state)
             // Stake from a vesting stream already counts as part of that stream.
             let stake = genesis.vesting.filter { $0.plan.recipient == address }
                 .reduce(Staking.bonded(of: address, in: state)) { $0.lowered(by: $1.staked.value) }
@@ -80,8 +90,7 @@ extension CommitteeDecision: DecisionRules {
         switch self {
         case .appoint(let appointment):
             try Committees.check(appointment.roster, for: committee, in: state)
-            Appointments.seat(
-                appointment, at: context.block.now, height: context.block.height, in: &state)
+            Appointments.seat(appointment, by: context, in: &state)
         case .elect(let plan): Elections.seatWinners(of: plan, context, in: &state)
         }
     }

@@ -13,41 +13,37 @@ enum CommitteeRoles {
     static func record(_ decision: Decision, _ context: DecisionContext, in state: inout State)
         throws(Rejection)
     {
-        for address in Set(beneficiaries(of: decision)).sorted() {
+        for beneficiary in Set(beneficiaries(of: decision)).sorted() {
             try state.work(GasSchedule.search)
-            try Committees.checkNotDissolved(address, in: state)
+            try Committees.checkNotDissolved(beneficiary, in: state)
+            // An admin can migrate a contract and take its funds.
+            let address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary
             guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
             else { continue }
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
             let tracks = [try decision.rules.need().track, vote?.spendTrack].compactMap(\.self)
-            let new = try add(tracks, to: address, in: &state)
             // Otherwise a shorter, cheaper vote could swap the members before the funds arrive.
-            // Tracks added since the seating prove nothing: small budgets can add up to any track.
-            let parameters = context.parameters
-            let row = seating.tracks.reduce(parameters.row(.people)) {
-                $0.strictest(parameters.row($1))
-            }
-            if let vote, seating.height > vote.openedHeight, !row.covers(new, parameters) {
+            if let vote, seating.height > vote.openedHeight,
+                !seating.row.covers(tracks, context.parameters)
+            {
                 throw .committee(.seatedDuringVote(address))
             }
+            try add(tracks, to: address, in: &state)
         }
     }
 
     /// Also adds the track of the committee's open streams, taken as one spend.
     ///
     /// - Parameter holding: native tokens that count towards that spend.
-    /// - Returns: all of the elected committee's tracks.
-    @discardableResult
     static func add(
         _ tracks: [Track], to address: Address, holding: Amount = .zero, in state: inout State
-    ) throws(Rejection) -> [Track] {
-        guard var committee = Committees.find(address, in: state) else { return [] }
+    ) throws(Rejection) {
+        guard var committee = Committees.find(address, in: state) else { return }
         let combined = try combinedTrack(of: address, holding: holding, in: &state)
         let all = committee.tracks + tracks
         committee.control = .elected(
             tracks: Track.allCases.filter { all.contains($0) || $0 == combined })
         Committees.store(committee, at: address, in: &state)
-        return committee.tracks
     }
 
     private static func combinedTrack(of address: Address, holding: Amount, in state: inout State)

@@ -73,9 +73,7 @@ enum Elections {
         }
         let roster = Roster(winners.map { list.candidates[$0].account }, threshold: plan.threshold)
         Appointments.seat(
-            Appointment(name: plan.name, roster: roster, term: plan.term), at: context.block.now,
-            height: context.block.height,
-            in: &state)
+            Appointment(name: plan.name, roster: roster, term: plan.term), by: context, in: &state)
     }
 }
 

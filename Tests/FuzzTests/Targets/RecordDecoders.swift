@@ -39,7 +39,9 @@ extension FuzzTarget {
         ) {
             _ = ($0.winners(of: .max, minYes: Ratio(1, 2)), $0.mandate)
         },
-        Decoder(Committee.Seating.self, [Committee.Seating(height: Height(1), tracks: [.people])]),
+        Decoder(
+            Committee.Seating.self,
+            [Committee.Seating(height: Height(1), row: Parameters.standard.row(.people))]),
     ]
 
     private static let motion = MotionContent(

@@ -155,6 +155,42 @@ import Testing
         #expect(world.committee?.tracks == [.spendMedium])
     }
 
+    @Test func `funding a contract records the track for its admin`() throws {
+        let (world, image) = (try CommitteeWorld(term: 0), Assembler.image(["go": []]))
+        try world.net.send(.give(100, to: board))
+        try #require(try world.run(.store(image), .create(image, keeper: board)) == "ok")
+        let vault = Address(creator: board, lane: 0, sequence: 1, actionIndex: 1)
+        let payment = TreasuryPayment(recipient: vault, asset: .native, amount: .whole(20_000))
+        try world.net.enactQuickly(.spend(TreasurySpend(payments: [payment])))
+        let vote = try world.net.proposal(world.net.propose([.appointing(others)])).vote
+        #expect(vote?.row == world.net.chain.parameters.row(.spendLarge))
+    }
+
+    @Test func `a seating is compared with each funding vote, not with their sum`() throws {
+        let world = try CommitteeWorld(term: 0)
+        _ = try world.net.approve(.appointing(others))
+        try world.net.skip(days: 2)
+        let budgets = try (0..<2).map { _ in try world.net.approve(.budgeting(600)) }
+        for id in budgets { #expect(try world.net.skipToEnd(of: id) == .executed) }
+        #expect(world.committee?.tracks == [.spendSmall, .spendMedium])
+    }
+
+    @Test func `tightening the people track does not upgrade an earlier seating`() throws {
+        let net = try CommitteeWorld(term: 0).net
+        let needed = net.chain.parameters.row(.spendMedium)
+        let change = try net.approve(
+            .set(ParameterID.track(.people, .period).name, needed.period),
+            .set(ParameterID.track(.people, .delay).name, needed.delay))
+        try net.skip(days: 21)
+        let swap = try net.approve(.appointing(others))
+        try net.skip(days: 3)
+        let budget = try net.approve(.budgeting(5_000))
+        for id in [swap, change] { try #require(try net.skipToEnd(of: id) == .executed) }
+        try #require(net.chain.parameters.row(.people).covers([.spendMedium], net.chain.parameters))
+        #expect(try net.skipToEnd(of: budget) == .failed)
+        #expect(try net.proposal(budget).steps.last?.told?.code == "committee.seated_during_vote")
+    }
+
     @Test func `an election cannot hand a funded committee to a single winner`() throws {
         let net = try CommitteeWorld(term: 0).net
         func propose(_ election: Decision) throws -> String {
