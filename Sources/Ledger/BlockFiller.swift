@@ -18,6 +18,8 @@ struct BlockFiller {
     static let reservedParts = 10
     /// Urgent transactions that fail pay nothing, so the work on each queue is bounded.
     private static let urgentAttemptsMax = 512
+    /// A slow leader may run out of time after this many transactions.
+    private static let assuredAttempts = 32
 
     private(set) var run: BlockRun
     private(set) var included: [Verified<SignedTransaction>] = []
@@ -42,7 +44,7 @@ struct BlockFiller {
         var candidates = candidates
         if isFirstOverdue, !candidates.isEmpty { take(candidates.removeFirst()) }
         let failures =
-            hasRoom(forAll: candidates)
+            candidates.count <= Self.assuredAttempts && hasRoom(forAll: candidates)
             ? [:]
             : takeUrgent(from: [Self.select(ballots, of: candidates), candidates], shouldStop)
         let urgent = Set(included.map(\.value.id))

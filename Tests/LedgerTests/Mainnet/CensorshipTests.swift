@@ -105,6 +105,22 @@ import Testing
         #expect(Set(block).isDisjoint(with: others))
     }
 
+    @Test mutating func `a slow leader reserves space even if all transactions would fit`() throws {
+        try flood(count: 10)
+        let honest = try offer(ballot, from: Mainnet.bob, lane: 0, gas: 200_000, price: 1)
+        let candidates = pool.candidates(after: [], height: net.chain.head.height.advanced(by: 1))
+        var (executor, attempts) = (net.chain.executor, 0)
+        let built = executor.build(
+            net.chain.draft(candidates.map(\.value)),
+            shouldStop: {
+                attempts += 1
+                return attempts > 32
+            })
+        let block = try #require(built?.block).body.transactions.map(\.id)
+        #expect(block.first == honest)
+        #expect(block.count < candidates.count)
+    }
+
     @Test mutating func `a first ranking gets into a full block`() throws {
         let ranking = try net.proposal(net.submit(.of([[], []]))).approval
         try flood()
