@@ -20,6 +20,7 @@ from harness.steps import IS_LONG, step
 
 FORMAT = 5
 STARTED, FINISHED = "Migrating the database", "Migrated the database"
+REBUILDING = "Building the state tree"
 # Range scans over records that the stored chains create, change and remove.
 QUERIES = ("treasury", "validators", "gov/proposals", "assets", "staking/escrows")
 
@@ -89,7 +90,7 @@ def history_and_backup(node: Node) -> None:
 
     stride = 1 if IS_LONG else 40
     migrated = assert_migrates(node, before, stride)
-    assert FINISHED in node.log(), node.log()
+    assert (FINISHED in node.log()) == (before["format"] < FORMAT), node.log()
 
     # The backup shares hard links with the database that was migrated.
     shutil.rmtree(node.home / "data/db")
@@ -101,6 +102,16 @@ def history_and_backup(node: Node) -> None:
     equal(json.loads(node.output("db check"))["height"], "1")
     # Proofs cannot show that a scan is complete, but the replayed history can.
     assert assert_migrates(node, before, stride) == migrated, "the migrated history differs"
+
+
+def tree_files(cluster: Cluster) -> None:
+    """Validator 2 was killed, so its files are stale. Validator 4 shows how a rebuild is logged."""
+    for number in (1, 2, 4):
+        node = fresh(cluster, number)
+        if number == 4:
+            shutil.rmtree(node.home / "data/db/tree")
+        assert_migrates(node, stats(node))
+        assert (REBUILDING in node.log()) == (number == 4), node.log()
 
 
 def wait_logged(node: Node, text: str) -> float:
@@ -152,6 +163,12 @@ def low_disk_space(cluster: Cluster) -> None:
         equal(node.start(wait=False).wait_exit(), 74)
         assert "migrating the database needs" in node.log(), node.log()
         equal(stats(node), before)
+        size = shutil.disk_usage(data).used + (12 << 20)
+        subprocess.run(["mount", "-o", f"remount,size={size}", data], check=True)
+        export = node.attempt(f"snapshot create {node.home}/state.snapshot")
+        equal(export.returncode, 74)
+        assert "exporting the state needs" in export.stderr, export
+        equal([*data.glob("copy-*"), *node.home.glob("state.snapshot*")], [])
         subprocess.run(["mount", "-o", "remount,size=256m", data], check=True)
         assert_migrates(node, before)
     finally:
@@ -161,13 +178,17 @@ def low_disk_space(cluster: Cluster) -> None:
 def check(cluster: Cluster, release: str) -> None:
     archive = Path(__file__).with_name(release) / "network.tar.xz"
     subprocess.run(["tar", "-xJf", archive, "-C", cluster.directory], check=True)
-    if stats(fresh(cluster, 1))["format"] == FORMAT:
+    is_current = stats(fresh(cluster, 1))["format"] == FORMAT
+    if is_current and not IS_LONG:
         return
-    step(f"release {release}: the migration keeps all history, and an old backup restores")
+    step(f"release {release}: all history is kept, and an old backup restores")
     # `store` kills validator 2, and lets validator 3 catch up, which writes shared history rows.
     for number in (2, 3) if IS_LONG else (3,):
         history_and_backup(fresh(cluster, number))
-    if IS_LONG or release == "0.3":
+    if is_current:
+        step("the stored tree files open without a rebuild")
+        tree_files(cluster)
+    elif IS_LONG or release == "0.3":
         step("kill -9 during the migration")
         crashes(cluster, 30 if IS_LONG else 2)
         step("too little disk space for the migration")
