@@ -8,7 +8,9 @@ import time
 
 from harness.api import fetch
 from harness.binary import ALTHING, REPOSITORY
+from harness.cluster import Cluster
 from harness.expect import equal
+from harness.node import Node
 from trials import trial
 
 EPOCH = 16
@@ -319,6 +321,16 @@ def assert_refused(node, released):
     node.start().wait_height(last + 1)
 
 
+def assert_committees_work(cluster: Cluster, node: Node, released: str) -> None:
+    """Version 4 is in force, and the release's CLI can still pay."""
+    node.wait_height(cluster.height())
+    cluster.send("committee create crew --members alice,v1,v2 --threshold 2", "alice", node)
+    cluster.run("send crew 10alt --from alice --yes", node=node, binary=released)
+    cluster.send("send v1 1alt --as crew", "alice", node)
+    cluster.send("committee approve 1", "v1", node)
+    equal(cluster.run("committee motion 1", node=node)["status"], "executed")
+
+
 def roll(cluster, release, protocol):
     """Replaces the release node by node, and activates the newest protocol."""
     build = REPOSITORY / "Tests/EndToEnd/Released/build"
@@ -383,7 +395,7 @@ def roll(cluster, release, protocol):
 
     forgotten.wait("the outdated check", lambda: "version" in fetch(f"{forgotten.api}/readyz")[1])
     replace(forgotten, exit_code=6)  # node.outdated
-    cluster.send("send v1 1alt", "alice", forgotten)
+    assert_committees_work(cluster, forgotten, released)
     forgotten.wait_blocks(epoch)
     assert_refused(forgotten, released)
     assert_unharmed(cluster)
