@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,13 +70,14 @@ async function started(chain) {
   return { ...chain, genesisHash: (await chain.get('status')).genesisHash };
 }
 
-/** One validator, on protocol version 2. */
+/** One validator. It runs protocol version 3, because the SDK must serve older chains too. */
 export async function devChain() {
   const chain = newChain('dev');
-  await chain.cli(
-    `init --home dev --api-address ${chain.api} --peer-address ${newAddress()} --genesis`,
-    `${REPOSITORY}/Genesis/devnet.json`,
-  );
+  const genesis = JSON.parse(await readFile(`${REPOSITORY}/Genesis/devnet.json`, 'utf8'));
+  await writeFile('devnet.json', JSON.stringify({ ...genesis, protocolVersion: '3' }));
+  await copyFile(`${REPOSITORY}/Genesis/devnet-keys.json`, 'devnet-keys.json');
+  await chain.cli(`init --home dev --genesis devnet.json
+    --api-address ${chain.api} --peer-address ${newAddress()}`);
   return started({ ...chain, node: await startNode('dev') });
 }
 
