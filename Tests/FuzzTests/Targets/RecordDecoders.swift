@@ -39,9 +39,7 @@ extension FuzzTarget {
         ) {
             _ = ($0.winners(of: .max, minYes: Ratio(1, 2)), $0.mandate)
         },
-        Decoder(
-            Committee.Seating.self,
-            [Committee.Seating(height: Height(1), row: Parameters.standard.row(.people))]),
+        Decoder(Committee.Seating.self, [.init(height: Height(1), row: Track.people.standardRow)]),
     ]
 
     private static let motion = MotionContent(
