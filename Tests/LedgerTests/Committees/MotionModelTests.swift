@@ -29,6 +29,20 @@ import Testing
             ]
         #expect(Set(wanted).subtracting(reached) == [])
     }
+
+    @Test func `motions keep the state roots of protocol version 4`() throws {
+        let roots = try (1...2).map { (seed: UInt64) in
+            var run = try MotionRun(seed: seed)
+            for _ in 0..<250 { try run.step() }
+            return run.net.chain.state.root.hex
+        }
+        #expect(roots == Self.recordedRoots)
+    }
+
+    private static let recordedRoots = [
+        "05c0401f112ec6bfa788ca1c9519f9278953bc3d81f48e5251050a9c9c272630",
+        "09d332301936d00169845a0afc903713e431fca8020ab2cf3adce5977544d3fb",
+    ]
 }
 
 /// Applies the same random steps to a chain and to the model, and compares them after each.
@@ -49,7 +63,7 @@ private struct MotionRun {
     private var rekeyed: Set<Address> = []
     private(set) var reached: Set<String> = []
 
-    private var net: Mainnet { world.net }
+    var net: Mainnet { world.net }
 
     init(seed: UInt64) throws {
         (self.seed, dice) = ("seed \(seed)", Dice(seed: seed))

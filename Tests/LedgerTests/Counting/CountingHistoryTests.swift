@@ -53,7 +53,7 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test(arguments: [Revision.one, .two, .three])
+    @Test(arguments: Revision.allCases.filter { !$0.isDraft })
     func `G-R36 the same history of votes has the same root in every process`(revision: Revision)
         throws
     {
@@ -84,6 +84,12 @@ import Testing
             "5a8a700890903318f28de77286997cc14cd0f3f2fd446eb57c5acecf84634b85",
             "4679eb751bfa8874103b283e8661e728db7ba386285d20b6db5d271a2dd621ac",
             "26a1eceec34d0c543697c54d5eb56d83362056c69f1de68889ecc0d4631bd218",
+        ],
+        .four: [
+            "9801a875a7022a314f9cbf3211202370efaa3bfe04a3e6622e8fa3a13b28a015",
+            "49adc98ea4b51900df3b8140fd7fa76e7ad66a04e94d9d6b9ea5ad5481083a16",
+            "2b3aacef074bdb50c4634d66fbd3433ed16a5b38486aa60bcfe257b2d25f9ac8",
+            "02db5dff3c31e972f09bf8111679259f6eacf9d7701b508711d7d5b901a3ea75",
         ],
     ]
 

@@ -56,7 +56,7 @@ import Testing
     }
 
     /// Swift seeds its hashes anew in each process, so that each run is another one.
-    @Test(arguments: [Revision.one, .two, .three])
+    @Test(arguments: Revision.allCases.filter { !$0.isDraft })
     func `G-R36 the same lives of proposals have the same root in every process`(revision: Revision)
     {
         let roots = (1...6).map { (seed: UInt64) in
@@ -91,6 +91,14 @@ import Testing
             "bf9d10533c9588b6d4614f6a1547a8b51bd08823b992b6e12a888578aa9b18af",
             "768002cd56e8b32509fa04e2d2713b52354cbc1ba1ac2b2888bdd3d5a1bcfc4a",
             "67443208ec35712b652009c671d0e8e3cac30e975b37d75caa950857079eb7d1",
+        ],
+        .four: [
+            "f66255a65c650149aaf65bcec417930191562e78448ca5178565e3971c742a78",
+            "8a915ffc8b2d77d62b2e888affe6070b772ca11579b6ac634485f3bb46d04181",
+            "9b752dafef3a41b1806b40cd8a9a06a37a036e687d79369d9739c380900e2b8e",
+            "0025d13c1a49858e182ca7e829f70a2768ff304264cf9eb973681c340c6fcb79",
+            "76a0858e81a1732fce81dcd90f9f8d100cbc897d1e4edd73f4e51a533245d4ec",
+            "08d9189f59d6a38e1e7b3adb0650151efda346b1383a5c5b7f708f0fb88925d5",
         ],
     ]
 }

@@ -271,25 +271,34 @@ import Testing
             try Self.history(66_284, steps: 90, selfBond: 1 << 40, revision: .one) == nil)
     }
 
-    @Test func `the same random history has the same root in every process`() throws {
+    @Test(arguments: [Revision.one, .four])
+    func `the same random history has the same root in every process`(revision: Revision) throws {
         // Swift seeds its hashes anew in each process, so that each run is another one.
         var roots: [String] = []
         for seed in 1...4 as ClosedRange<UInt64> {
             var random = SeededGenerator(seed: seed)
-            var world = try Self.world(&random, 1 << 40, .one)
+            var world = try Self.world(&random, 1 << 40, revision)
             world.advance()
             #expect(try Self.run(&world, 120, &random) == nil)
             let base = MemoryState()
             let changes = StateTree.apply(world.state.takeWrites(), version: 1, over: base)
             roots.append(changes.root.hex)
         }
-        #expect(roots == Self.recordedRoots)
+        #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots = [
-        "b92fcecd9d047aba341cb15715047a93b157d52550dffb39108ba40148450056",
-        "7437238d535699f384d151d92d4f339bf84795ddff794f402caa73e7a9da890f",
-        "ec7c7fd279954e99beabb136b8490595ccdb72ff3d400ab7375b2a562ff932b0",
-        "8452281926e1dcb2e66804e0d6f147b76794564b13dbf3ecef662f8264c3b541",
+    private static let recordedRoots: [Revision: [String]] = [
+        .one: [
+            "b92fcecd9d047aba341cb15715047a93b157d52550dffb39108ba40148450056",
+            "7437238d535699f384d151d92d4f339bf84795ddff794f402caa73e7a9da890f",
+            "ec7c7fd279954e99beabb136b8490595ccdb72ff3d400ab7375b2a562ff932b0",
+            "8452281926e1dcb2e66804e0d6f147b76794564b13dbf3ecef662f8264c3b541",
+        ],
+        .four: [
+            "ef002a2b5a3e348c55e5ed2c96fa0f3612f75a1cc9b4a816d061efd42e42b9c3",
+            "c59662d5f3bebae913dbaac4725f59432900cb976b28df6f3d74ae6f5156d285",
+            "b0d0633223742429e33c8a97ede438816d6d1f4d87969a4b83df8bad3d57815d",
+            "718630aa11f406cb167674d33b7e4474328f3c9379c225ad2f18e07938ab12ee",
+        ],
     ]
 }
