@@ -64,15 +64,28 @@ struct NodeRun {
         }
         // A node lives on when the terminal closes that it was started from.
         signal(SIGHUP, SIG_IGN)
+        // One listener spans all restarts, so that no signal is lost between two of them.
+        let restarts = ServiceGroupConfiguration.ServiceConfiguration(
+            service: ClosureService { try await runUntilStopped(genesis, logger) },
+            successTerminationBehavior: .gracefullyShutdownGroup,
+            failureTerminationBehavior: .cancelGroup)
+        try await ServiceGroup(
+            configuration: ServiceGroupConfiguration(
+                services: [restarts], gracefulShutdownSignals: [.sigterm, .sigint], logger: logger)
+        ).run()
+    }
+
+    /// Restarts the node within the process after state sync or a change of its signer role.
+    private func runUntilStopped(_ genesis: Genesis, _ logger: Logger) async throws {
         var patience = ContinuousClock.now
         var lostState = lostState
         var fencings = 0
-        while true {
+        while !Task.isShuttingDownGracefully {
             do {
                 let service = try Self.whileSignalsKill {
                     try self.service(genesis, logger, lostState: lostState)
                 }
-                return try await run(service, logger)
+                return try await run(service)
             } catch is SnapshotFetched {
                 patience = .now + .seconds(10)
                 // The operator has spoken of the data of then: a lone validator must not take a
@@ -180,17 +193,9 @@ struct NodeRun {
         return .local(keys, isRecordLost: lostState)
     }
 
-    private func run(_ service: any Service, _ logger: Logger) async throws {
-        let group = ServiceGroup(
-            configuration: ServiceGroupConfiguration(
-                services: [
-                    ServiceGroupConfiguration.ServiceConfiguration(
-                        service: service, successTerminationBehavior: .gracefullyShutdownGroup,
-                        failureTerminationBehavior: .cancelGroup)
-                ],
-                gracefulShutdownSignals: [.sigterm, .sigint], logger: logger))
+    private func run(_ service: any Service) async throws {
         do {
-            try await group.run()
+            try await service.run()
         } catch NodeFailure.storage(let error) {
             throw CommandError(
                 "node.storage", "the node stopped: \(error)",
