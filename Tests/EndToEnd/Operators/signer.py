@@ -12,7 +12,7 @@ from http.client import HTTPException
 from pathlib import Path
 
 from harness.api import fetch
-from harness.expect import equal
+from harness.expect import DEADLINE_SECONDS, equal
 from harness.ports import new_host
 from signer_harness import (
     NEEDED,
@@ -449,5 +449,27 @@ def copied_client_key(cluster):
     cluster.start(*cluster.validators)
     equal(copy.start(wait=False).wait_exit(), 70)
     assert "signer.client_in_use" in copy.log()
+    wait_active(node)
+    assert_unharmed(cluster)
+
+
+@trial
+def stop_during_reload(cluster):
+    """SIGTERM arrives at different moments while a promoted node reopens its database."""
+    node, signer = found(cluster)
+    standby = add_standby(signer)
+    cluster.start()
+    for milliseconds in (0, 2, 5, 10, 20, 40, 80, 160, 320):
+        wait_standby(standby)
+        stops = standby.log().count("Stopping the node")
+        signer.output(f"promote {standby.name} --force")
+        deadline = time.monotonic() + DEADLINE_SECONDS
+        while standby.log().count("Stopping the node") == stops:
+            assert time.monotonic() < deadline, "the standby did not reload"
+            time.sleep(0.001)
+        time.sleep(milliseconds / 1000)
+        assert standby.stop() in (0, -signal.SIGTERM)
+        signer.output(f"promote {node.name} --force")
+        standby.start()
     wait_active(node)
     assert_unharmed(cluster)
