@@ -154,7 +154,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
         guard stage != .closed else { return }
         stage = .closed
         self.fault = fault
-        network.noteFault(fault, peer: peer, attempt: attempt, remote: context?.remoteAddress)
+        // The channel caches the address. The context asks the socket, which fails after a reset.
+        network.noteFault(
+            fault, peer: peer, attempt: attempt, remote: context?.channel.remoteAddress)
         context?.close(promise: nil)
     }
 
@@ -294,7 +296,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
         let verdict = network.claim(
             peer, connection: id, attempt: attempt, identity: identity,
-            remote: context?.remoteAddress)
+            remote: context?.channel.remoteAddress)
         if case .refused(let fault) = verdict { throw fault }
         // From here on the slot is this connection's, and `handlerRemoved` gives it back.
         self.peer = peer
@@ -327,7 +329,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         timer?.cancel()
         setAutoRead(true)
         let info = PeerInfo(
-            id: peer, remoteAddress: Network.describe(context.remoteAddress),
+            id: peer, remoteAddress: Network.describe(context.channel.remoteAddress),
             isOutbound: isOutbound, role: identity.role, listenPort: identity.listenPort,
             headHeight: identity.headHeight, epoch: identity.epoch,
             clockLead: clockLead)
