@@ -108,8 +108,8 @@ struct NodeRun {
         }
     }
 
-    /// Nobody listens for signals while a database is made, which may take a minute and which no
-    /// stop harms. Dispatch sets its handlers only once, so they are put back afterwards.
+    /// Opening a database can take minutes and is safe to interrupt, so signals end the process.
+    /// Dispatch sets its handlers only once, so they are restored afterwards.
     private static func whileSignalsKill<Result>(_ work: () throws -> Result) rethrows -> Result {
         var (plain, term, interrupt) = (sigaction(), sigaction(), sigaction())
         sigaction(SIGTERM, &plain, &term)
