@@ -1,6 +1,8 @@
 import Codec
 import Cryptography
+import Glibc
 import NIOCore
+import NIOPosix
 import Synchronization
 import Testing
 
@@ -42,6 +44,34 @@ import Testing
             try await eventually("no slot is held") { node.network.isQuiet }
         }
         #expect(node.log.events.count == 1)
+    }
+
+    @Test func `a peer that resets the connection is logged with its address`() async throws {
+        var limits = NetworkLimits.patient
+        limits.threads = 1
+        let node = TestNode(1, limits: limits)
+        try await withRunning([node]) { addresses in
+            let connections = { node.network.state.withLock { Array($0.connections.values) } }
+            let loop = try await RawPeer.connect(to: addresses[0]) { _ in
+                try await eventually("a connection") { connections().count == 1 }
+                return connections()[0].channel.eventLoop
+            }
+            try await eventually("no connection") { connections().isEmpty }
+            // On the node's only thread, the bytes and the reset arrive before its next read.
+            let peer = try await ClientBootstrap(group: loop)
+                .connect(host: addresses[0].host, port: addresses[0].port).get()
+            let port = try #require(peer.localAddress?.port)
+            let socket = try #require(peer as? any SocketOptionProvider)
+            try await socket.setSoLinger(linger(l_onoff: 1, l_linger: 0)).get()
+            try await eventually("the peer's connection") { connections().count == 1 }
+            loop.execute {
+                peer.writeAndFlush(ByteBuffer(repeating: 1, count: 400), promise: nil)
+                peer.close(promise: nil)
+            }
+            let rejection = { node.lines.all.first { $0.contains("Rejected an inbound") } }
+            try await eventually("the rejection") { rejection() != nil }
+            #expect(rejection()?.contains("127.0.0.1:\(port)") == true)
+        }
     }
 
     @Test func `a handshake that is not finished in time is ended`() async throws {
