@@ -11,6 +11,7 @@ struct PendingUpgrade: Hashable, Sendable {
     /// Nil once the upgrade is scheduled.
     let status: ProposalStatus?
     let isSupported: Bool
+    let signalsReadiness: Bool
 
     var stage: String { status?.name ?? "scheduled" }
     /// Not the name in the proposal, which its author chooses freely.
@@ -19,8 +20,9 @@ struct PendingUpgrade: Hashable, Sendable {
     var problems: [HealthJSON.Issue] {
         let subject = "Proposal \(proposal) (\(stage)) upgrades the protocol to version \(name)"
         let show = ["althing", "gov", "show", "\(proposal)"].joined(separator: " ")
+        let reminder = signalsReadiness ? "" : ", but upgrade.ready is false on this node"
         let pending = HealthJSON.Issue(
-            .upgradePending, subject + ".", advice: "Review it: \(show)")
+            .upgradePending, subject + reminder + ".", advice: "Review it: \(show)")
         // Anybody can submit a proposal, so only one with a full deposit is worth a warning.
         guard !isSupported, status != .draft, status != .deposit else { return [pending] }
         return [pending, .init(.upgradeUnsupported, subject + ", which this binary lacks.")]
@@ -49,8 +51,8 @@ struct UpgradeWatch {
         var found: [PendingUpgrade] = []
         func add(_ id: ProposalID, _ version: Digest, _ status: ProposalStatus?) {
             let upgrade = PendingUpgrade(
-                proposal: id, version: version, status: status, isSupported: software.knows(version)
-            )
+                proposal: id, version: version, status: status,
+                isSupported: software.knows(version), signalsReadiness: software.signalsReadiness)
             if found.count < Self.upgradesMax, !found.contains(upgrade) { found.append(upgrade) }
         }
         if let scheduled = Queries.scheduledUpgrade(over: state) {

@@ -247,6 +247,25 @@ def unsupported_version(cluster):
     equal(node.get("upgrade")["scheduled"], None)
 
 
+@trial
+def withheld_readiness(cluster):
+    """A validator that holds an upgrade back says so, until its operator lets it activate."""
+    first, *_, last = cluster.found(kind="rehearsal", protocol=3, parameters=VOTES)
+    last.configure({"upgrade.ready": "false"})
+    cluster.start()
+    proposal = propose(cluster, "upgrade --from-epoch 1")
+    approve(cluster, proposal)
+    cluster.warp(HOUR)
+    wait_announced(last, proposal, "scheduled")
+    first.wait_blocks(2 * EPOCH)
+    version = first.get("upgrade")["scheduled"]["version"]
+    assert "upgrade.ready is false" in last.wait_problem("upgrade_pending")["message"]
+    assert "upgrade.ready" not in first.wait_problem("upgrade_pending")["message"]
+    last.configure({"upgrade.ready": "true"})
+    last.restart()
+    wait_activated(cluster.nodes, version)
+
+
 def upgrade_with_waiting_stake(cluster, protocol):
     """Stake waits and a vote stays open across the activation, under mainnet rules."""
     parameters = VOTES | {"gov.textPeriod": "8h", "gov.textConfirm": "0s"}
