@@ -1,5 +1,9 @@
-"""A hostile node behind `althing open` cannot run a script at the wallet's origin."""
+"""A hostile node behind `althing open` cannot run a script at the wallet's origin.
 
+The same chain also serves the forged responses of forgeries.py.
+"""
+
+from forgeries import check_forgeries
 from harness import api
 from harness.browser import Browser
 from harness.devnet import Devnet
@@ -75,11 +79,13 @@ def attack_wallet(node, mock, wallet):
 
 
 with Devnet("hostile") as net, serve(lambda request: respond(request, net.node)) as mock:
-    net.up()
+    net.run(f"devnet up --validators 2 --ports {net.first_port} --set=staking.unbonding=1h")
     port = new_port()
     command = f"open --no-browser --port {port} --node {mock}"
     net.expect_error(f"{command}/moved", f"redirects to {mock};")
     with net.background(command):
         wait_for("`althing open`", lambda: is_listening(port))
         attack_wallet(net.node, mock, f"http://127.0.0.1:{port}")
+    with Browser() as browser:
+        check_forgeries(browser, net)
 print(f"`althing open` blocked {len(ATTACKS | FEEDS)} attacks by a hostile node")

@@ -3,7 +3,7 @@
 import { addressBytes, addressOfKey, addressText } from './address.js';
 import { digest, fromHex, hasCrypto, toHex } from './bytes.js';
 import { bytes, decoded, encoded, oneOf, optional, struct, u16, u64 } from './codec.js';
-import { Lie, account as balances } from './light/answers.js';
+import { Lie, about, account as balances } from './light/answers.js';
 import { ProvenState } from './light/blocks.js';
 import { agreed, change, rights, votes } from './light/rights-record.js';
 import { blockOf, proven } from './light/seal.js';
@@ -32,7 +32,7 @@ export async function learnKeys(value) {
 
 /** @param {string} address */
 export const rightsOf = (address) =>
-  proven(`accounts/${address}`, {}, checkAccount).then(learnKeys);
+  proven(`accounts/${address}`, {}, about(address, checkAccount)).then(learnKeys);
 
 /**
  * @param {Record<string, any>} account

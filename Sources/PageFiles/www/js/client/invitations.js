@@ -3,6 +3,7 @@
 import { addressBytes } from './address.js';
 import { fromHex, toHex } from './bytes.js';
 import { keyFrom } from './keys.js';
+import { same } from './light/answers.js';
 import { checkInvitation } from './light/community.js';
 import { proven } from './light/seal.js';
 import { get, list, pageProblem } from './node.js';
@@ -70,8 +71,14 @@ export const endedInvitations = async (account) =>
 export async function findInvitation({ from, secret }, withProof) {
   const { publicKey } = await invitationKey(secret);
   const path = `accounts/${from}/invitations/${publicKey}`;
+  /** @type {typeof checkInvitation} */
+  const compare = (invitation, state) => {
+    const said = [invitation.funder, invitation.key];
+    same('the invitation’s funder and key are', said, [from.toLowerCase(), publicKey]);
+    return checkInvitation(invitation, state);
+  };
   try {
-    return { invitation: await (withProof ? proven(path, {}, checkInvitation) : get(path)) };
+    return { invitation: await (withProof ? proven(path, {}, compare) : get(path)) };
   } catch (error) {
     if (/** @type {Fields} */ (error).code !== 'invitation.not_found') throw error;
     return { ending: (await endedInvitations(from)).find(({ key }) => key === publicKey) };

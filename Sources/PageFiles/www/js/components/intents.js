@@ -20,10 +20,6 @@ const sum = ({ amount, asset }) => (amount === 'all' ? 'all' : amountOf(amount, 
 const json = (value) => JSON.stringify(value);
 const costs = 'and pays {payments}, and up to {depositMax} for storage';
 
-/** A raw value has no unit; the dry run has. */
-const decided = (each) => ({ ...each, text: json(each.value),
-  expectedText: each.expected != null && json(each.expected) });
-
 function proposal(action) {
   const { title, body, actions, deposit, documents = [], discuss, proposal: id } = action;
   const lead = id == null ? [userText(title), `, with a deposit of ${chain.exact(deposit)}`]
@@ -31,7 +27,7 @@ function proposal(action) {
   return [[id == null ? 'Proposes' : 'Replaces', [
     paragraph([lead, discuss > 0 && `, as a draft to discuss for ${exactDuration(discuss)}`,
       isRanked(action) ? '.' : '. If it passes:']),
-    paragraphs(effects({ ...action, actions: actions.map(decided) })), optionCards(action),
+    paragraphs(effects(action)), optionCards(action),
     particulars(action),
     paragraphs(documents.map(({ name, root }) => [userText(name), ' ', mono(root)])),
   ]], body && ['Description', proposalText(body)]];

@@ -12,7 +12,7 @@ import {
   userText,
   who,
 } from './parts.js';
-import { effects, particulars, series, withOwnTexts } from './say.js';
+import { effects, particulars, series } from './say.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -21,7 +21,7 @@ import { effects, particulars, series, withOwnTexts } from './say.js';
 /** @param {Fields[]} actions */
 export const actionSentences = (actions) =>
   actions.length
-    ? [paragraphs(effects({ actions: actions.map(withOwnTexts) })), particulars({ actions })]
+    ? [paragraphs(effects({ actions })), particulars({ actions })]
     : paragraph('Nothing executes.');
 
 /**

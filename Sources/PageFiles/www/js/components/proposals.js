@@ -199,8 +199,8 @@ function remark({ status, etaMs, failure, deposit, tally, discussion, result, el
   }
   if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
-    : `Executes in ${duration(Math.max(0, etaMs - chainNow()))}${
-      tally.secondCall?.started ? ', after a second call' : ''}`;
+    : ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow()))),
+      tally.secondCall?.started && ', after a second call'];
   if (status !== 'deposit') return result && ['Ended ', time(result.timeMs)];
   return deposit.missing === '0' ? 'The deposit is complete'
     : `${chain.lacks(deposit.missing)} more deposit needed`;
@@ -259,7 +259,8 @@ function amounts(from, to, asset, all) {
 function row({ type, account, asset, old, new: now, key, oldAmount, newAmount }, funded, all) {
   const name = funded ? futureAccount(`This proposal’s ${funded}`)
     : type === 'balance' ? who(account) : key;
-  const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all) : [old, now];
+  const [before, after, by] = oldAmount ? amounts(oldAmount, newAmount, asset, all)
+    : [old || 'none', now].map((text) => sure(null, text));
   return html`<div><dt>${name}</dt><dd>
     <span class="old"><span class="hear">from </span>${before
       || 'none'}</span><span class="arrow" aria-hidden="true">→</span>

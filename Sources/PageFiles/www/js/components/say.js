@@ -316,7 +316,8 @@ const decisions = {
 };
 
 /** @type {(value: any, name: string) => string} */
-function settingText(value, name) {
+export function settingText(value, name) {
+  if (value.denominator === 100) return `${value.numerator}%`;
   if (typeof value === 'object') return `${value.numerator}/${value.denominator}`;
   const unit = parameterUnit(name);
   if (unit === 'baseUnits') return chain.exact(value);
@@ -346,7 +347,7 @@ function choiceText(proposal) {
 
 /** @param {Record<string, any>} proposal */
 export function effects(proposal) {
-  const actions = proposal.isReceipt ? proposal.actions.map(withOwnTexts) : proposal.actions;
+  const actions = proposal.actions.map(withOwnTexts);
   if (isRanked(proposal)) return [choiceText(proposal)];
   if (!hasPart(proposal, 'text')) return ['This node lacks this proposal’s text and actions.'];
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];

@@ -42,7 +42,7 @@ function loadWallet(address) {
     wards: wardsOf(recent),
     claims: claimsOf(address, recent, streams),
     milestones: streams.then((all) => dueMilestones(address, all)),
-    stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.stake),
+    stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
   });
 }
 
@@ -142,10 +142,14 @@ const milestoneTask = ({ stream, label, unpaid }) => [
 
 /** @type {(stake: any) => Task[]} */
 function stakeClaims(stake) {
-  const due = { 'Unbonded stake': maturedStake(stake), 'Staking rewards': BigInt(stake.claimable) };
-  return Object.entries(due)
+  const due = [
+    // No proof covers whether unbonding has ended.
+    ['Unbonded stake', maturedStake(stake), null],
+    ['Staking rewards', BigInt(stake.claimable), stake],
+  ];
+  return due
     .filter(([, amount]) => amount > 0n)
-    .map(([name, amount]) => [name, sure(stake, chain.staked(amount)), 'Claim', 'do/collect']);
+    .map(([name, amount, from]) => [name, sure(from, chain.staked(amount)), 'Claim', 'do/collect']);
 }
 
 /**

@@ -54,7 +54,7 @@ export function load({ id, query, recall, data }) {
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     claims: id === me?.address
       ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
-    stake: proven(`${path}/stake`, { limit: 100 }, check.stake),
+    stake: proven(`${path}/stake`, { limit: 100 }, check.about(id, check.stake)),
     representation: proven(`${path}/representatives`, {}, check.representatives),
     profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
     votes: get(`${path}/votes`, { limit: 10 }),
@@ -89,8 +89,8 @@ export function possessions(data, mine) {
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
-  const waiting = dates.length > 0 && `From about ${date(Math.min(...dates))}`;
-  const claim = [`${chain.staked(maturedStake(stake))} ready. `,
+  const waiting = dates.length > 0 && sure(null, `From about ${date(Math.min(...dates))}`);
+  const claim = [sure(null, chain.staked(maturedStake(stake))), ' ready. ',
     mine && link('do/collect', 'Claim unbonded stake')];
   return html`${figures([
     ['Available', sure(account, chain.has(nativeOf(account))), mine
@@ -128,7 +128,7 @@ function stakes({ stake, staking }, mine, frame) {
     : `About ${date(staking.exit.free.atMs)}, if unbonded now`);
   const states = { bucket: ' (unbonding)', lot: ' (redelegated)' };
   const earns = ({ type, mode, claimable }) => (type === 'bucket' ? 'None'
-    : mode === 'paying' ? `Claimable: ${chain.has(claimable)}` : 'Reinvested');
+    : mode === 'paying' ? sure(stake, `Claimable: ${chain.has(claimable)}`) : 'Reinvested');
   return frame('stake', 'Stake', html`${table([
     ['Validator', ({ validator, type }) =>
       html`<span>${whoAt(validator, `validators/${validator}`)}${states[type]}</span>`],
@@ -137,12 +137,12 @@ function stakes({ stake, staking }, mine, frame) {
     ...(mine ? [['', deedsOf]] : []),
   ], items)}${small(`Stake can be slashed for its validator’s double-signing until
     unbonding ends. Stake is held as shares, so rounding can change
-    its last digit.`)}`);
+    its last digit. Release dates are unverified.`)}`);
 }
 
 function representatives({ representation }, mine, frame) {
   const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
-    html`${who(account)} (${sure(representation, `${weight / 100}%`)})`))}</span>`
+    html`${who(account)} ${sure(null, `(${weight / 100}%)`)}`))}</span>`
     : html`<span class="soft">None</span>`);
   return frame('reps', 'Vote delegation',
     table([
@@ -152,7 +152,7 @@ function representatives({ representation }, mine, frame) {
         : 'Delegate', `represent?topic=${topic}`, `votes on ${name}`)]] : []),
     ], Object.entries(topics)),
     soft(`Representatives vote with this stake unless its owner votes. They cannot move the stake
-      or delegate its votes further.`));
+      or delegate its votes further. This list is unverified.`));
 }
 
 function membership(address, profile, mine) {

@@ -86,7 +86,7 @@ const summaries = new Map([['reserves', chart], ['offerOf', offers], ['position'
 
 export async function loadOne({ id, recall }) {
   const contract = await recall('contract', () =>
-    proven(`contracts/${id}`, {}, check.contract), 'gov');
+    proven(`contracts/${id}`, {}, check.about(id, check.contract)), 'gov');
   const make = contract.methods?.map(({ name }) => summaries.get(name)).find(Boolean);
   return gather({ contract, summary: make && recall('summary', () => make(id).catch(() => null)),
     assets: me ? list(`accounts/${me.address}/balances`) : [] });

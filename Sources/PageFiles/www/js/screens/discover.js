@@ -3,7 +3,7 @@
 
 import { keyOf, rightsOf } from '../client/authority.js';
 import { date } from '../client/format.js';
-import { stake as checkStake } from '../client/light/answers.js';
+import { about, stake as checkStake } from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, isMine, keyring, nativeOf } from '../client/session.js';
@@ -85,7 +85,7 @@ export const load = ({ query, recall }) =>
 async function loadAccount(address) {
   const [account, stake] = await Promise.all([
     rightsOf(address),
-    proven(`accounts/${address}/stake`, { limit: 100 }, checkStake),
+    proven(`accounts/${address}/stake`, { limit: 100 }, about(address, checkStake)),
   ]);
   // A copy would lose the response's verification status.
   return Object.assign(account, { stake });

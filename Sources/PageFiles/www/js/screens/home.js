@@ -32,7 +32,7 @@ export function load({ recall, state }) {
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
     tasks: loadTasks(recall, voting),
     staking: recall('staking', () => proven('staking', {}, check.staking)),
-    treasury: recall('treasury', () => proven('treasury', {}, check.treasury)),
+    treasury: recall('treasury', () => proven('treasury', {}, check.daoTreasury)),
   });
 }
 
@@ -92,8 +92,10 @@ function alive(page) {
 
 function common({ staking, treasury, validators }) {
   const { bonded, supply, inflationRate } = staking;
+  // Only the balances that the node lists have a proof.
+  const source = nativeOf(treasury) === '0' ? null : treasury;
   return section('common', 'DAO overview', figures([
-    ['Treasury', quiet('treasury', sure(treasury, chain.has(nativeOf(treasury)))),
+    ['Treasury', quiet('treasury', sure(source, chain.has(nativeOf(treasury)))),
       'Controlled by governance'],
     ['Staked', sure(staking, chain.has(bonded)),
       `${percent(bonded, supply)} of all ${chain.symbol}`],

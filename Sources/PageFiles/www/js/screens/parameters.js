@@ -7,6 +7,7 @@ import { protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { act, heading, small, table, terminal } from '../components/parts.js';
+import { settingText } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
 export const load = ({ recall }) => recall('parameters', () =>
@@ -27,10 +28,11 @@ function trackOf({ name, track }) {
 
 export const view = ({ data }) =>
   html`${heading('Parameters',
-    'Governance can change each parameter within its range.')}
+    `Governance can change each parameter within its range. Descriptions, ranges and tracks are
+    unverified.`)}
   ${table([
     ['Name', ({ name, description }) => html`<div>${name}${small(description)}</div>`],
-    ['Value', (parameter) => sure(parameter, parameter.text), 'n'],
+    ['Value', (parameter) => sure(parameter, settingText(parameter.value, parameter.name)), 'n'],
     ['Range', ({ min, max, unit }) => html`<span class="soft">${bound(min, unit)} to
       ${Number(max) > 1e18 ? 'unlimited' : bound(max, unit)}</span>`, 'n'],
     ['Track', trackOf],

@@ -179,6 +179,7 @@ function next(proposal, canReopen) {
   const executesAtMs = Math.max(closesAtMs + timelockMs, outflowWaitEnd(proposal) ?? 0);
   const now = (text, remark) => ['now', 'Now', text, remark];
   const later = (at, text, remark) => ['', instant(at), text, remark];
+  const reported = (at, text, remark) => ['', sure(null, instant(at)), text, remark];
   if (status === 'draft' && proposal.election) {
     const { revisableUntilMs: lockedAtMs, untilMs } = proposal.discussion;
     return [now('Nominations', 'Anyone can stand or comment.'),
@@ -193,22 +194,22 @@ function next(proposal, canReopen) {
       later(proposal.discussion.untilMs, 'Discussion ends', 'Voting requires a full deposit.')];
     case 'deposit': return proposal.deposit.missing === '0'
       ? [now('Waiting for voting to open', 'The deposit is complete.'),
-        later(depositUntilMs, 'Expires', 'If the vote has not opened by then.')]
+        reported(depositUntilMs, 'Expires', 'If the vote has not opened by then.')]
       : [now('Waiting for voting to open', 'Anybody can add to the deposit.'),
-        later(depositUntilMs, 'Expires', 'If the deposit is incomplete by then.')];
+        reported(depositUntilMs, 'Expires', 'If the deposit is incomplete by then.')];
     case 'voting': return [now('Voting', 'You can change your vote until voting ends.'),
       ...(isExtended ? [later(endsAtMs, 'Second call begins',
         'If turnout is still too low. Otherwise the vote ends here.')] : []),
       later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
         : rules.confirm > 0 && `A change of outcome${proposal.election ? ' or winners' : ''} within
           ${duration(rules.confirm)} of the end extends the vote.`),
-      later(executesAtMs, actions.length
+      (outflowWaitEnd(proposal) ? reported : later)(executesAtMs, actions.length
         ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
       ? [now('Retrying execution', 'Anyone can also retry it manually.'),
-        later(failure.untilMs, 'Fails permanently', 'If no retry has succeeded by then.')]
-      : [now('Timelock', objection), later(etaMs, 'Execution', '')];
+        reported(failure.untilMs, 'Fails permanently', 'If no retry has succeeded by then.')]
+      : [now('Timelock', objection), reported(etaMs, 'Execution', '')];
     default: return [];
   }
 }
@@ -268,8 +269,8 @@ function waits({ deposit, depositUntilMs }, delay) {
     `Each track has a limited number of open votes, and the largest deposit goes first. On a new
     chain, most votes also wait until members’ stake has warmed up.`];
   return [`${chain.lacks(deposit.missing)} more deposit is needed.`,
-    `${depositText(deposit)} ${refund}
-    Without a full deposit, the proposal expires on ${date(depositUntilMs)}. ${delay ?? ''}`];
+    html`${depositText(deposit)} ${refund} Without a full deposit, the proposal expires on
+    ${sure(null, date(depositUntilMs))}. ${delay ?? ''}`];
 }
 
 function story(proposal, canReopen, delay) {
@@ -289,10 +290,10 @@ function story(proposal, canReopen, delay) {
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
       ${depositText(proposal.deposit)} Only the proposer can deposit on a draft.`];
     case 'deposit': return waits(proposal, delay);
-    case 'queued': return failure ? [failure.error.message, `No action took effect. Execution
-      is retried until ${date(failure.untilMs)}, and then fails permanently.`]
-      : [`Executes in ${duration(Math.max(0, etaMs - chainNow()))}.`, `Until then, holders can
-        object. ${petitionSizes(proposal, canReopen)}`];
+    case 'queued': return failure ? [failure.error.message, html`No action took effect. Execution
+      is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
+      : [['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow()))), '.'],
+        `Until then, holders can object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed':
       if (isPoll(proposal)) return ['The proposal passed.', 'It has nothing to execute.'];
       return [proposal.winner == null ? 'The proposal passed and was executed.'

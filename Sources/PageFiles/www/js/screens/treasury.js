@@ -5,7 +5,7 @@ import { date, inUnits, rounded } from '../client/format.js';
 import { hasPart, outflowWaitEnd } from '../client/governance.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, provenList } from '../client/light/community.js';
-import { isVerified, proven, unitOf } from '../client/light/seal.js';
+import { proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/proposals.js';
 import { hasCommittees, hasCommunity } from '../client/protocol.js';
@@ -76,7 +76,7 @@ export function load({ query, recall }) {
   return gather({
     filter: { asset, days },
     unit: unitOf(asset),
-    treasury: proven('treasury', {}, check.treasury),
+    treasury: proven('treasury', {}, check.daoTreasury),
     history: recall('history', () => settled(list('treasury/days', { asset }, days + 1))),
     limits: recall(
       'limits',
@@ -131,7 +131,10 @@ function dueText({ failure, etaMs, history }) {
   return failure ? 'Retrying execution' : instant(etaMs);
 }
 
-/** @param {{streams: Stream[], queued: {items: Fields[], next?: string}}} data */
+/**
+ * The totals are unverified, because a node can omit or repeat a proven item.
+ * @param {{streams: Stream[], queued: {items: Fields[], next?: string}}} data
+ */
 function commitments({ streams, queued }) {
   const passed = queued.items.filter((each) => outflowsOf(each).length);
   const funded = Object.entries({
@@ -146,7 +149,7 @@ function commitments({ streams, queued }) {
     return (
       own.length > 0 && [
         name,
-        sure(own.find((each) => !isVerified(each)) ?? own[0], amounts(sums)),
+        sure(null, amounts(sums)),
         kind === 'Genesis'
           ? 'Unpaid. Allocated at genesis, not from the treasury'
           : 'Unpaid, and already deducted from the balance',
@@ -157,7 +160,7 @@ function commitments({ streams, queued }) {
     terms([
       [
         'Passed, not yet paid',
-        sure(queued, amounts(sumByAsset(passed.flatMap(outflowsOf)))),
+        sure(null, amounts(sumByAsset(passed.flatMap(outflowsOf)))),
         passed.length > 0 && 'Still part of the balance',
       ],
       ...funded,
@@ -169,7 +172,7 @@ function commitments({ streams, queued }) {
         [
           ['Passed proposal', titled],
           ['Amount', (each) => sure(each, amounts(outflowsOf(each))), 'n'],
-          ['Due', dueText],
+          ['Due', (each) => sure(null, dueText(each))],
         ],
         passed,
       ),

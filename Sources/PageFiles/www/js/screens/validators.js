@@ -26,6 +26,9 @@ const knownMax = 40;
 
 const power = ({ seat }) => (seat ? part(seat.power, seat.totalPower) : 0);
 
+/** @param {{commission: number}} terms in basis points */
+const rate = ({ commission }) => sure(null, `${commission / 100}%`);
+
 const pastOf = (operator) => gather({
   past: get(`validators/${operator}/uptime`, { limit: epochsShown }),
   votes: get(`accounts/${operator}/votes`, { limit: 20 }),
@@ -108,9 +111,9 @@ function columns({ state, set }, most) {
     ['Voting power', (row) =>
       html`<span class="share"><svg aria-hidden="true"><rect class="bed"/><rect
       width="${100 * part(power(row), most)}%"/></svg><span>${row.seat
-      ? sure(row, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
+      ? sure(null, percent(row.seat.power, row.seat.totalPower)) : '–'}</span></span>`],
     ['Total stake', (row) => sure(row, chain.staked(row.bonded)), 'n'],
-    ['Commission', ({ commission }) => `${commission / 100}%`, 'n'],
+    ['Commission', rate, 'n'],
     ['Uptime', strip], ['Recent votes', ({ answers }) => record(answers)],
     ['', ({ operator, moniker }) => button(html`Stake<span class="hear"> with ${moniker}</span>`,
       () => choose(operator), 'plain slim')],
@@ -125,7 +128,7 @@ function consequences({ exit, nextElection }, { moniker, commission }) {
     ['now', 'Now', 'Bonded', `Your stake counts in ${eligibleVotes(chain, { nextElection })}`],
     ['', duration(until(nextElection.expected)), 'Rewards start',
       html`At the next validator election.
-      ${bdi(moniker)} takes a commission of ${commission / 100}%`],
+      ${bdi(moniker)} takes a commission of ${rate({ commission })}`],
     ['', duration(until(exit.free)), 'Unbonding period',
       'Starts when you unbond, which you can do at any time'],
   ])}${note('care small', 'alert', html`If ${bdi(moniker)} double-signs, or an earlier
@@ -167,7 +170,7 @@ export function view(page) {
     <section aria-label="Compare">${table(columns(page, most), sorted,
       html`<caption>${rows.length} validators and their recent performance</caption>`)}
       ${small(`Voting power is a validator’s weight in consensus. Commission is its share of your
-        rewards. Uptime and recent votes are unverified.`)}</section>
+        rewards. Status, uptime and recent votes are unverified.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }
 
@@ -192,7 +195,7 @@ const warnings = ({ absence, jail, offences }) => [
 ];
 
 export function viewOne({ data: validator }) {
-  const { moniker, operator, seat, nextSeat, bonded, selfBond, commission, rise, website, contact,
+  const { moniker, operator, seat, nextSeat, bonded, selfBond, rise, website, contact,
     publicKey, votes } = validator;
   return html`${heading(bdi(moniker), lookalikeWarning(operator),
     link('validators', 'All validators'), html`
@@ -201,17 +204,17 @@ export function viewOne({ data: validator }) {
     ${warnings(validator)}
     ${terms([
     ['Voting power', seat
-      ? html`${sure(validator, percent(seat.power, seat.totalPower))} of the total`
+      ? html`${sure(null, percent(seat.power, seat.totalPower))} of the total`
       : nextSeat ? 'From the next epoch' : 'None'],
     ['Total stake', sure(validator, chain.staked(bonded)),
-      `Self-bond: ${chain.staked(selfBond)}`],
-    ['Commission', `${commission / 100}%`,
-      rise && html`${rise.commission / 100}% from ${time(rise.notBeforeMs)}`],
+      ['Self-bond: ', sure(null, chain.staked(selfBond))]],
+    ['Commission', rate(validator),
+      rise && html`${rate(rise)} from ${sure(null, time(rise.notBeforeMs))}`],
     ['Uptime', strip(validator)],
     ['Operator', [inFull(operator),
       paragraphs([website && site(website), contact && bdi(contact)])]],
     ['Consensus key', mono(publicKey)],
-  ])}
+  ])}${small('The app can verify only the total stake.')}
     ${ballots('Governance votes', votes)}
     ${terminal(`validator status ${operator}`)}`;
 }

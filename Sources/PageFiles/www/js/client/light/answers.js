@@ -4,7 +4,7 @@
 import { candidatesHash, contentBytes, contentHash, documentBytes, publicProfile, topicNames,
   upgradePlan } from '../actions.js';
 import { addressBytes, addressText, electedAddress } from '../address.js';
-import { Reader, fromHex, toHex } from '../bytes.js';
+import { Reader, digest, fromHex, integer, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
 import { date, inUnits } from '../format.js';
 import { countVote, hasPart, petitionThreshold } from '../governance.js';
@@ -12,7 +12,7 @@ import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
 import { chain, short, whoText } from '../session.js';
 import { answers } from '../tally.js';
 import { refuseUnless } from './blocks.js';
-import { readParameters, readValue } from './genesis.js';
+import { parameterNames, readParameters, readValue } from './genesis.js';
 import { readProposal, readStoredCode, statuses } from './proposal-record.js';
 import { hasSlateChanged } from './rights-record.js';
 
@@ -60,6 +60,15 @@ const partly = (read) => (reader) => {
   return value;
 };
 
+/**
+ * Binds a check to the requested address, because another account's response has a valid proof too.
+ * @type {(address: string, compare: Function) => (answer: any, ...proof: any[]) => Promise<void>}
+ */
+export const about = (address, compare) => (answer, ...proof) => {
+  same(`${short(address)} has the address`, answer.address, address.toLowerCase());
+  return compare(answer, ...proof);
+};
+
 // MARK: Balances
 
 /** Anybody may call a token gold: its number tells it from what holders decided. */
@@ -69,6 +78,8 @@ async function unit({ asset, symbol, decimals }, state) {
   const isToken = asset && await state.bytes(`060005${key(asset)}`);
   same(`asset ${asset} is`, symbol, isToken ? `${name}-${asset}` : name);
   same(`the decimals of ${symbol} are`, JSON.stringify(decimals), places);
+  // Screens format native amounts with the unit from `/v1/chain`, which has no proof.
+  if (!asset) sameFields('the native asset', chain.asset, { symbol, decimals });
 }
 
 export async function asset(answer, state) {
@@ -84,6 +95,15 @@ export async function treasury({ address, balances }, state) {
     same(`${whoText(address)} has`, amount,
       await state.amount(`020000${digits(address)}${key(asset)}`), (sum) => inUnits(sum, balance));
   }
+}
+
+const TREASURY_MODULE = 1;
+
+/** @type {(answer: any, state: object) => Promise<void>} */
+export async function daoTreasury(answer, state) {
+  const address = await digest('alt.module.v1', integer(TREASURY_MODULE, 2));
+  same('the treasury has the address', answer.address, addressText(address, chain.prefix));
+  await treasury(answer, state);
 }
 
 export async function account(answer, state) {
@@ -137,12 +157,32 @@ async function earned(place, { shares, principal }, value, state) {
   return worth(pool, { generation: pool.generation, shares: paid < shares ? paid : shares });
 }
 
-export async function stake({ address, bonded, unbonding, claimable }, state) {
+/**
+ * The fields that identify a position, in the API's form.
+ * @param {string} place the end of the position's key
+ */
+function holdingAt(place) {
+  const reader = new Reader(fromHex(place));
+  const address = () => addressText(reader.raw(32), chain.prefix);
+  const epoch = () => parseInt(toHex(reader.raw(8)), 16);
+  const type = ['pool', 'bucket', 'lot'][reader.u8()];
+  if (type === 'pool') return { type, validator: address(), origin: null };
+  const [exitEpoch, validator] = [epoch(), address()];
+  const origin = type === 'lot' ? { validator: address(), exitEpoch }
+    : reader.optional(() => ({ validator: address(), exitEpoch: epoch() }));
+  return { type, validator, exitEpoch, origin };
+}
+
+const PAGE_MAX = 100;
+
+/** Verifies totals and positions, but not release dates. Request the first `PAGE_MAX` positions. */
+export async function stake({ address, bonded, unbonding, claimable, items }, state) {
   const owner = digits(address);
   const sums = { bonded: 0n, unbonding: 0n, claimable: 0n };
-  const places = state.keys(`040025${owner}`);
+  const places = state.keys(`040025${owner}`).sort();
   const count = await state.read(`040024${owner}`, partly((reader) => reader.u32()));
   refuseUnless(places.length === (count ?? 0), 'The proof omits some stake positions.');
+  const positions = [];
   for (const name of places) {
     const position = await state.read(name, partly((reader) =>
       ({ generation: reader.u64(), shares: reader.u128(),
@@ -150,13 +190,20 @@ export async function stake({ address, bonded, unbonding, claimable }, state) {
     const place = name.slice(70);
     const value = await worthAt(place, position, state);
     sums[place.startsWith('01') ? 'unbonding' : 'bonded'] += value;
-    sums.claimable += await earned(place, position, value, state);
+    const rewards = await earned(place, position, value, state);
+    sums.claimable += rewards;
+    const isPool = place.startsWith('00');
+    positions.push({ ...holdingAt(place), value: String(value),
+      mode: isPool ? (position.principal ? 'paying' : 'compounding') : null,
+      claimable: isPool ? String(rewards) : null, ...(value > 0n && { void: false }) });
   }
   same(`${whoText(address)} has staked`, bonded, sums.bonded, exact);
   same(`the unbonding stake of ${whoText(address)} is`, unbonding, sums.unbonding, exact);
   same(`${whoText(address)} has earned`, claimable, sums.claimable, exact);
+  sameFields(`the stake positions of ${whoText(address)}`, items, positions.slice(0, PAGE_MAX));
 }
 
+/** Nothing here ties a seat to its operator or to the current epoch, so screens mark its power. */
 export async function validators({ items }, state) {
   for (const { operator, moniker, bonded, seat } of items) {
     const pool = await state.read(`040020${digits(operator)}`, readShares);
@@ -184,10 +231,14 @@ export async function contract({ address, code, keeper }, state) {
 
 /** Both lists have one order. */
 export async function parameters({ items }, state) {
-  const signed = [...(await state.read('030000', readParameters)).values()];
+  const signed = [...await state.read('030000', readParameters)];
   same('the parameter count is', items.length, signed.length);
   items.forEach(({ name, value }, index) => same(`${name} is`, value.denominator
-    ? `${value.numerator}/${value.denominator}` : value, signed[index]));
+    ? `${value.numerator}/${value.denominator}` : value, signed[index][1]));
+  for (const [index, [id]] of signed.entries()) {
+    refuseUnless(parameterNames.has(id), 'This chain has an unsupported parameter.');
+    sameJSON(`parameter ${id} is`, items[index].name, parameterNames.get(id));
+  }
 }
 
 // MARK: Proposals
@@ -453,7 +504,7 @@ export const votes = (id) => async ({ items }, state) => {
   }
 };
 
-/** The newest choice for a topic has the lowest key. */
+/** The newest choice for a topic has the lowest key. A node can omit it, so screens mark these. */
 export async function representatives({ address, topics: all }, state) {
   for (const { topic, representatives: lent } of all) {
     const [newest] = state.keys(`050011${digits(address)}0${topicNames.indexOf(topic)}`).sort();

@@ -129,8 +129,10 @@ export class ProvenState {
     this.records = new Map(records.map(({ key, value, proof }) => [key, { key, value, proof }]));
   }
 
-  /** Keys that begin with some digits. */
-  keys(prefix) { return [...this.records.keys()].filter((key) => key.startsWith(prefix)); }
+  /** Keys that begin with some digits. Upper case would let a node list one record twice. */
+  keys(prefix) {
+    return [...this.records.keys()].filter((key) => key.startsWith(prefix) && !/[A-F]/.test(key));
+  }
 
   /**
    * @returns the bytes at a key; null where there is nothing.

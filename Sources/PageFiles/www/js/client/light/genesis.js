@@ -9,6 +9,27 @@ const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
 export const readValue = (reader) =>
   (reader.count() ? `${reader.u32()}/${reader.u32()}` : reader.u64());
 
+/** @type {(first: number, prefix: string, names: string) => [number, string][]} */
+const numbered = (first, prefix, names) =>
+  names.split(/\s+/).map((name, index) => [first + index, prefix + name]);
+
+/** By the number that the state stores, as in `ParameterID.swift`. */
+export const parameterNames = new Map([
+  ...numbered(1, 'consensus.', `blockInterval idleInterval leaderTimeoutExtra advanceTimeoutExtra
+    retryInterval epochLength`),
+  ...numbered(16, '', 'block.gasLimit fees.priceFloor'),
+  ...numbered(32, 'staking.', `minSelfBond minDelegation minValidators maxValidators unbonding
+    warmUp exitPeriod treasuryShare commissionFloor inflationMin inflationMax inflationChange
+    bondedGoal equivocationCut downtimeCut yieldMax`),
+  ...numbered(48, 'gov.', 'depositBase depositPeriod'),
+  ...numbered(50, 'treasury.', 'outflowFloorSmall outflowFloorLarge'),
+  ...numbered(52, 'gov.', 'executionWindow petitionPeriod secondCall'),
+  [64, 'contracts.byteDeposit'],
+  ...['text', 'fast', 'spendSmall', 'spendMedium', 'spendLarge', 'param', 'people', 'protocol',
+    'constitution'].flatMap((track, index) => numbered(256 + 16 * index, `gov.${track}`,
+    'Deposit Period Confirm Quorum Approve MinYes Delay Places')),
+]);
+
 /** Number and value of each parameter. */
 export function readParameters(reader) {
   reader.u8();

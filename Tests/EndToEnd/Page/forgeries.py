@@ -1,0 +1,119 @@
+"""A value that a node alters beside a valid proof is caught, ignored or marked as unverified."""
+
+import json
+
+from harness.expect import equal, wait_for
+from proxy import Proxy
+
+MARKED = "return [...document.querySelectorAll('.unsure')].map((each) => each.textContent).join()"
+
+
+class Forger(Proxy):
+    def __init__(self, browser, net):
+        super().__init__(net.node)
+        self.browser = browser
+
+    def show(self, screen, route=None, edit=None):
+        """Opens a screen while `edit` alters the responses of one route."""
+
+        def change(path, body):
+            if path.partition("?")[0] != f"/v1/{route}":
+                return body
+            response = json.loads(body)
+            edit(response)
+            return json.dumps(response).encode()
+
+        self.browser.leave()
+        self.change = change
+        self.browser.open(f"{self.address}/#/{screen}")
+
+    def accepted(self, text):
+        self.browser.wait(text)
+        self.browser.wait("Verified against block", "footer")
+        assert "Could not verify" not in self.browser.text("footer"), self.browser.text("footer")
+
+    def caught(self, text):
+        self.browser.wait("This node returned false data", "#notice")
+        self.browser.wait(text, "#notice")
+
+    def marked(self, *texts):
+        wait_for(
+            f"{texts} to be marked as unverified",
+            lambda: all(text in self.browser.run(MARKED) for text in texts),
+        )
+
+
+def item(index, **fields):
+    return lambda response: response["items"][index].update(fields)
+
+
+def forge_parameters(node):
+    node.show("parameters", "gov/params", item(0, text="77 days", unit="count"))
+    node.accepted("250 milliseconds")
+    node.browser.screenshot("parameters")
+    node.show("parameters", "gov/params", item(0, name="staking.unbonding"))
+    node.caught("consensus.blockInterval")
+
+
+def forge_stake(node, net):
+    alice = f"accounts/{net.address('alice')}"
+    route = f"{alice}/stake"
+    equal({each["type"] for each in net.get(route)["items"]}, {"pool", "bucket", "lot"})
+    node.show(alice)
+    node.accepted("(redelegated)")
+    node.browser.screenshot("account")
+    for text, edit in {
+        "“value”": item(0, value="1"),
+        "“validator”": item(-1, validator=net.address("bob")),
+        "“void”": item(0, void=True),
+        "the length of the stake positions": lambda response: response["items"].pop(),
+    }.items():
+        node.show(alice, route, edit)
+        node.caught(text)
+
+
+def forge_subjects(node, net):
+    """Bob's responses have valid proofs."""
+    alice, bob = (f"accounts/{net.address(name)}" for name in ("alice", "bob"))
+    for screen, route, other in (
+        (alice, alice, bob),
+        (alice, f"{alice}/stake", f"{bob}/stake"),
+        ("treasury", "treasury", bob),
+    ):
+        forged = net.get(f"{other}?proof=1")
+        node.show(screen, route, lambda response, forged=forged: response.update(forged))
+        node.caught("has the address")
+    node.show(alice, "chain", lambda response: response["asset"].update(decimals=3))
+    node.caught("“decimals” of the native asset")
+
+
+def forge_validators(node, net):
+    forged = {"commission": 123, "selfBond": "77000000"}
+    node.show("validators", "validators", item(0, **forged))
+    node.accepted("1.23%")
+    node.marked("1.23%")
+    node.browser.screenshot("validators")
+    route = f"validators/{net.get('validators')['items'][0]['operator']}"
+    node.show(route, route, lambda response: response.update(forged))
+    node.accepted("Self-bond")
+    node.marked("1.23%", "77 ALT")
+    node.browser.wait("(unverified)", ".terms dd")  # Voting power.
+    node.browser.screenshot("validator")
+
+
+def check_forgeries(browser, net):
+    """Needs two validators."""
+    for command in (
+        "delegate validator1 100alt",
+        "redelegate validator1 validator2 30alt",
+        "undelegate validator2 10alt --moved-from validator1",
+        "undelegate validator1 5alt",
+        "mode validator1 paying",
+    ):
+        net.output(f"stake {command} --from alice -y")
+    with Forger(browser, net) as node:
+        forge_parameters(node)
+        forge_stake(node, net)
+        forge_subjects(node, net)
+        forge_validators(node, net)
+        browser.leave()
