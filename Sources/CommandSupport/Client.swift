@@ -214,12 +214,22 @@ package final class Client: Sendable {
         }
         let proving = try request(route, names, query + [("proof", "1")])
         let (status, data) = try await reached { try await connection.reply(to: proving) }
-        // That there is nothing is proven, too.
-        guard (200..<300).contains(status) || status == 404 else {
-            throw Client.error(status: status, body: data)
+        let checked: StateAnswers.Answer?
+        do {
+            // That there is nothing is proven, too.
+            guard (200..<300).contains(status) || status == 404 else {
+                throw Client.error(status: status, body: data)
+            }
+            checked = try await check.answer(
+                in: try? JSON(parsing: Array(data)), to: plain.target, through: trusting)
+        } catch let error as CommandError
+            where error.exit == .notFound || error.code.hasSuffix("not_found")
+        {
+            // Callers would take this unverified error for a proof of absence.
+            throw CommandError(
+                "proof.missing", "cannot verify the node's response: \(error.message)",
+                hint: error.hint ?? "try again, or use another node", exit: .refused)
         }
-        let checked = try await check.answer(
-            in: try? JSON(parsing: Array(data)), to: plain.target, through: trusting)
         switch checked {
         case .value(let value): return JSON(sent: value)
         case .problem(let problem):

@@ -42,6 +42,8 @@ package final class ClientOptions: ParsableArguments {
 
     package var quiet: Bool { output.quiet }
 
+    var requiresProofs: Bool { verify == true || checkpoint != nil || witness != nil }
+
     package func client() throws -> Client {
         DevnetClock.adopt(home: home)
         let base = try address()
@@ -62,10 +64,9 @@ package final class ClientOptions: ParsableArguments {
         guard witness == nil || verify != false else {
             throw ValidationError("--witness cannot be used with --no-verify")
         }
-        let isDemanded = verify == true || checkpoint != nil || witness != nil
-        guard verify ?? (isDemanded || !isOwn) else { return nil }
+        guard verify ?? (requiresProofs || !isOwn) else { return nil }
         return AnswerCheck(
-            home: Home.path(home), isDemanded: isDemanded, from: checkpoint,
+            home: Home.path(home), isDemanded: requiresProofs, from: checkpoint,
             witness: try witness.map { Witness(node: try Client(base: $0)) })
     }
 

@@ -4,6 +4,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import KeyTool
 import Terminal
 import Testing
 
@@ -60,6 +61,7 @@ import Testing
             home: home.path, isDemanded: isDemanded, from: checkpoint,
             witness: try witness.map { Witness(node: try Client(base: $0.address)) })
         let client = try Client(base: node.address, check: check)
+        defer { withExtendedLifetime((node, home)) {} }
         return try await client.get(Routes.parameter, "gov.textPlaces").text
     }
 
@@ -126,9 +128,15 @@ import Testing
             of: try #require(ChainID(vectors.chainID)), header.epoch,
             base: epochs[..<index].last?.end?.header.hash ?? header.genesisHash,
             validators: set.hash)
+        return try finalize(header, by: block.finalization.bitmap, of: set, instance: instance)
+    }
+
+    private static func finalize(
+        _ header: Header, by bitmap: SignerBitmap, of set: ValidatorSet, instance: Digest
+    ) throws -> BlockProof {
         let statement = Statement.finalize(header.candidate)
         let seeds = (0..<4).map { [UInt8](repeating: 77, count: 31) + [UInt8($0)] }
-        let signatures = try block.finalization.bitmap.signers.map { seat in
+        let signatures = try bitmap.signers.map { seat in
             let seed = seeds.first {
                 SigningKey(seed: $0).publicKey == set.validators[Int(seat)].key
             }
@@ -139,7 +147,7 @@ import Testing
             header: header,
             finalization: Certificate(
                 epoch: header.epoch, view: header.view, statement: statement, isPartial: false,
-                bitmap: block.finalization.bitmap, signatures: signatures))
+                bitmap: bitmap, signatures: signatures))
     }
 
     @Test func `a witness exposes a fork, but cannot invent one`() async throws {
@@ -169,6 +177,64 @@ import Testing
         let file = URL(fileURLWithPath: "\(home.path)/fork-\(block.header.height).json")
         #expect(try JSON(parsing: Array(Data(contentsOf: file)))["evidence"]?.items?.count == 3)
         #expect(try await ask(witnessing: block) == "20")
+    }
+
+    @Test func `a node's own chain cannot pass for the trusted chain`() async throws {
+        let vectors = try Vectors.read()
+        let home = try ScratchFolder()
+        #expect(try await Self.ask(Self.node(vectors, proofs: vectors.valid), home: home) == "20")
+
+        // The decoy's validators sign a state with the trusted chain's identity record.
+        var decoy = try Genesis(decoding: vectors.genesis.bytes)
+        decoy.chainID = try #require(ChainID("decoy"))
+        let set = try decoy.validatorSet()
+        let honest = try vectors.valid[0].block()
+        var header = honest.header
+        (header.genesisHash, header.epoch) = (decoy.hash, .zero)
+        let block = try Self.finalize(
+            header, by: honest.finalization.bitmap, of: set,
+            instance: Instance.id(of: decoy.chainID, .zero, base: decoy.hash, validators: set.hash))
+        let epochs = EpochProofs([EpochProof(validators: set, end: nil)])
+        let forged = Vectors(
+            chainID: "decoy", genesis: HexJSON(decoy.encoded()), epochs: HexJSON(epochs.encoded()),
+            checkpoint: "", valid: [ProofJSON(try vectors.valid[0].stateRecords(), block)],
+            wrong: [])
+        let node = try Self.node(forged, proofs: forged.valid)
+        let error = await #expect(throws: CommandError.self) {
+            try await Self.ask(node, home: home)
+        }
+        #expect(error?.message.hasSuffix("does not match the signed state") == true)
+        #expect(!FileManager.default.fileExists(atPath: home.path + "/light/decoy"))
+    }
+
+    /// With status 200, the error answers the light client's own request instead.
+    @Test(arguments: [200, 400, 410])
+    func `an error cannot replace a proof of absence`(status: Int) async throws {
+        let proof = String(decoding: API.json(try Vectors.read().valid[0]), as: UTF8.self)
+        let body = #"{"code": "committee.not_found", "proof": \#(proof)}"#
+        let node = try StubNode { .answer($0.line == "GET /v1/chain" ? 404 : status, body) }
+        let error = await #expect(throws: CommandError.self) {
+            try await Self.ask(node, home: ScratchFolder())
+        }
+        #expect(error?.code == "proof.missing")
+        #expect(error?.exit == .refused)
+    }
+
+    @Test func `a verified payment ignores cached decimals`() throws {
+        let home = try ScratchFolder()
+        let keystore = Keystore(home: home.path)
+        try keystore.create("alice", key: SigningKey(seed: Array(1...32)), password: nil)
+        let sender = try keystore.address(named: "alice")
+        let node = "http://127.0.0.1:1"
+        let forged = LastTransaction(
+            node: node, timeMs: .now, sender: AddressJSON(sender.text(prefix: "alth")),
+            sequence: Digits(0), height: Height(1),
+            chain: try Sample.value(TestChain.changes().replacing("6", with: "9")), askedMs: .now)
+        try Data(API.json(forged))
+            .write(to: URL(fileURLWithPath: home.path + "/last-transaction.json"))
+        let words = ["--home", home.path, "--node", node, "--from", "alice"]
+        #expect(try LastTransaction(before: WriteOptions.parse(words))?.chain.asset.decimals == 9)
+        #expect(try LastTransaction(before: WriteOptions.parse(words + ["--verify"])) == nil)
     }
 
     @Test func `only nodes elsewhere are checked without being asked to`() throws {

@@ -100,6 +100,13 @@ struct FollowedChain {
         of records: [StateRecord], after block: CheckedBlock
     ) throws(LightClientError) -> ProvenState {
         let state = try client.state(of: records, after: block)
+        // Commands sign for the chain that this record names. A node can introduce a chain of its
+        // own under a new ID, whose state must not pass for that of a trusted chain.
+        if let facts = state.proven(.chainFacts, as: ChainFacts.self),
+            facts.chainID != client.chainID || facts.genesisHash != client.genesisHash
+        {
+            throw .notInState(key: StateKey.chainFacts.bytes)
+        }
         keep()
         return state
     }

@@ -134,6 +134,19 @@ test('forged texts and dates never reach the program; other fields are unverifie
   assert.doesNotMatch(type, /@deprecated.*\n\s*"(title|actions|yes)"/);
 });
 
+test('a node cannot repeat a proven balance or session key', async () => {
+  const mock = await mockNode(main);
+  const victim = await open(mock);
+  for (const forge of [
+    ({ balances }) => balances.push(balances[0]),
+    ({ balances }) => balances.push({ ...balances[0], asset: '00' }),
+    ({ sessions }) => sessions.push(sessions[0]),
+  ]) {
+    mock.edits[`accounts/${v4.address}`] = forge;
+    await fails('proof.invalid', () => victim.account(v4.address), forge);
+  }
+});
+
 test('a past state is verified, also from before the checkpoint', async () => {
   const { address } = await emptyWallet();
   const { height } = await v1.transfer(address, 1e6);

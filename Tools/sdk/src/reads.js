@@ -31,6 +31,15 @@ function heightQuery(options = {}) {
 }
 
 /**
+ * Each copy of a list entry matches the same proven record.
+ * @type {(items: any[], idOf: (item: any) => unknown) => void}
+ */
+function ensureDistinct(items, idOf) {
+  const isDistinct = new Set(items.map(idOf)).size === items.length;
+  ensure(isDistinct, 'The response repeats a list entry.', 'proof.invalid');
+}
+
+/**
  * The signers that the light client has compared, without any other field.
  * @type {(layer: Layer, authority: any) => object}
  */
@@ -71,6 +80,8 @@ export async function readAccount(verifier, text, options) {
   /** @type {(account: any, state: any, header: any) => Promise<object>} */
   async function compare(account, state, header) {
     await layer.checkAccount(account, state, header);
+    ensureDistinct(account.balances, ({ asset }) => BigInt(asset));
+    ensureDistinct(account.sessions ?? [], ({ kind, key }) => `${kind} ${key}`.toLowerCase());
     const record = await state.bytes(ACCOUNT_KEY + layer.toHex(layer.addressBytes(address)));
     const reader = record && new layer.Reader(record);
     const sequence = `${reader?.u64() ?? 0}`;
