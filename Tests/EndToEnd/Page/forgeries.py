@@ -1,6 +1,7 @@
 """A value that a node alters beside a valid proof is caught, ignored or marked as unverified."""
 
 import json
+import threading
 
 from harness.expect import equal, wait_for
 from proxy import Proxy
@@ -101,6 +102,25 @@ def forge_validators(node, net):
     node.browser.screenshot("validator")
 
 
+def stall_verification(node):
+    """A browser's first check needs an epoch proof, which the node withholds."""
+    browser, released = node.browser, threading.Event()
+
+    def change(path, body):
+        if path.startswith("/v1/epochs/"):
+            released.wait(120)
+        return body
+
+    node.change = change
+    browser.open(f"{node.address}/#/parameters")
+    browser.wait("250 milliseconds", ".verifying")
+    browser.wait("not verified yet", "footer")
+    browser.screenshot("verifying")
+    released.set()
+    node.accepted("250 milliseconds")
+    equal(browser.run("return document.querySelectorAll('.verifying').length"), 0)
+
+
 def check_forgeries(browser, net):
     """Needs two validators."""
     for command in (
@@ -112,6 +132,7 @@ def check_forgeries(browser, net):
     ):
         net.output(f"stake {command} --from alice -y")
     with Forger(browser, net) as node:
+        stall_verification(node)
         forge_parameters(node)
         forge_stake(node, net)
         forge_subjects(node, net)

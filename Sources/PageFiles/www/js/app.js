@@ -229,7 +229,8 @@ function showFrame() {
   if (status) {
     draw(places.pulse, html`<span class="${isOld || status.standstill ? 'dot off'
       : 'dot'}"></span><span>Block ${status.height}</span>`);
-    draw(places.foot, paragraphs([seal(), places.main.querySelector('.declared')
+    draw(places.foot, paragraphs([seal(), places.main.querySelector('.verifying')
+      && 'Underlined values are not verified yet.', places.main.querySelector('.declared')
       && 'Names in quotation marks are self-declared. Check the address.',
     html`Connected only to ${location.host}.
       Chain ${bdi(status.chainID)}, version ${status.version}.

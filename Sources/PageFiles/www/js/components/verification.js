@@ -2,7 +2,7 @@
 
 import { hasCrypto } from '../client/bytes.js';
 import { hasPart } from '../client/governance.js';
-import { found, isProven, isVerified, known, lie } from '../client/light/seal.js';
+import { found, isProven, known, lie, verdictOf } from '../client/light/seal.js';
 import { html } from './dom.js';
 import { bold, caution, icon, note, paragraphs, small } from './parts.js';
 
@@ -11,7 +11,11 @@ import { bold, caution, icon, note, paragraphs, small } from './parts.js';
  * @param {unknown} number
  */
 export function sure(answer, number) {
-  if (isVerified(answer)) return number;
+  const verdict = verdictOf(answer);
+  if (verdict === 'passed') return number;
+  // A node can delay a check by withholding the epoch proofs that it needs.
+  if (verdict === 'pending')
+    return html`<span class="verifying" title="Not verified yet">${number}</span>`;
   found.hasMarks = true;
   return html`<span class="unsure" title="Unverified">${number}<span
     class="hear"> (unverified)</span></span>`;

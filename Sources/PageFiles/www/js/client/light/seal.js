@@ -23,7 +23,7 @@ export let lie = null;
  */
 export let found = {};
 let tell = () => {};
-/** Of answers and their items: `false` for what could not be checked, nothing for all others. */
+/** @type {WeakMap<object, 'pending' | 'passed' | 'failed'>} for responses and their items */
 const verdicts = new WeakMap();
 const completed = new WeakSet();
 
@@ -149,11 +149,12 @@ async function judge(answer, compare, page) {
     page.block = { height: header.height, ...signed };
     await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
     completed.add(answer);
+    mark(answer, 'passed');
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
       : 'The proof has an unsupported format.';
-    mark(answer, false);
+    mark(answer, 'failed');
   }
 }
 
@@ -169,7 +170,7 @@ const patience = 800;
 export async function proven(path, query, compare, { awaitsVerdict } = {}) {
   if (!hasCrypto) return get(path, query);
   const answer = await get(path, { ...query, proof: 1 });
-  mark(answer, true);
+  mark(answer, 'pending');
   let isLate = false;
   const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
   await (awaitsVerdict ? verdict : Promise.race([verdict, sleep(patience)]));
@@ -184,7 +185,7 @@ export const units = new Map();
 export function learnUnit(id) {
   found[id] ??= get(`assets/${id}`, { proof: 1 }).then(async (answer) => {
     if (hasCrypto) await judge(answer, asset, {});
-    if (!verdicts.has(answer)) units.set(answer.asset, answer);
+    if (!hasCrypto || isProven(answer)) units.set(answer.asset, answer);
     tell();
   }, () => {});
   return found[id];
@@ -212,10 +213,10 @@ export async function unitOf(id) {
 }
 
 /** @param {object | null} answer a response from `proven`, or one of its items */
-export const isVerified = (answer) => Boolean(verdicts.get(answer));
+export const verdictOf = (answer) => verdicts.get(answer);
 
 /**
- * Unlike `isVerified`, this is false while the check is still running.
+ * Whether a whole response has passed its check. This is false for the items of a list.
  * @param {object} answer
  */
 export const isProven = (answer) => completed.has(answer);
