@@ -369,6 +369,7 @@ const sentences = {
   undelegated: '{account} began unbonding {amount} from {validator}',
   unbondingCancelled: '{account} rebonded {amount} to {validator}',
   redelegated: '{account} redelegated {amount} from {from} to {to}',
+  stakeModeChanged: '{account} set the reward mode with {validator} to {mode}',
   rewardsClaimed: '{account} claimed {amount} of rewards from {validator}',
   unbonded: '{account} received {amount} of unbonded stake from {validator}',
   slashed: '{amount} of the stake with {validator} was slashed',
