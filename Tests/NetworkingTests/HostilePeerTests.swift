@@ -57,16 +57,17 @@ import Testing
                 return connections()[0].channel.eventLoop
             }
             try await eventually("no connection") { connections().isEmpty }
-            // On the node's only thread, the bytes and the reset arrive before its next read.
             let peer = try await ClientBootstrap(group: loop)
                 .connect(host: addresses[0].host, port: addresses[0].port).get()
             let port = try #require(peer.localAddress?.port)
             let socket = try #require(peer as? any SocketOptionProvider)
             try await socket.setSoLinger(linger(l_onoff: 1, l_linger: 0)).get()
             try await eventually("the peer's connection") { connections().count == 1 }
+            // Both ends share a thread, so the reset falls between a read and its handling.
+            let accepted = connections()[0].channel
             loop.execute {
-                peer.writeAndFlush(ByteBuffer(repeating: 1, count: 400), promise: nil)
                 peer.close(promise: nil)
+                accepted.pipeline.fireChannelRead(ByteBuffer(repeating: 1, count: 400))
             }
             let rejection = { node.lines.all.first { $0.contains("Rejected an inbound") } }
             try await eventually("the rejection") { rejection() != nil }
