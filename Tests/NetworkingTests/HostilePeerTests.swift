@@ -67,7 +67,8 @@ import Testing
             let accepted = connections()[0].channel
             loop.execute {
                 peer.close(promise: nil)
-                accepted.pipeline.fireChannelRead(ByteBuffer(repeating: 1, count: 400))
+                // A zero key is refused without a reply, which would fail first.
+                accepted.pipeline.fireChannelRead(ByteBuffer(repeating: 0, count: 400))
             }
             let rejection = { node.lines.all.first { $0.contains("Rejected an inbound") } }
             try await eventually("the rejection") { rejection() != nil }
