@@ -88,6 +88,32 @@ def forge_subjects(node, net):
     node.caught("“decimals” of the native asset")
 
 
+def forge_records(node, net):
+    net.output("token create gold 1000 --from alice -y")
+    first, second = (f"validators/{each['operator']}" for each in net.get("validators")["items"])
+    for route, other, text in (
+        (first, second, "the operator is"),
+        ("assets/0", "assets/1", "asset 0 has the number"),
+    ):
+        forged = net.get(f"{other}?proof=1")
+        node.show(route, route, lambda response, forged=forged: response.update(forged))
+        node.caught(text)
+
+    def relabel(response):
+        if "proof" not in response:
+            response["address"] = net.address("bob")
+
+    node.show("treasury", "treasury", relabel)
+    node.caught("the treasury has the address")
+
+
+def open_malformed_link(node, net):
+    """An honest node is not accused, which would disable signing."""
+    node.show(f"accounts/{net.address('alice')}%23")
+    node.browser.wait("The requested address is invalid", "footer")
+    equal(node.browser.text("#notice"), "")
+
+
 def forge_validators(node, net):
     forged = {"commission": 123, "selfBond": "77000000"}
     node.show("validators", "validators", item(0, **forged))
@@ -136,5 +162,7 @@ def check_forgeries(browser, net):
         forge_parameters(node)
         forge_stake(node, net)
         forge_subjects(node, net)
+        forge_records(node, net)
+        open_malformed_link(node, net)
         forge_validators(node, net)
         browser.leave()

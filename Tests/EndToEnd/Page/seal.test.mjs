@@ -57,7 +57,7 @@ async function until(isTrue) {
 test('a number that the validators have signed has no mark', { timeout: 60_000 }, async () => {
   await begin();
   const answer = await ask('right');
-  await until(() => seal.known);
+  await until(() => seal.isProven(answer));
   assert.equal(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
   assert.equal(seal.known.height, 11);
@@ -98,4 +98,13 @@ test('a token passes only with its number and its decimals', async () => {
   await assert.rejects(shown('gold-17', 2, false), Lie);
   await assert.rejects(shown('gold-17', 3, true), Lie);
   await assert.rejects(shown('gold-17', '2', true), Lie);
+});
+
+test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
+  const { provenStream } =
+    await import('../../../Sources/PageFiles/www/js/client/light/community.js');
+  node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
+  const stream = await provenStream(1);
+  await until(() => seal.verdictOf(stream) !== 'pending');
+  assert.equal(seal.found.reason, 'stream 1 has the number 2');
 });

@@ -27,7 +27,10 @@ export const view = ({ data }) => [
     link('token', 'Create a token')),
   table(columns, data.items), more('assets', data), terminal('asset list')];
 
-export const loadOne = ({ id }) => proven(`assets/${id}`, {}, check.asset);
+export const loadOne = ({ id }) => proven(`assets/${id}`, {}, (answer, state) => {
+  if (/^\d+$/.test(id)) check.same(`asset ${id} has the number`, answer.asset, BigInt(id));
+  return check.asset(answer, state);
+});
 
 export const viewOne = ({ data }) =>
   html`${heading(data.symbol.toUpperCase(), '', link('assets', 'All assets'))}

@@ -2,8 +2,8 @@
 
 import { rightsOf } from '../client/authority.js';
 import { openRun } from '../client/bulk/sender.js';
-import { checkStream } from '../client/light/community.js';
-import { proven, unitOf } from '../client/light/seal.js';
+import { provenStream } from '../client/light/community.js';
+import { unitOf } from '../client/light/seal.js';
 import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { me } from '../client/session.js';
@@ -25,11 +25,7 @@ export async function load({ query, data }) {
       sender: me.address,
       assets: [nativeAsset(), ...(await rightsOf(me.address)).balances],
     };
-  const { id, account, managed, asset } = await proven(
-    `streams/${Number(query.get('stream'))}`,
-    {},
-    checkStream,
-  );
+  const { id, account, managed, asset } = await provenStream(Number(query.get('stream')));
   if (!managed)
     throw pageProblem('not_managed', `Stream ${id} is not a budget.`, 'Check the link.');
   return {

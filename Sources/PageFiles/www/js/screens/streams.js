@@ -2,8 +2,8 @@
 
 import { capital } from '../client/format.js';
 import { labelOf, loadLabels } from '../client/labels.js';
-import { checkStream, provenList } from '../client/light/community.js';
-import { proven, unitOf } from '../client/light/seal.js';
+import { checkStream, provenList, provenStream } from '../client/light/community.js';
+import { unitOf } from '../client/light/seal.js';
 import { canActAs, learnValidators } from '../client/session.js';
 import { validatorsWithCapacity } from '../client/staking.js';
 import { milestonesOf, streamKind } from '../client/streams.js';
@@ -57,7 +57,7 @@ export async function loadOne({ id, data }) {
   await loadLabels([Number(id)]);
   const label = labelOf(Number(id));
   // The chain deletes a stream when it ends, but its label and statement remain.
-  const stream = await proven(`streams/${id}`, {}, checkStream).catch((problem) => {
+  const stream = await provenStream(id).catch((problem) => {
     if (problem.status !== 404 || !label) throw problem;
   });
   if (label && !stream) return { ended: label, payments: await loadPayments(label.address) };

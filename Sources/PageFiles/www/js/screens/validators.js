@@ -1,6 +1,7 @@
 // Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
 // it, what it did, and whether stake is safe there.
 
+import { addressBytes } from '../client/address.js';
 import { chainNow } from '../client/clock.js';
 import { duration, part, percent } from '../client/format.js';
 import { eligibleVotes, stakeVotes } from '../client/governance.js';
@@ -175,8 +176,10 @@ export function view(page) {
 }
 
 export async function loadOne({ id }) {
-  const validator = await proven(`validators/${id}`, {}, (answer, state) =>
-    check.validators({ items: [answer] }, state));
+  const validator = await proven(`validators/${id}`, {}, (answer, state) => {
+    if (addressBytes(id)) check.same('the operator is', answer.operator, id.toLowerCase());
+    return check.validators({ items: [answer] }, state);
+  });
   return Object.assign(validator, await pastOf(validator.operator));
 }
 

@@ -65,6 +65,8 @@ const partly = (read) => (reader) => {
  * @type {(address: string, compare: Function) => (answer: any, ...proof: any[]) => Promise<void>}
  */
 export const about = (address, compare) => (answer, ...proof) => {
+  // A request's URL drops trailing spaces, so a malformed link can get an honest response.
+  refuseUnless(addressBytes(address), 'The requested address is invalid.');
   same(`${short(address)} has the address`, answer.address, address.toLowerCase());
   return compare(answer, ...proof);
 };
@@ -78,7 +80,7 @@ async function unit({ asset, symbol, decimals }, state) {
   const isToken = asset && await state.bytes(`060005${key(asset)}`);
   same(`asset ${asset} is`, symbol, isToken ? `${name}-${asset}` : name);
   same(`the decimals of ${symbol} are`, JSON.stringify(decimals), places);
-  // Screens format native amounts with the unit from `/v1/chain`, which has no proof.
+  // Screens format native amounts with the unit from `/v1/chain`, which the app does not prove.
   if (!asset) sameFields('the native asset', chain.asset, { symbol, decimals });
 }
 
@@ -103,6 +105,9 @@ const TREASURY_MODULE = 1;
 export async function daoTreasury(answer, state) {
   const address = await digest('alt.module.v1', integer(TREASURY_MODULE, 2));
   same('the treasury has the address', answer.address, addressText(address, chain.prefix));
+  // Screens label accounts from an earlier response, which had no proof.
+  same('the treasury has the address', chain.treasury, answer.address);
+  await unit({ ...chain.asset, asset: 0 }, state);
   await treasury(answer, state);
 }
 

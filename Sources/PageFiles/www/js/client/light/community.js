@@ -101,6 +101,16 @@ export const checkProfile = (owner) => async (profile, state) => {
  */
 export const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
 
+/** @param {string | number} id */
+export function provenStream(id) {
+  /** @type {typeof checkStream} */
+  const compare = (stream, ...proof) => {
+    same(`stream ${id} has the number`, stream.id, BigInt(id));
+    return checkStream(stream, ...proof);
+  };
+  return proven(`streams/${id}`, {}, compare);
+}
+
 /** @type {(path: string, query: object, limit: number, checkItem: Function) => Promise<any[]>} */
 export function provenList(path, query, limit, checkItem) {
   /** @type {(page: {items: object[]}, state: ProvenState, header: object) => Promise<void>} */
