@@ -66,8 +66,7 @@ struct RandomHistory {
     mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
         let seat = UInt16(dice.below(chain.instance.validators.count))
         switch step {
-        case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
-            try overspendAndRetry(dice)
+        case .act(.executeProposal) where dice.oneIn(8): try overspendAndRetry(dice)
         case .act(let kind) where kind.needsMotion && !dice.oneIn(4): try passMotion(kind, dice)
         case .passMotion: try passMotion(dice.pick(ActionKind.allCases), dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
@@ -92,7 +91,9 @@ struct RandomHistory {
         try append([chain.signed(chain.transaction([.token(create)], from: member))])
         let asset: AssetID = State(over: chain.state).read(.assets(.lastAsset)) ?? .native
         let gift = Action.transfer(to: treasury, asset: asset, amount: Amount(300))
-        let payment = TreasuryPayment(recipient: member, asset: asset, amount: Amount(100))
+        // Before version 3, tokens have no such limit, so the balance must run out.
+        let amount = Amount(chain.parameters.revision.limitsEveryAsset ? 100 : 200)
+        let payment = TreasuryPayment(recipient: member, asset: asset, amount: amount)
         let spend = [Decision.spend(TreasurySpend(payments: [payment]))]
         let deposit = try? GovernanceQueries.classify(spend, over: chain.state).requiredDeposit
         let submit = Action.submitProposal(
