@@ -66,7 +66,8 @@ struct RandomHistory {
     mutating func perform(_ step: Step, _ dice: Dice) throws(AuditFailure) {
         let seat = UInt16(dice.below(chain.instance.validators.count))
         switch step {
-        case .act(.executeProposal) where dice.oneIn(8): try overspendAndRetry(dice)
+        case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
+            try overspendAndRetry(dice)
         case .act(let kind) where kind.needsMotion && !dice.oneIn(4): try passMotion(kind, dice)
         case .passMotion: try passMotion(dice.pick(ActionKind.allCases), dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
@@ -84,7 +85,7 @@ struct RandomHistory {
 
     /// Random steps almost never cure a failed execution. Here the outflow limit of a new token
     /// admits only one of two spends, until the treasury receives more of it.
-    private mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
+    mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
         let (member, treasury) = (dice.pick(Community.members), ModuleAccounts.treasury)
         let create = TokenAction.create(
             name: "Chips", Asset(symbol: "chip", decimals: 0), minter: nil, supply: Amount(900))

@@ -44,6 +44,8 @@ import Testing
             var history = RandomHistory(revision, kind: seed % 4 == 0 ? .main : .development)
             #expect(throws: Never.self, "seed \(seed)") {
                 try history.run(RandomHistory.program(seed: seed, steps: 800))
+                // Newer versions draw this as a step.
+                if !revision.limitsEveryAsset { try history.overspendAndRetry(Dice(seed: seed)) }
             }
             unsuccessful.subtract(history.succeededActions)
             neverFailed.subtract(history.failedActions)
