@@ -107,13 +107,6 @@ def forge_records(node, net):
     node.caught("the treasury has the address")
 
 
-def open_malformed_link(node, net):
-    """An honest node is not accused, which would disable signing."""
-    node.show(f"accounts/{net.address('alice')}%23")
-    node.browser.wait("The requested address is invalid", "footer")
-    equal(node.browser.text("#notice"), "")
-
-
 def forge_validators(node, net):
     forged = {"commission": 123, "selfBond": "77000000"}
     node.show("validators", "validators", item(0, **forged))
@@ -163,6 +156,5 @@ def check_forgeries(browser, net):
         forge_stake(node, net)
         forge_subjects(node, net)
         forge_records(node, net)
-        open_malformed_link(node, net)
         forge_validators(node, net)
         browser.leave()

@@ -44,7 +44,7 @@ const { addressNamed, begin, representativeNamed } =
 const seal = await import('../../../Sources/PageFiles/www/js/client/light/seal.js');
 const { seal: footer, sure } =
   await import('../../../Sources/PageFiles/www/js/components/verification.js');
-const { Lie, account, treasury } =
+const { Lie, about, account, treasury } =
   await import('../../../Sources/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
@@ -107,4 +107,11 @@ test('another stream cannot pass for the requested one', { timeout: 60_000 }, as
   const stream = await provenStream(1);
   await until(() => seal.verdictOf(stream) !== 'pending');
   assert.equal(seal.found.reason, 'stream 1 has the number 2');
+});
+
+test('a malformed link does not accuse an honest node', () => {
+  for (const suffix of [' ', '\n', '#']) {
+    assert.throws(() => about(alice + suffix, account)({ address: alice }),
+      (error) => !(error instanceof Lie) && error.message === 'The requested address is invalid.');
+  }
 });
