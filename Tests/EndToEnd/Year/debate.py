@@ -1,5 +1,7 @@
 """A draft's comments and revisions, and what each kind of node serves of them."""
 
+import re
+
 import web
 from community import Community, Member
 from elections import BIDS, bids_proposal
@@ -27,9 +29,11 @@ def verified_on(net: Community, node: int) -> str:
 
 
 def check_the_diff(removed: str, added: str) -> None:
+    # Compare whole words, because a random address can contain an amount's digits.
+    before, after = (re.findall(r"\w+", text) for text in (removed, added))
     for old, new in (("June", "May"), ("950", str(BIDS["pine"]))):
-        assert old in removed and new not in removed, removed
-        assert new in added and old not in added, added
+        assert old in before and new not in before, removed
+        assert new in after and old not in after, added
 
 
 def check_the_archive(net: Community, node: int) -> None:
