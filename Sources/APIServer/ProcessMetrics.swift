@@ -10,9 +10,9 @@ struct ProcessMetrics: Sendable {
     var families: [MetricFamily] {
         var usage = rusage()
         getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage)
-        let microseconds = [usage.ru_utime, usage.ru_stime].reduce(Int64(0)) {
-            $0 + Int64($1.tv_sec) * 1_000_000 + Int64($1.tv_usec)
-        }
+        let seconds = Int64(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec)
+        let fraction = Int64(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec)
+        let microseconds: Int64 = seconds * 1_000_000 + fraction
         var files = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &files)
         return [

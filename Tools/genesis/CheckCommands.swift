@@ -115,7 +115,9 @@ extension GenesisCommand {
                 ])
             }
             let committees = genesis.committeeSummaries.map(\.json)
-            let supply = old == nil ? genesis.supply : nil
+            let supply: JSON? = old == nil ? genesis.supply.map { .string("\($0.value)") } : nil
+            let tolerated: JSON? = advice.map { .number($0.toleratedFailures) }
+            let warnings: [JSON] = (advice?.warnings ?? []).map(JSON.string)
             return .object([
                 .init("chainID", .string(genesis.chainID.text)),
                 .init("kind", .string(genesis.kind.name)),
@@ -123,13 +125,13 @@ extension GenesisCommand {
                 .init("time", .string(TimeText.print(genesis.time))),
                 .init("continues", continues ?? .null),
                 .init("accounts", old == nil ? .number(genesis.accounts.count) : .null),
-                .init("validators", .array(monikers.map { .string($0) })),
-                .init("toleratedFailures", advice.map { .number($0.toleratedFailures) } ?? .null),
-                .init("supply", supply.map { .string("\($0.value)") } ?? .null),
+                .init("validators", .array(monikers.map(JSON.string))),
+                .init("toleratedFailures", tolerated ?? .null),
+                .init("supply", supply ?? .null),
                 .init("electorate", old == nil ? Electorate(genesis).json : .null),
                 .init("committees", old == nil ? .array(committees) : .null),
                 .init("hash", .string(genesis.hash.hex)),
-                .init("warnings", .array((advice?.warnings ?? []).map { .string($0) })),
+                .init("warnings", .array(warnings)),
             ])
         }
     }

@@ -23,9 +23,10 @@ struct ChainNotice: Encodable {
     /// A zero-width space breaks `@everyone` and URLs, also on servers that only imitate Slack.
     static func defused(_ text: String) -> String {
         let scalars = Array(text.unicodeScalars.prefix(textScalarsMax))
-        return zip(scalars, scalars.dropFirst() + [" "]).map { scalar, next in
-            String(scalar)
-                + ("@/.".unicodeScalars.contains(scalar) && next != " " ? "\u{200B}" : "")
+        let following: [Unicode.Scalar] = Array(scalars.dropFirst()) + [" "]
+        return zip(scalars, following).map { scalar, next -> String in
+            let needsBreak: Bool = "@/.".unicodeScalars.contains(scalar) && next != " "
+            return needsBreak ? "\(scalar)\u{200B}" : String(scalar)
         }.joined()
     }
 }

@@ -67,8 +67,9 @@ struct Scalar {
         for group in 0..<Comb.rowCount / 4 {
             let signs = bits(from: 4 * Comb.columnCount * group + 1)
             for column in columns.indices {
+                let spread: UInt64 = signs &>> column & 0x2_0040_0801
                 // The product brings bits 0, 11, 22 and 33 to the places 33 to 36.
-                let four = ((signs &>> column & 0x2_0040_0801) &* 0x2_0080_2008) >> 33 & 15
+                let four: UInt64 = (spread &* 0x2_0080_2008) >> 33 & 15
                 columns[column] |= UInt32(truncatingIfNeeded: four) &<< (4 * group)
             }
         }

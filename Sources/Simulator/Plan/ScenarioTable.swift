@@ -5,11 +5,10 @@ public enum ScenarioTable {
         + WithholdingScenarios.all
 
     /// Those of <doc:Scenarios>, in order.
-    public static let scenarios: [Scenario] =
-        (LivenessScenarios.all + PartitionScenarios.all + CrashScenarios.all
-        + EpochScenarios.all + LoadScenarios.all + ByzantineScenarios.all
-        + OutlierScenarios.all + IdlerScenarios.all)
-        .sorted { $0.name < $1.name }
+    public static let scenarios: [Scenario] = [
+        LivenessScenarios.all, PartitionScenarios.all, CrashScenarios.all, EpochScenarios.all,
+        LoadScenarios.all, ByzantineScenarios.all, OutlierScenarios.all, IdlerScenarios.all,
+    ].joined().sorted { $0.name < $1.name }
 
     public static func named(_ name: String) -> Scenario? {
         all.first { $0.name.lowercased() == name.lowercased() }
