@@ -5,7 +5,7 @@ import Testing
 @testable import ContractKit
 
 @Suite(.serialized) struct StandardImageTests {
-    private static let isSameToolchain =
+    static let isSameToolchain =
         (try? Array("\(Toolchain().version)\n".utf8)) == EmbeddedFiles.inFolder("SDK")["TOOLCHAIN"]
 
     @Test(

@@ -31,7 +31,11 @@ import Testing
         }
     }
 
-    @Test func `the pool of release 0_2 is still reproducible`() throws {
+    @Test(
+        .enabled(
+            if: StandardImageTests.isSameToolchain,
+            "needs the Swift version in ContractKit/SDK/TOOLCHAIN"))
+    func `the pool of release 0_2 is still reproducible`() throws {
         let image = try #require(Folders.of(.pool).imageWithEarlierSDK(anyToolchain: false))
         #expect(StandardContract.pool.earlierCodes == [Digest(.code, image.bytes).hex])
     }

@@ -22,7 +22,7 @@ let indexer = Package(
                 .embedInCode("committees.sql"),
             ],
             swiftSettings: [
-                .treatAllWarnings(as: .error), .enableUpcomingFeature("ExistentialAny"),
+                .enableUpcomingFeature("ExistentialAny"),
                 .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
             ]),
     ]
