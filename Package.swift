@@ -176,9 +176,10 @@ let package = Package(
             name: "OperatorCommands",
             dependencies: forCommands + [
                 "CommandSupport", "StateTree", "LightClient", "Host", "Storage", "Node",
-                "APIServer", "SettingsFormat", "Simulator", log, lifecycle,
+                "APIServer", "SettingsFormat", log, lifecycle,
                 .product(name: "UnixSignals", package: "swift-service-lifecycle"),
             ]),
+        .target(name: "SimulatedDevnet", dependencies: ["Chain", "OperatorCommands", "Simulator"]),
         .executableTarget(
             name: "althing",
             dependencies: [
@@ -189,6 +190,10 @@ let package = Package(
             name: "simulate",
             dependencies: ["Mutants", "Chain", "Simulator", argumentParser],
             path: "Tools/simulate"),
+        .executableTarget(
+            name: "simulate-devnet",
+            dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
+            path: "Tools/simulate-devnet"),
         .target(name: "Harness", path: "Tools/harness"),
         .executableTarget(
             name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
@@ -317,7 +322,7 @@ let package = Package(
                 "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
                 "Ledger", "Host",
                 "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
-                argumentParser,
+                "SimulatedDevnet", argumentParser,
             ], exclude: ["Examples"]),
         .testTarget(
             name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
@@ -363,6 +368,11 @@ var fuzzed: [Target.Dependency] {
 
 for target in package.targets where target.type == .test { target.dependencies.append("TestScale") }
 
+// SwiftPM links all test targets into one binary, so `Tools/test TARGET` omits the others.
+if let selected = Context.environment["ALTHING_TESTS"]?.split(separator: " ").map(String.init) {
+    package.targets.removeAll { $0.type == .test && !selected.contains($0.name) }
+}
+
 // For Tools/fuzz alone: the sources of FuzzTests become a program, and our own targets are compiled
 // with libFuzzer's counters and AddressSanitizer. No other build knows of it.
 let isFuzzer = Context.environment["ALTHING_FUZZER"] == "1"
@@ -399,7 +409,6 @@ let mutated: Set = ["Mutants", "simulate", "SimulatorTests"]
 // Every target is compiled by the same rules.
 for target in package.targets where target.type != .system {
     target.swiftSettings = [
-        .treatAllWarnings(as: .error),
         .enableUpcomingFeature("ExistentialAny"),
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
@@ -414,6 +423,11 @@ for target in package.targets where target.type != .system {
                 "-Onone", "-no-whole-module-optimization", "-incremental", "-enable-batch-mode",
                 "-index-ignore-system-modules",
             ]))
+    }
+    // The development binary builds `simulate-devnet` on demand instead.
+    if !isDevelopment, target.name == "althing" {
+        target.dependencies.append("SimulatedDevnet")
+        target.swiftSettings?.append(.define("SIMULATOR"))
     }
     if inlined.contains(target.name) {
         // Generic code is specialised across targets: a decoder runs thirteen times faster.

@@ -8,6 +8,10 @@ import KeyTool
 import OperatorCommands
 import Terminal
 
+#if SIMULATOR
+    import SimulatedDevnet
+#endif
+
 /// The one program: a node, a client of nodes, and the tools of operators.
 @main struct Althing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -44,6 +48,12 @@ import Terminal
                 ]),
         ])
 
+    #if SIMULATOR
+        private static let simulator: ScenarioSimulator.Factory? = SimulatedStage.init
+    #else
+        private static let simulator: ScenarioSimulator.Factory? = nil
+    #endif
+
     /// Runs the command of the arguments; the exit code is its result
     /// (<doc:RunANetwork#Exit-codes>).
     static func main() async {
@@ -55,7 +65,7 @@ import Terminal
             var command = try parseAsRoot(arguments)
             try checkSignatures()
             if var command = command as? any AsyncParsableCommand {
-                try await command.run()
+                try await ScenarioSimulator.$linked.withValue(simulator) { try await command.run() }
             } else {
                 try command.run()
             }

@@ -71,11 +71,12 @@ enum Imports {
         "Sources/OperatorCommands": commands.union([
             "APIServer", "CommandSupport", "Host", "LightClient", "Logging", "Node",
             "ServiceLifecycle",
-            "SettingsFormat", "Simulator", "StateTree", "Storage", "UnixSignals",
+            "SettingsFormat", "StateTree", "Storage", "UnixSignals",
         ]),
+        "Sources/SimulatedDevnet": ["Chain", "OperatorCommands", "Simulator"],
         "Sources/althing": [
             "ArgumentParser", "ClientCommands", "CommandSupport", "Cryptography", "Foundation",
-            "GenesisTool", "KeyTool", "OperatorCommands", "Terminal",
+            "GenesisTool", "KeyTool", "OperatorCommands", "SimulatedDevnet", "Terminal",
         ],
         "Sources/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
         "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),
@@ -85,6 +86,9 @@ enum Imports {
         "Tools/simulate": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Simulator",
         ]),
+        "Tools/simulate-devnet": [
+            "ArgumentParser", "Foundation", "OperatorCommands", "SimulatedDevnet", "Terminal",
+        ],
         "Tools/harness": system,
         "Tools/faults": system.union(["ArgumentParser", "FoundationNetworking", "Harness"]),
         "Tools/benchmark": pure.union(system).union([

@@ -63,16 +63,14 @@ final class PastingShell {
         environment["PROGRAM"] = program.path
         environment["PORT"] = String(ports.first)
         environment["ALTHING_PASSWORD"] = "a password"
+        environment["ALTHING_SKIP_BUILD"] = "1"
         return environment
     }
 
     /// The program that was built with these tests: it lies beside their bundle.
     private static func program() throws -> URL {
         for argument in CommandLine.arguments {
-            var bundle = URL(fileURLWithPath: argument)
-            while bundle.pathComponents.count > 1, bundle.pathExtension != "xctest" {
-                bundle.deleteLastPathComponent()
-            }
+            let bundle = URL(fileURLWithPath: argument)
             let program = bundle.deletingLastPathComponent().appendingPathComponent("althing")
             if FileManager.default.isExecutableFile(atPath: program.path) { return program }
         }

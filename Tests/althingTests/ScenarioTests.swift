@@ -1,4 +1,5 @@
 import Chain
+import SimulatedDevnet
 import Simulator
 import Terminal
 import Testing

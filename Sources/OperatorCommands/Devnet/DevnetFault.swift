@@ -4,7 +4,7 @@ import Terminal
 import Texts
 
 /// What a person does to a devnet: one command of `althing devnet`, or one line of a scenario.
-enum DevnetFault: Equatable {
+package enum DevnetFault: Equatable, Sendable {
     /// Groups of validators that do not hear each other; who is named in none is in one more.
     case partition([[Int]])
     /// Everybody hears everybody at once again.

@@ -46,6 +46,7 @@ extension DevnetCommand {
         @OptionGroup var output: OutputOptions
 
         func run() async throws {
+            let simulator = simulated && !show ? try ScenarioSimulator.load() : nil
             let text = try text()
             guard !show else { return Console.write(text) }
             let steps: ScenarioText
@@ -57,9 +58,11 @@ extension DevnetCommand {
                     exit: .usage)
             }
             let milliseconds =
-                simulated
-                ? try await play(steps, SimulatedStage(validators: steps.validators, seed: seed))
-                : try await playWithProcesses(steps)
+                if let simulator {
+                    try await play(steps, simulator(steps.validators, seed))
+                } else {
+                    try await playWithProcesses(steps)
+                }
             let json = JSON.object([
                 "scenario": .string(scenario), "simulated": .bool(simulated),
                 "milliseconds": .number(milliseconds),

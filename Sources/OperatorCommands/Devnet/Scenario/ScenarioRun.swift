@@ -4,7 +4,7 @@ import Terminal
 import Texts
 
 /// Where a scenario takes place: processes with real clocks, or a simulation.
-protocol ScenarioStage {
+package protocol ScenarioStage {
     /// Milliseconds that have passed there.
     var time: UInt64 { get }
     func pass(milliseconds: UInt64) async throws

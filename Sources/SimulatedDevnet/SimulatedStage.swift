@@ -1,43 +1,13 @@
-import API
 import Chain
-import Foundation
+import OperatorCommands
 import Simulator
-import Terminal
-
-/// Processes of this machine.
-struct ProcessStage: ScenarioStage {
-    let devnet: Devnet
-    private let start = ContinuousClock.now
-
-    var time: UInt64 {
-        let passed = (ContinuousClock.now - start).components
-        return UInt64(passed.seconds) * 1_000 + UInt64(passed.attoseconds / 1_000_000_000_000_000)
-    }
-
-    func pass(milliseconds: UInt64) async throws {
-        try await Task.sleep(for: .milliseconds(milliseconds))
-    }
-
-    func perform(_ fault: DevnetFault) async throws { try await devnet.perform(fault) }
-
-    func heights() async -> [Int: Height] {
-        let processes = devnet.processes().filter { !$0.value.isPaused }
-        var heights: [Int: Height] = [:]
-        for node in devnet.nodes where processes[node.number] != nil {
-            heights[node.number] = await node.status()?.height
-        }
-        return heights
-    }
-
-    func violations() async throws -> [String] { try await DevnetWatch(devnet).violations }
-}
 
 /// A simulation of the same nodes, in which hours pass in seconds and a seed repeats everything.
-struct SimulatedStage: ScenarioStage {
+package struct SimulatedStage: ScenarioStage {
     private let world: World
     private let count: Int
 
-    init(validators count: Int, seed: UInt64) {
+    package init(validators count: Int, seed: UInt64) {
         var plan = WorldPlan(seed: seed, validators: count)
         plan.latency = 1
         plan.faults = [.jitter(2)]
@@ -53,14 +23,14 @@ struct SimulatedStage: ScenarioStage {
         world.pass(milliseconds: 1)
     }
 
-    var time: UInt64 { world.milliseconds }
+    package var time: UInt64 { world.milliseconds }
 
     /// All that has happened so far.
-    var trace: Trace { world.trace }
+    package var trace: Trace { world.trace }
 
-    func pass(milliseconds: UInt64) { world.pass(milliseconds: milliseconds) }
+    package func pass(milliseconds: UInt64) { world.pass(milliseconds: milliseconds) }
 
-    func perform(_ fault: DevnetFault) {
+    package func perform(_ fault: DevnetFault) {
         switch fault {
         case .partition(let groups):
             world.separate(
@@ -78,9 +48,9 @@ struct SimulatedStage: ScenarioStage {
         }
     }
 
-    func heights() -> [Int: Height] {
+    package func heights() -> [Int: Height] {
         (1...count).reduce(into: [:]) { $0[$1] = world.height(of: $1 - 1) }
     }
 
-    func violations() -> [String] { world.violations.map(\.description) }
+    package func violations() -> [String] { world.violations.map(\.description) }
 }

@@ -1,0 +1,50 @@
+import Foundation
+import Terminal
+
+/// Connects `devnet run --simulated` to the simulator, which the development binary omits because
+/// it is slow to compile.
+package enum ScenarioSimulator {
+    package typealias Factory = @Sendable (_ validators: Int, _ seed: UInt64) -> any ScenarioStage
+
+    /// Set by the entry point of each executable that includes the simulator.
+    @TaskLocal package static var linked: Factory?
+
+    /// Without a linked simulator, this replaces the process, so call it before reading any input.
+    static func load() throws -> Factory {
+        if let linked { return linked }
+        #if DEBUG
+            runSeparateExecutable()
+        #endif
+        throw CommandError(
+            "scenario.no_simulator",
+            "this development binary needs its source directory to build the simulator",
+            hint: BuildProfile.advice)
+    }
+
+    #if DEBUG
+        /// Builds `simulate-devnet` and passes the command to it. Returns only after a failure.
+        private static func runSeparateExecutable() {
+            guard let sources = #filePath.range(of: "/Sources/", options: .backwards) else {
+                return
+            }
+            let root = String(#filePath[..<sources.lowerBound])
+            guard FileManager.default.isExecutableFile(atPath: root + "/Tools/build") else {
+                return
+            }
+            // A shell keeps the build in this process group, so that Ctrl-C stops it.
+            let script = """
+                [ "$ALTHING_SKIP_BUILD" ] || {
+                    echo "Building the simulator, which the development binary omits."
+                    "$0/Tools/build" --product simulate-devnet </dev/null
+                } >&2 && exec "$0/.build/dev/release/simulate-devnet" "$@"
+                """
+            let words = ["sh", "-c", script, root] + CommandLine.arguments.dropFirst()
+            // The new program would inherit this worker thread's blocked signals.
+            var none = sigset_t()
+            sigemptyset(&none)
+            pthread_sigmask(SIG_SETMASK, &none, nil)
+            signal(SIGPIPE, SIG_DFL)
+            execv("/bin/sh", words.map { strdup($0) } + [nil])
+        }
+    #endif
+}
