@@ -1,13 +1,22 @@
 import Foundation
 
-/// Whether seeded tests use all their inputs, as `Tools/test --full` asks.
-public let isFullScale: Bool = ProcessInfo.processInfo.environment["ALTHING_FULL_SCALE"] != nil
+private let scale: String? = ProcessInfo.processInfo.environment["ALTHING_TEST_SCALE"]
 
-/// Chooses the size of a slow test: `quick` by default, and `full` for `Tools/test --full`.
+/// Whether seeded tests use all their inputs, as `Tools/test --full` asks.
+public let isFullScale: Bool = scale == "full"
+
+/// Chooses the size of a slow test: `quick` by default, `all` for `Tools/test all` and the gate,
+/// and `full` for `Tools/test --full`.
+public func scaled<Size>(_ quick: Size, all: Size, full: Size) -> Size {
+    isFullScale ? full : scale == "all" ? all : quick
+}
+
+public func scaled<Size>(_ quick: Size, all: Size) -> Size { scaled(quick, all: all, full: all) }
+
 public func scaled<Size>(_ quick: Size, full: Size) -> Size { isFullScale ? full : quick }
 
 /// A number of inputs that the environment variable can override.
-public func scaled(_ quick: UInt64, full: UInt64, variable: String) -> UInt64 {
+public func scaled(_ quick: UInt64, all: UInt64, full: UInt64, variable: String) -> UInt64 {
     ProcessInfo.processInfo.environment[variable].flatMap { UInt64($0) }
-        ?? scaled(quick, full: full)
+        ?? scaled(quick, all: all, full: full)
 }

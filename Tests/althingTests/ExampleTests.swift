@@ -1,4 +1,5 @@
 import Foundation
+import TestScale
 import Testing
 
 /// Every example of the documentation, and what the program prints to be pasted, runs with the real
@@ -10,7 +11,10 @@ import Testing
     /// seconds could end between two steps.
     private static let queues = [
         ["decisions.txt", "devnet.txt", "recovery.txt", "dao.txt", "committees.txt"],
-        ["stake.txt", "contracts.txt", "genesis.txt", "accounts.txt", "elections.txt"],
+        [
+            "readme.txt", "stake.txt", "contracts.txt", "genesis.txt", "accounts.txt",
+            "elections.txt",
+        ],
     ]
     private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.
@@ -45,7 +49,9 @@ import Testing
     /// It takes minutes, and a busy machine longer.
     private static let isAsked = ProcessInfo.processInfo.environment["ALTHING_EXAMPLES"] != nil
 
-    @Test(.enabled(if: isAsked, "run it with `Tools/test examples`"), arguments: queues)
+    @Test(
+        .enabled(if: isAsked, "run it with `Tools/test examples`"),
+        arguments: scaled([["readme.txt"]], all: queues))
     func `the examples work in this order`(_ queue: [String]) async throws {
         for file in queue { try await run(file) }
     }
@@ -60,9 +66,11 @@ import Testing
                 command, inBackground: step.isInBackground, seconds: Self.secondsMax)
             // What is waited for takes epochs, which are slow where a refusal is quick.
             let end = ContinuousClock.now.advanced(by: .seconds(2 * Self.secondsMax))
+            var delay: Duration = .milliseconds(50)
             while step.isRepeated, result.code != step.code, ContinuousClock.now < end {
                 guard result.code != nil else { break }
-                try await Task.sleep(for: .milliseconds(50))
+                try await Task.sleep(for: delay)
+                delay = min(delay * 2, .seconds(1))
                 result = try await shell.run(command, seconds: Self.secondsMax)
             }
             try #require(

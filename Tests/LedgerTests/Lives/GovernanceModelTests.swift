@@ -10,7 +10,7 @@ import Testing
 /// whole history and shares no code with it.
 @Suite struct GovernanceModelTests {
     static let livesPerPart = max(
-        1, scaled(100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
+        1, scaled(100, all: 100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
 
     @Test(arguments: Revision.allCases, 0..<10 as Range<UInt64>)
     func `random lives agree with the model`(revision: Revision, part: UInt64) {

@@ -248,7 +248,7 @@ import Testing
 
     private static let partCount: UInt64 = 8
 
-    private static let count = scaled(96, full: 200, variable: "ALTHING_STAKE_HISTORIES")
+    private static let count = scaled(96, all: 96, full: 200, variable: "ALTHING_STAKE_HISTORIES")
 
     /// Every fourth history is longer and has bonds that are large beside what an epoch pays, so
     /// that every epoch pays. The revisions take turns.
