@@ -5,7 +5,7 @@ from pathlib import Path
 
 from harness.binary import ALTHING
 from harness.sandbox import Sandbox
-from readiness import create_home, ready_node
+from Setup.readiness import create_home, ready_node
 
 with Sandbox("switching", packaged := Path(sys.argv[1])) as sandbox:
     create_home(sandbox)
