@@ -54,9 +54,13 @@ import Terminal
         private static let simulator: ScenarioSimulator.Factory? = nil
     #endif
 
+    static func main() async {
+        await ScenarioSimulator.$linked.withValue(simulator) { await runCommand() }
+    }
+
     /// Runs the command of the arguments; the exit code is its result
     /// (<doc:RunANetwork#Exit-codes>).
-    static func main() async {
+    @MainActor private static func runCommand() async {
         // A reader that goes away ends a pipe, not the program with a signal.
         signal(SIGPIPE, SIG_IGN)
         let arguments = Array(CommandLine.arguments.dropFirst())
@@ -65,7 +69,7 @@ import Terminal
             var command = try parseAsRoot(arguments)
             try checkSignatures()
             if var command = command as? any AsyncParsableCommand {
-                try await ScenarioSimulator.$linked.withValue(simulator) { try await command.run() }
+                try await command.run()
             } else {
                 try command.run()
             }

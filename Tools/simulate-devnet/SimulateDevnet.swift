@@ -10,13 +10,15 @@ import Terminal
         commandName: "althing", subcommands: [DevnetCommand.self])
 
     static func main() async {
+        await ScenarioSimulator.$linked.withValue(SimulatedStage.init) { await runCommand() }
+    }
+
+    private static func runCommand() async {
         do {
             guard var command = try parseAsRoot() as? any AsyncParsableCommand else {
                 throw CleanExit.helpRequest()
             }
-            try await ScenarioSimulator.$linked.withValue(SimulatedStage.init) {
-                try await command.run()
-            }
+            try await command.run()
         } catch let error as CommandError {
             Console.report(error)
             exit(withError: ExitCode(error.exit.rawValue))
