@@ -438,8 +438,8 @@ for target in package.targets where target.type != .system {
         target.swiftSettings?.append(.unsafeFlags(["-assert-config", "Debug"]))
     }
     // Without the optimiser the check of one key takes 20 ms, and tests make thousands of them.
-    // They also run contracts for millions of instructions.
-    if ["Cryptography", "Machine"].contains(target.name) {
+    // They also run contracts for millions of instructions, and encode and hash every block.
+    if ["Codec", "Cryptography", "Machine", "StateTree"].contains(target.name) {
         target.swiftSettings?.append(.unsafeFlags(["-O"], .when(configuration: .debug)))
     }
     if mutated.contains(target.name) {

@@ -1,12 +1,13 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct AccountRoutesTests {
     private static let keys: Set = [
         "address", "authority", "balances", "bonded", "exists", "lanes", "pendingSequence",

@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct BlockRoutesTests {
     private static let headKeys: Set = [
         "epoch", "gasUsed", "hash", "height", "proposer", "stateRoot", "time", "timeMs",

@@ -3,13 +3,14 @@ import Codec
 import Cryptography
 import Foundation
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// What a program can do that knows JSON, SHA-256 and Ed25519 alone.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct BuildRouteTests {
     private static let alice = FakeChain.alice.text
     private static let bob = FakeChain.bob.text

@@ -3,12 +3,13 @@ import Codec
 import Cryptography
 import Foundation
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct CommitteeRoutesTests {
     private let chain = FakeChain(kind: .main)
     private let alice = FakeChain.alice

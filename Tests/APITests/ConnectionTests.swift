@@ -2,6 +2,7 @@ import Chain
 import Codec
 import NIOCore
 import NIOPosix
+import TestScale
 import Testing
 
 @testable import API
@@ -59,7 +60,7 @@ struct ConnectionTableTests {
     }
 }
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ConnectionTests {
     /// Opens a connection, sends something, and reads nothing.
     private func connect(_ client: Client, sending text: String = "") async throws -> any Channel {

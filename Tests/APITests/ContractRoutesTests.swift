@@ -4,13 +4,14 @@ import ContractKit
 import Cryptography
 import Discovery
 import Metering
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// A chain with the token gold-1 and a pool that has a million of it and four million native units.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ContractRoutesTests {
     private let chain = FakeChain()
     private let code = Digest(.code, StandardContract.pool.image)

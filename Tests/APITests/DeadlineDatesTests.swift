@@ -3,13 +3,14 @@ import Cryptography
 import Foundation
 import Ledger
 import StateTree
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// Deadlines run on the chain's own clock, and people read them as dates.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct DeadlineDatesTests {
     private static let step = 2 * Int(Milliseconds.minute)
     private static let hour = Int(Milliseconds.hour)

@@ -1,11 +1,12 @@
 import Chain
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ElectionRoutesTests {
     private let chain = FakeChain()
     private let alice = FakeChain.alice

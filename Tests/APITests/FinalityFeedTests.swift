@@ -1,11 +1,12 @@
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct FinalityFeedTests {
     private func blocks(_ count: Int) -> [FinalizedBlock] {
         let chain = FakeChain()

@@ -1,8 +1,9 @@
+import TestScale
 import Testing
 
 @testable import APIServer
 
-@Suite struct ForeignOriginTests {
+@Suite(.live) struct ForeignOriginTests {
     /// Origin, Host, Sec-Fetch-Site, and whether the request reaches its route.
     private static let requests: [(String, String, String?, Bool)] = [
         ("http://localhost:7070", "localhost:7070", nil, true),

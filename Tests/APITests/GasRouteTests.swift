@@ -1,10 +1,11 @@
 import Chain
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct GasRouteTests {
     private static func price(_ value: Any?) -> [Int]? {
         (value as? [String: Int]).flatMap { fields in

@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct GovernanceRoutesTests {
     private static let proposalKeys: Set = [
         "actions", "conditions", "contentHash", "deposit", "depositUntil", "dryRun", "failure",

@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct HistoryRoutesTests {
     private static let alice = FakeChain.alice.text
     private static let bob = FakeChain.bob.text

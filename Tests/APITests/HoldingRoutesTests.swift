@@ -1,13 +1,14 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// Streams, assets and the protocol's version.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct HoldingRoutesTests {
     @Test func `the native asset is listed, and found by number and symbol`() async throws {
         try await withServer(FakeChain()) { client in

@@ -2,9 +2,10 @@ import API
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct KeyIndexTests {
     private let chain = FakeChain()
 

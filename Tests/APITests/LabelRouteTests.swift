@@ -1,10 +1,11 @@
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct LabelRouteTests {
     @Test func `unknown accounts are omitted, and bad lists are refused`() async throws {
         try await withServer(FakeChain()) { client throws in

@@ -3,11 +3,12 @@ import Codec
 import Cryptography
 import Foundation
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct OpeningDelayRouteTests {
     private static let path = "/v1/gov/opening-delay"
     private let chain = FakeChain(kind: .main)

@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// What may stand after the question mark, and how numbers are sent.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ParameterTests {
     @Test(arguments: [
         "status", "chain", "blocks", "blocks/1", "blocks/latest", "events", "txs/\(zero)",

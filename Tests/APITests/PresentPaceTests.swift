@@ -1,11 +1,12 @@
 import Chain
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// Dates of heights to come follow the blocks of now, whatever happened before them.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct PresentPaceTests {
     private static let day: UInt64 = 86_400
 

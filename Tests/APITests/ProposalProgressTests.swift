@@ -3,12 +3,13 @@ import Cryptography
 import Foundation
 import Ledger
 import NIOCore
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ProposalProgressTests {
     private let chain = FakeChain()
 
@@ -139,7 +140,7 @@ struct ProposalProgressTests {
     }
 }
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct KindRoutesTests {
     private static let to = FakeChain.alice.address
 

@@ -1,11 +1,12 @@
 import Chain
 import Codec
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ReplacementHintTests {
     @Test func `a replacement that offers too little is told how much gets in`() async throws {
         let chain = FakeChain()

@@ -1,13 +1,14 @@
 import Chain
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// Who votes with whose stake.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct RepresentationRoutesTests {
     private static let alice = FakeChain.alice
     private static let bob = FakeChain.bob

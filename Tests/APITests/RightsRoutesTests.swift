@@ -1,11 +1,12 @@
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import API
 
 /// Alice has guardians and a session key, and has planned to do without the guardians.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct RightsRoutesTests {
     private let chain = FakeChain()
     private let path = "/v1/accounts/\(FakeChain.alice.text)"

@@ -1,10 +1,11 @@
 import Foundation
+import TestScale
 import Testing
 
 @testable import API
 
 /// Router, description and manual come from one table.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct RouteTests {
     private typealias Object = [String: Any]
 

@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct SearchRouteTests {
     private static let titles = ["Raise the quorum", "Pay for a garden", "The garden's gate"]
 

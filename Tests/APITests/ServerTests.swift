@@ -2,12 +2,13 @@ import Chain
 import Codec
 import NIOCore
 import NIOPosix
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct ServerTests {
     @Test(arguments: ["/nothing", "/v1", "/v1/nothing", "/v1/blocks/1/2", "/v1/../etc/passwd"])
     func `an unknown path is a problem with a code`(path: String) async throws {

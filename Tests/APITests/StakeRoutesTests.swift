@@ -1,13 +1,14 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
 /// Validators, stake, and what an account has of it.
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct StakeRoutesTests {
     private static let validatorKeys: Set = [
         "bonded", "commission", "contact", "downtimes", "endpoint", "forecastSeat", "jail",

@@ -2,11 +2,12 @@ import API
 import Cryptography
 import Metering
 import StateTree
+import TestScale
 import Testing
 
 @testable import APIServer
 
-@Suite struct StateRecorderTests {
+@Suite(.live) struct StateRecorderTests {
     /// An empty state whose proofs are each charged a second.
     private struct SlowState: StateReader {
         let root = Digest.zero

@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct StatusRoutesTests {
     @Test func `a proof has the version history that an older CLI reads`() async throws {
         let chain = FakeChain()

@@ -1,11 +1,12 @@
 import Discovery
 import Metering
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite struct ThrottleTests {
+@Suite(.live) struct ThrottleTests {
     private let client = ip("192.0.2.1")
 
     @Test func `parallel requests cannot spend the same allowance`() async {

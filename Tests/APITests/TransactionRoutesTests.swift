@@ -2,12 +2,13 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct TransactionRoutesTests {
     private func batch(_ transactions: [SignedTransaction]) -> [UInt8] {
         var writer = ByteWriter()

@@ -1,9 +1,10 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct TransactionStatusTests {
     private let chain = FakeChain()
 

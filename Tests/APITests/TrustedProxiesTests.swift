@@ -1,10 +1,11 @@
 import Discovery
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct TrustedProxiesTests {
     private func client(
         _ proxies: [String], of remote: String, _ forwarded: String..., own: String = "192.0.2.1"

@@ -1,12 +1,13 @@
 import Chain
 import Cryptography
 import Ledger
+import TestScale
 import Testing
 
 @testable import API
 @testable import APIServer
 
-@Suite(.timeLimit(.minutes(10)))
+@Suite(.live, .timeLimit(.minutes(10)))
 struct UptimeRouteTests {
     @Test func `a validator's uptime is told by epoch`() async throws {
         let chain = FakeChain()

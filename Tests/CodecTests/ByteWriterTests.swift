@@ -35,6 +35,7 @@ import Testing
         copy.writeBytes([UInt8](repeating: 2, count: 300))
         writer.write(UInt8(3))
         #expect(writer.take() == [UInt8](repeating: 1, count: 300) + [3])
-        #expect(copy.bytes.suffix(301) == [1] + [UInt8](repeating: 2, count: 300))
+        let tail: [UInt8] = [1] + [UInt8](repeating: 2, count: 300)
+        #expect(copy.bytes.suffix(301) == tail[...])
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Machine
+import TestScale
 import Testing
 
 @testable import ContractKit
@@ -73,15 +74,17 @@ import Testing
         }
     }
 
-    @Test(arguments: [
-        ("last.value + 1", "lost", "Vault.swift:15:18: error"),
-        ("last.value + 1", "UInt64(Double(until) * 1.5)", "does not link"),
-        ("last.value + 1", "UInt64(Set([until, 1]).count)", "does not link"),
-        (", until: u64", "", "lockOf has 56 bytes, but its declared type has 48"),
-        ("until: u64", "until: time", "a type is unknown"),
-        ("\"unlock\"", "\"lock\"", "`lock` is defined twice"),
-        ("m.add(\"unlock\"", "last.value = 1; m.add(\"unlock\"", "may only add methods"),
-    ])
+    @Test(
+        .slow,
+        arguments: [
+            ("last.value + 1", "lost", "Vault.swift:15:18: error"),
+            ("last.value + 1", "UInt64(Double(until) * 1.5)", "does not link"),
+            ("last.value + 1", "UInt64(Set([until, 1]).count)", "does not link"),
+            (", until: u64", "", "lockOf has 56 bytes, but its declared type has 48"),
+            ("until: u64", "until: time", "a type is unknown"),
+            ("\"unlock\"", "\"lock\"", "`lock` is defined twice"),
+            ("m.add(\"unlock\"", "last.value = 1; m.add(\"unlock\"", "may only add methods"),
+        ])
     func `the builder names a mistake and writes no image`(
         _ old: String, _ new: String, _ message: String
     ) throws {

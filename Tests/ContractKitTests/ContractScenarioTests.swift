@@ -1,4 +1,5 @@
 import Machine
+import TestScale
 import Testing
 
 @testable import ContractKit
@@ -18,7 +19,7 @@ import Testing
         #expect(scenario.run(own: own).mismatches == [])
     }
 
-    @Test(arguments: ["vault", "my safe", "pool"])
+    @Test(arguments: scaled(["my safe"], all: ["vault", "my safe", "pool"]))
     func `a new contract passes its scenario under any name`(_ name: String) throws {
         try Folders.withNew(name) { folder in
             let scenario = try ContractScenario(path: folder.scenarioPaths[0])

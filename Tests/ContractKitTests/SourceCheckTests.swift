@@ -1,10 +1,11 @@
 import Foundation
 import Machine
+import TestScale
 import Testing
 
 @testable import ContractKit
 
-@Suite(.serialized) struct SourceCheckTests {
+@Suite(.slow, .serialized) struct SourceCheckTests {
     /// Adds a file to the template, and returns the first quoted name of each warning.
     private func findings(in source: String, isRefused: Bool) throws -> [String] {
         var warnings: [String] = []

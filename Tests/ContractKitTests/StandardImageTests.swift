@@ -1,5 +1,6 @@
 import Foundation
 import Machine
+import TestScale
 import Testing
 
 @testable import ContractKit
@@ -10,7 +11,7 @@ import Testing
 
     @Test(
         .enabled(if: isSameToolchain, "needs the Swift version in ContractKit/SDK/TOOLCHAIN"),
-        arguments: StandardContract.allCases)
+        arguments: scaled([.pool], all: StandardContract.allCases))
     func `the program carries the image that the source gives`(_ contract: StandardContract) throws
     {
         let folder = Folders.of(contract)

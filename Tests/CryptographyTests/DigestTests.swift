@@ -21,8 +21,9 @@ import Testing
     @Test func `the words of a tag are its bytes`() {
         for domain in Domain.allCases {
             let (low, high) = domain.words
-            let bytes = (0..<16).map { index in
-                UInt8(truncatingIfNeeded: (index < 8 ? low : high) >> UInt64(8 * (index % 8)))
+            let bytes = (0..<16).map { (index: Int) -> UInt8 in
+                let shift: Int = 8 * (index % 8)
+                return UInt8(truncatingIfNeeded: (index < 8 ? low : high) >> shift)
             }
             #expect(bytes == domain.bytes)
         }

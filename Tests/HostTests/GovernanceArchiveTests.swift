@@ -4,6 +4,7 @@ import Codec
 import Consensus
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Host
@@ -79,7 +80,7 @@ import Testing
         }
     }
 
-    @Test func `a proposal reads the same after the state has dropped it`() throws {
+    @Test(.slow) func `a proposal reads the same after the state has dropped it`() throws {
         let all = history.proposals.values
         #expect(all.contains { $0.view.proposal.vote?.ranked != nil && !$0.ballots.isEmpty })
         #expect(all.contains { !$0.view.documents.isEmpty })
@@ -212,7 +213,9 @@ import Testing
         #expect(all.flatMap { archive.inventory(of: $0.id)?.missing ?? [] } == [.ballots])
     }
 
-    @Test func `no record that matches a receipt changes its text or crashes the API`() throws {
+    @Test(.slow) func `no record that matches a receipt changes its text or crashes the API`()
+        throws
+    {
         let (archive, dice) = (Archive(try history.node()), Dice(seed: 2))
         let (chain, dates) = (
             ChainDescription(history.genesis), DeadlineDates(toldIn: .zero, over: state)

@@ -33,10 +33,11 @@ final class Dice {
 
     /// Usually one of the plausible values, occasionally a boundary value.
     func number(_ plausible: UInt64...) -> UInt64 {
-        varying(plausible)
-            ?? (noise ?? self).pick([
-                0, 1, 2, 1 << 31, 1 << 32, 1 << 62, 1 << 63 - 1, 1 << 63, .max - 1, .max,
-            ])
+        let half: UInt64 = 1 << 63
+        let extremes: [UInt64] = [
+            0, 1, 2, 1 << 31, 1 << 32, 1 << 62, half - 1, half, UInt64.max - 1, UInt64.max,
+        ]
+        return varying(plausible) ?? (noise ?? self).pick(extremes)
     }
 
     func list<Element>(upTo count: Int, _ element: () -> Element) -> [Element] {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -300,7 +301,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, Point.allCases)
+    @Test(.slow, arguments: Revision.allCases, Point.allCases)
     func `G-R3 any record that is wrong at a step fails that proposal alone`(
         revision: Revision, point: Point
     ) throws {

@@ -50,6 +50,7 @@ import Testing
             unsuccessful.subtract(history.succeededActions)
             neverFailed.subtract(history.failedActions)
             unexecuted.subtract(history.executedDecisions)
+            guard runsSlowTests else { return }
             // The older versions are frozen, so only a full run waits until they reach every kind.
             if !isFullScale, revision != .newest, seed == 4 { return }
             if seed >= 8, unsuccessful.isEmpty, neverFailed.isEmpty, unexecuted.isEmpty { break }
@@ -59,7 +60,7 @@ import Testing
         #expect(unexecuted == [])
     }
 
-    @Test(arguments: Revision.allCases.filter { $0 != .newest })
+    @Test(.slow, arguments: Revision.allCases.filter { $0 != .newest })
     func `random histories keep the books balanced across an upgrade`(from old: Revision) throws {
         var prepared = try RandomHistory.prepared(old, kind: .main)
         try prepared.scheduleUpgrade()

@@ -1,12 +1,13 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 
 /// SEC-14: no value of any parameter stops the chain, whether it is refused or applied.
-@Suite struct ParameterExtremesTests {
+@Suite(.slow) struct ParameterExtremesTests {
     private static func values(
         of id: ParameterID, now: ParameterValue
     ) -> [ParameterValue] {

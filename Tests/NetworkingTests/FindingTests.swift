@@ -5,12 +5,13 @@ import NIOCore
 import NIOPosix
 import Sockets
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Networking
 
 /// Real nodes on the loopback that look for each other.
-@Suite struct FindingTests {
+@Suite(.live) struct FindingTests {
     private static let local = AddressRules(privateNetworks: IPRange.loopbackAndPrivate)
 
     private static func node(

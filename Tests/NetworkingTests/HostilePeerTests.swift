@@ -4,12 +4,13 @@ import Glibc
 import NIOCore
 import NIOPosix
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Networking
 
 /// What a node does with a peer that breaks the rules on the wire.
-@Suite(.timeLimit(.minutes(10))) struct HostilePeerTests {
+@Suite(.live, .timeLimit(.minutes(10))) struct HostilePeerTests {
     @Test func `garbage of any length closes the connection and nothing else`() async throws {
         let node = TestNode(1)
         try await withRunning([node]) { addresses in

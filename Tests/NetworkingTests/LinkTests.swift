@@ -1,9 +1,10 @@
+import TestScale
 import Testing
 
 @testable import Networking
 
 /// Ways between nodes that a development chain changes.
-@Suite(.timeLimit(.minutes(10))) struct LinkTests {
+@Suite(.live, .timeLimit(.minutes(10))) struct LinkTests {
     private let a = TestNode(1, hasChangingLinks: true)
     private let b = TestNode(2, hasChangingLinks: true)
 

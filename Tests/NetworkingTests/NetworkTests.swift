@@ -2,12 +2,13 @@ import Codec
 import Cryptography
 import NIOCore
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Networking
 
 /// Real nodes over the loopback.
-@Suite(.timeLimit(.minutes(10))) struct NetworkTests {
+@Suite(.live, .timeLimit(.minutes(10))) struct NetworkTests {
     @Test func `two nodes exchange messages on every channel`() async throws {
         let a = TestNode(1)
         let b = TestNode(2)

@@ -6,10 +6,11 @@ import Foundation
 import Host
 import Node
 import Storage
+import TestScale
 import Testing
 
 /// Histories of accounts, from a real node with its disk.
-@Suite(.serialized) struct AccountHistoryTests {
+@Suite(.live, .serialized) struct AccountHistoryTests {
     private static func history(
         _ client: TestClient, of index: UInt8, _ query: String = ""
     ) async throws -> HistoryJSON {

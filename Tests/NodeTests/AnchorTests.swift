@@ -2,12 +2,13 @@ import Chain
 import Cryptography
 import Foundation
 import Host
+import TestScale
 import Testing
 
 @testable import Node
 
 /// A node follows no history but that of the checkpoint that it was given.
-@Suite(.serialized, .timeLimit(.minutes(10))) struct AnchorTests {
+@Suite(.live, .serialized, .timeLimit(.minutes(10))) struct AnchorTests {
     private struct Status: Decodable {
         let epoch: UInt64
         let checkpoint: String?

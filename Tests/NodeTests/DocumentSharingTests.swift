@@ -5,9 +5,10 @@ import Cryptography
 import Foundation
 import FoundationNetworking
 import Node
+import TestScale
 import Testing
 
-@Suite struct DocumentSharingTests {
+@Suite(.live) struct DocumentSharingTests {
     private let bytes = (0..<2 * Document.chunkBytes + 5).map { UInt8($0 % 251) }
 
     /// Node 0 is given the document, 1 keeps it, 2 has no room, and 3 refuses it.

@@ -1,11 +1,12 @@
 import Chain
 import Host
 import Storage
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite(.timeLimit(.minutes(10))) struct EpochReplayTests {
+@Suite(.live, .timeLimit(.minutes(10))) struct EpochReplayTests {
     @Test func `the stored blocks alone give the proofs of epochs with other sets`() async throws {
         var network = try TestNetwork(validators: 1)
         defer { network.remove() }

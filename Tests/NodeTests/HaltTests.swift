@@ -6,12 +6,13 @@ import Foundation
 import Host
 import Logging
 import Storage
+import TestScale
 import Testing
 
 @testable import Node
 
 /// R6', R10: a node that stopped by itself says so at its next start, and what to do.
-@Suite(.serialized, .timeLimit(.minutes(10))) struct HaltTests {
+@Suite(.live, .serialized, .timeLimit(.minutes(10))) struct HaltTests {
     struct Status: Decodable {
         struct Halt: Decodable {
             let kind: String

@@ -2,9 +2,10 @@ import Chain
 import Codec
 import Cryptography
 import Node
+import TestScale
 import Testing
 
-@Suite(.serialized, .timeLimit(.minutes(10))) struct NetworkKeyTests {
+@Suite(.live, .serialized, .timeLimit(.minutes(10))) struct NetworkKeyTests {
     /// Runs the only validator to its first block.
     private func lines(networkSeed: UInt8?) async throws -> LogLines {
         let network = try TestNetwork(validators: 1)

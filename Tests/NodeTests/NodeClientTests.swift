@@ -4,10 +4,11 @@ import Chain
 import Cryptography
 import LightClient
 import Node
+import TestScale
 import Testing
 
 /// The library, against a real node.
-@Suite struct NodeClientTests {
+@Suite(.live) struct NodeClientTests {
     private static let friend = Address(TestNetwork.userKey(9).publicKey)
 
     private static func pay(_ amount: UInt64, _ node: NodeClient, feeLimit: UInt64 = 1_000)

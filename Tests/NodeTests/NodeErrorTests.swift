@@ -2,9 +2,10 @@ import Chain
 import Cryptography
 import Foundation
 import Node
+import TestScale
 import Testing
 
-@Suite struct NodeErrorTests {
+@Suite(.live) struct NodeErrorTests {
     /// A chain of one validator that has made blocks.
     static func grown() async throws -> TestNetwork {
         let network = try TestNetwork(validators: 1)

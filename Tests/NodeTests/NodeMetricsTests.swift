@@ -1,9 +1,10 @@
 import Consensus
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite struct NodeMetricsTests {
+@Suite(.live) struct NodeMetricsTests {
     @Test func `views that timed out, skipped leaders and failed ones are counted apart`() {
         let metrics = NodeMetrics()
         let reasons: [GiveUp] = [.skipped, .timedOut, .skipped, .failed, .skipped, .timedOut]

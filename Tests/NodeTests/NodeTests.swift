@@ -5,9 +5,10 @@ import Foundation
 import Host
 import Node
 import Storage
+import TestScale
 import Testing
 
-@Suite(.serialized) struct NodeTests {
+@Suite(.live, .serialized) struct NodeTests {
     struct Transaction: Decodable {
         let hash: String
         let status: String

@@ -1,10 +1,11 @@
 import Glibc
 import Networking
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite struct OpenFilesTests {
+@Suite(.live) struct OpenFilesTests {
     @Test func `clients of the API get what the database and the peers leave`() {
         let peers = NetworkLimits()
         func connections(_ limit: Int) -> Int {

@@ -8,13 +8,14 @@ import Networking
 import Replica
 import Storage
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Node
 
 /// What peers ask stands before nothing that this node's own votes wait for, and no peer's
 /// questions before all of another's.
-@Suite struct QuestionQueueTests {
+@Suite(.live) struct QuestionQueueTests {
     private static func peer(_ index: UInt8) -> PublicKey {
         PublicKey([UInt8](repeating: index, count: 32))
     }
@@ -234,7 +235,7 @@ extension QuestionQueue.Question: Equatable {
     }
 }
 
-@Suite struct PeerServerTests {
+@Suite(.live) struct PeerServerTests {
     /// What was sent, and to whom.
     private final class Sent: Sendable {
         let messages = Mutex<[(PeerMessage, PublicKey)]>([])

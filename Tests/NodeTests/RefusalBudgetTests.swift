@@ -2,11 +2,12 @@ import Chain
 import Consensus
 import Cryptography
 import Logging
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite struct RefusalBudgetTests {
+@Suite(.live) struct RefusalBudgetTests {
     private static let start = Instant(nanoseconds: 1_000_000_000_000)
 
     private static func peer(_ number: UInt64) -> PublicKey {

@@ -6,12 +6,13 @@ import Host
 import Logging
 import Networking
 import Replica
+import TestScale
 import Testing
 
 @testable import Node
 
 /// What peers may ask for is no work of the threads that votes and blocks wait for.
-@Suite struct ReplicaLoopTests {
+@Suite(.live) struct ReplicaLoopTests {
     /// The mailboxes around a loop that nobody empties.
     private struct Surroundings {
         let inputs = Mailbox<LoopInput>(capacity: 4_096)

@@ -3,11 +3,12 @@ import Codec
 import Cryptography
 import Host
 import Storage
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite struct ViolationTests {
+@Suite(.live) struct ViolationTests {
     /// Records a session deposit that the deposit account does not hold.
     private static func plantDebt(to account: Address, in network: TestNetwork) throws {
         let data = try DataFolder.open(network.members[0].home, genesis: network.genesis)

@@ -1,9 +1,10 @@
 import Dispatch
+import TestScale
 import Testing
 
 @testable import Node
 
-@Suite struct WorkQueueTests {
+@Suite(.live) struct WorkQueueTests {
     @Test func `one worker does every job once and in order, also after a pause`() async {
         let queue = WorkQueue(on: .global(), workersMax: 1)
         for count in [500, 1, 20] {

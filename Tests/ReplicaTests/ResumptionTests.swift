@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Cryptography
+import TestScale
 import Testing
 
 @testable import Replica
@@ -61,7 +62,7 @@ import Testing
     }
 
     /// Whatever it was doing as it stopped: a block takes about 70 ms here.
-    @Test(arguments: 0..<30)
+    @Test(.slow, arguments: 0..<30)
     func `resumed it brings the chain on, and contradicts nothing that it ever signed`(
         step: UInt64
     ) throws {

@@ -1,11 +1,12 @@
 import Chain
+import TestScale
 import Testing
 
 @testable import Simulator
 
 /// Situations that exposed consensus bugs. An unrelated change can steer a seed away from its
 /// situation, so each test asserts that the situation occurred.
-@Suite struct RegressionSeedTests {
+@Suite(.slow) struct RegressionSeedTests {
     /// Runs seeds until one reaches the situation. Every run must pass the scenario's checks.
     private func reach(
         _ name: String, seeds: some Sequence<UInt64>, _ revision: Revision,

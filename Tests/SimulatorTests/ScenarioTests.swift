@@ -1,5 +1,6 @@
 import Chain
 import Simulator
+import TestScale
 import Testing
 
 @Suite struct ScenarioTests {
@@ -8,7 +9,7 @@ import Testing
     private static let quick = ScenarioTable.scenarios.map(\.name).filter { $0 != slow }
 
     /// On a new chain; `.ci/run long-scenarios` covers every protocol version.
-    @Test(arguments: quick)
+    @Test(arguments: scaled(["S01", "S02", "S18", "S52"], all: quick))
     func `a scenario meets its criterion`(name: String) throws {
         let scenario = try #require(ScenarioTable.named(name))
         let setting = Scenario.Setting(seed: 1, revision: .newest)

@@ -3,9 +3,10 @@ import Logging
 import NIOCore
 import NIOPosix
 import Sockets
+import TestScale
 import Testing
 
-@Suite struct AcceptPauseTests {
+@Suite(.live) struct AcceptPauseTests {
     /// Counts the errors of a listener, and tells of its first connection.
     private final class Witness: ChannelInboundHandler, Sendable {
         typealias InboundIn = any Channel

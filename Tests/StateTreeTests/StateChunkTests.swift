@@ -7,8 +7,10 @@ import Testing
 @Suite struct StateChunkTests {
     private static func state(count: Int) -> MemoryState {
         var state = MemoryState()
-        let writes = (0..<count).map {
-            StateWrite(key: [1, 0, UInt8($0 >> 8), UInt8($0 & 0xFF)], value: [UInt8($0 % 7)])
+        let writes = (0..<count).map { (index: Int) -> StateWrite in
+            let high = UInt8(index >> 8)
+            let low = UInt8(index & 0xFF)
+            return StateWrite(key: [1, 0, high, low], value: [UInt8(index % 7)])
         }
         state.apply(StateTree.apply(writes, version: 5, over: state))
         return state

@@ -7,9 +7,10 @@ import Testing
 @Suite struct StateProofTests {
     private static func state(count: Int) -> MemoryState {
         var state = MemoryState()
-        let writes = (0..<count).map {
-            StateWrite(
-                key: [1, 0, UInt8($0 >> 8), UInt8($0 & 0xFF)], value: [UInt8($0 & 0xFF), 7])
+        let writes = (0..<count).map { (index: Int) -> StateWrite in
+            let high = UInt8(index >> 8)
+            let low = UInt8(index & 0xFF)
+            return StateWrite(key: [1, 0, high, low], value: [low, 7])
         }
         state.apply(StateTree.apply(writes, version: 1, over: state))
         return state

@@ -1,5 +1,6 @@
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import StateTree
@@ -99,7 +100,7 @@ import Testing
         }
     }
 
-    @Test func `random hashes with long common prefixes follow the definition`() {
+    @Test(.slow) func `random hashes with long common prefixes follow the definition`() {
         var random = XorShift(seed: 99)
         var tree = HashTree()
         let base = Self.key("base")

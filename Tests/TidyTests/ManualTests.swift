@@ -72,18 +72,19 @@ private struct Page {
     let text: String
 
     var isInCatalog: Bool { path.contains(".docc/") }
-    var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
+    let name: String
 
     /// The headings as links name them: hyphens for spaces, and no punctuation.
-    var anchors: Set<String> {
+    let anchors: Set<String>
+
+    init(path: String, text: String) {
+        (self.path, self.text) = (path, text)
+        name = URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
         let headings = text.split(separator: "\n").filter { $0.hasPrefix("#") }
-        return Set(
-            headings.map { heading in
-                let title = heading.drop { $0 == "#" }.dropFirst()
-                return String(
-                    title.map { $0 == " " ? "-" : $0 }
-                        .filter { $0.isLetter || $0.isNumber || $0 == "-" || $0 == "_" }
-                ).lowercased()
+        anchors = Set(
+            headings.map { heading -> String in
+                let title = heading.drop { $0 == "#" }.dropFirst().replacing(" ", with: "-")
+                return title.filter { $0.isLetter || $0.isNumber || "-_".contains($0) }.lowercased()
             })
     }
 }

@@ -79,7 +79,7 @@ import Testing
         let numbered = mnemonic.words.enumerated()
         let publicKey = "public key  " + SigningKey(mnemonic: mnemonic).publicKey.hex
         let seed = "seed        " + SigningKey(mnemonic: mnemonic).withSeed(\.hex)
-        let texts = [
+        let texts: [String] = [
             numbered.map { " \($0 + 1) \($1)" }.joined(),
             numbered.map { "\($0 + 1). \($1.capitalized)" }.joined(separator: "\r\n"),
             numbered.map { "\($0 + 1).\($1)," }.joined(separator: " "),

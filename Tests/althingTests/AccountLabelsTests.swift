@@ -1,11 +1,12 @@
 import API
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import CommandSupport
 
-@Suite struct AccountLabelsTests {
+@Suite(.live) struct AccountLabelsTests {
     private let chain: ChainInfo
     private let addresses: [String]
 

@@ -1,13 +1,14 @@
 import API
 import Chain
 import Terminal
+import TestScale
 import Testing
 
 @testable import ClientCommands
 @testable import CommandSupport
 
 /// The node's list of assets ends before the token late-1200.
-@Suite struct AssetBookTests {
+@Suite(.live) struct AssetBookTests {
     private let node: StubNode
     private let client: Client
     private let chain: ChainInfo

@@ -6,6 +6,7 @@ import GenesisTool
 import Host
 import Ledger
 import StateTree
+import TestScale
 import Testing
 
 @testable import OperatorCommands
@@ -13,7 +14,7 @@ import Testing
 
 /// The real program gets a state and a genesis that a forger has made for each other, in a home
 /// that has no other genesis to hold them against.
-@Suite(.serialized) struct ForgedStateTests {
+@Suite(.live, .serialized) struct ForgedStateTests {
     enum Forgery: CaseIterable {
         case noEpoch
         /// The founding block reads it, and cannot.

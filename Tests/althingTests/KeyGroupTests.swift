@@ -2,12 +2,13 @@ import Chain
 import Cryptography
 import KeyTool
 import Terminal
+import TestScale
 import Testing
 
 @testable import CommandSupport
 
 /// What `--from @validators` means, and what comes of it if some of them cannot.
-@Suite struct KeyGroupTests {
+@Suite(.live) struct KeyGroupTests {
     private func keystore(_ names: [String]) throws -> (Keystore, ScratchFolder) {
         let folder = try ScratchFolder()
         let keystore = Keystore(home: folder.path)

@@ -2,12 +2,13 @@ import API
 import Chain
 import Cryptography
 import Terminal
+import TestScale
 import Testing
 
 @testable import CommandSupport
 
 /// An error names what stands in the way.
-@Suite struct ObstacleTests {
+@Suite(.live) struct ObstacleTests {
     @Test(arguments: [
         (5, "it has sequence 7, but 5 is missing"), (8, "it may still be included"),
     ])

@@ -3,12 +3,13 @@ import Chain
 import Codec
 import Cryptography
 import Terminal
+import TestScale
 import Testing
 
 @testable import ClientCommands
 @testable import CommandSupport
 
-@Suite struct ProposalViewTests {
+@Suite(.live) struct ProposalViewTests {
     private func tally(
         yes: UInt64, no: UInt64, abstain: UInt64, veto: UInt64 = 0, met: Bool
     ) throws -> TallyJSON {

@@ -4,12 +4,13 @@ import Cryptography
 import Foundation
 import GenesisTool
 import Terminal
+import TestScale
 import Testing
 
 @testable import API
 @testable import OperatorCommands
 
-@Suite struct ResumeValidatorTests {
+@Suite(.live) struct ResumeValidatorTests {
     private static let genesis = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
         .appendingPathComponent("Genesis/devnet.json").path

@@ -5,13 +5,14 @@ import Cryptography
 import Foundation
 import KeyTool
 import Terminal
+import TestScale
 import Testing
 
 @testable import ClientCommands
 @testable import CommandSupport
 
 /// What `althing send` asks a node, and what it does where no answer comes.
-@Suite struct SendTests {
+@Suite(.live) struct SendTests {
     private static let key = SigningKey(seed: Array(1...32))
 
     private static func answer(_ type: any Codable.Type, _ changes: String) -> StubNode.Reply {

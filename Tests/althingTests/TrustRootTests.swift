@@ -8,13 +8,14 @@ import Foundation
 import GenesisTool
 import Host
 import Terminal
+import TestScale
 import Testing
 
 @testable import OperatorCommands
 @testable import Simulator
 
 /// What `althing node join` asks of the person before it makes a home.
-@Suite struct TrustRootTests {
+@Suite(.live) struct TrustRootTests {
     private static let day: UInt64 = 86_400_000
 
     /// Of a chain whose stake is bound for 21 days.

@@ -6,12 +6,13 @@ import Cryptography
 import Foundation
 import KeyTool
 import Terminal
+import TestScale
 import Testing
 
 @testable import CommandSupport
 
 /// What the program takes for true of a node that is not one's own.
-@Suite struct VerificationTests {
+@Suite(.live) struct VerificationTests {
     /// The chain of <doc:Proofs#Worked-example>, with proofs that hold and others.
     private struct Vectors: Decodable {
         struct Wrong: Decodable {

@@ -5,7 +5,10 @@ import Testing
 /// What the fuzzer runs, with the inputs that are kept: valid ones, and those that once broke
 /// something.
 @Suite struct CorpusTests {
-    @Test(arguments: FuzzTarget.all.map(\.name))
+    private static let names: [String] = FuzzTarget.all.map(\.name)
+        .filter { runsSlowTests || !slowTargets.contains($0) }
+
+    @Test(arguments: names)
     func `a target takes its seeds and what was kept`(name: String) throws {
         let target = try #require(FuzzTarget.all.first { $0.name == name })
         let kept = try Self.kept(name)
@@ -15,7 +18,7 @@ import Testing
     }
 
     /// SEC-31: a message may end anywhere, and may be changed anywhere.
-    @Test(arguments: FuzzTarget.all.map(\.name))
+    @Test(arguments: names)
     func `I21 SEC-31 a target takes every prefix and many changes of its seeds`(name: String) throws
     {
         let target = try #require(FuzzTarget.all.first { $0.name == name })

@@ -11,7 +11,7 @@ import Testing
 
 /// Compares each request's charge with its work as RocksDB's own counters see it.
 /// Serialized, because waiting for the long history would block a thread of the test runner.
-@Suite(.serialized) struct RequestCostTests {
+@Suite(.slow, .serialized) struct RequestCostTests {
     /// Continues the shared history to ten times its length.
     private static let longHistory = Result { try StoredHistory(scale: 10) }
 

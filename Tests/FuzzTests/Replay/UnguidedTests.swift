@@ -2,6 +2,7 @@ import API
 import Chain
 import Foundation
 import Ledger
+import TestScale
 import Testing
 
 @testable import LedgerFixtures
@@ -15,7 +16,8 @@ import Testing
         return (0..<target.bytesMax).map { _ in UInt8(dice.below(256)) }
     }
 
-    @Test func `the ledger target's chain has every kind of address, and most actions succeed`()
+    @Test(.slow)
+    func `the ledger target's chain has every kind of address, and most actions succeed`()
         throws
     {
         let book = AddressBook(try FuzzTarget.history(after: []).chain)
@@ -37,7 +39,7 @@ import Testing
         #expect(missing.subtracting([.misplaced, .executeProposal, .claimReturn]) == [])
     }
 
-    @Test func `the API target gets past the checks of every route`() throws {
+    @Test(.slow) func `the API target gets past the checks of every route`() throws {
         let api = try InProcessAPI.shared.get()
         let book = AddressBook(api.history.chain)
         try #require(api.routes.count <= 128)

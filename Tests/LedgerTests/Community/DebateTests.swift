@@ -86,7 +86,9 @@ import Testing
         }
     }
 
-    @Test func `comments do not grow the proposal, and its receipt keeps both hashes`() throws {
+    @Test(.slow) func `comments do not grow the proposal, and its receipt keeps both hashes`()
+        throws
+    {
         let net = try Mainnet()
         let id = try net.submit(.of([[], []]), discussion: day)
         let size = try net.proposal(id).encoded().count

@@ -61,7 +61,7 @@ private struct RankedModel {
 }
 
 @Suite struct RankedModelTests {
-    @Test(arguments: 1...scaled(7, full: 14) as ClosedRange<UInt64>)
+    @Test(arguments: 1...scaled(2, all: 7, full: 14) as ClosedRange<UInt64>)
     func `the running count equals a recount, and only its winner executes`(seed: UInt64) throws {
         let (net, dice, people) = (try Mainnet(age: 0), Dice(seed: seed), Community.accounts)
         // These holders use distinct pools: shares of one pool are summed before rounding.

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -54,7 +55,7 @@ import Testing
         #expect(try net.proposal(id).vote?.passesReduced == true)
     }
 
-    @Test(arguments: [true, false])
+    @Test(.slow, arguments: [true, false])
     func `signatures to cancel count only against the winner that they were given for`(
         changes: Bool
     ) throws {

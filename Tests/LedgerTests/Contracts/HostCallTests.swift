@@ -87,8 +87,8 @@ import Testing
         let time = world.chain.context.headerTime.value
         let receipt = try world.send(.call(contract, paying: [.native(5), .token(1, 6)]))
         let numbers = Assembler.bytes(4, time, time - 500, 0, 5, 1, 6, 0, 0, 0, 0)
-        #expect(
-            receipt.callResult?.suffix(152) == contract.encoded() + Self.alice.encoded() + numbers)
+        let expected: [UInt8] = contract.encoded() + Self.alice.encoded() + numbers
+        #expect(receipt.callResult?.suffix(152) == expected[...])
         #expect(try world.run(.host(.facts, [0x2_FF68])).verdict == "ok")
         #expect(try world.run(.host(.facts, [0x2_FF69])).verdict == "contract.stopped memory")
     }

@@ -10,7 +10,7 @@ import Testing
 /// whole history and shares no code with it.
 @Suite struct GovernanceModelTests {
     static let livesPerPart = max(
-        1, scaled(100, all: 100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
+        1, scaled(30, all: 100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
 
     @Test(arguments: Revision.allCases, 0..<10 as Range<UInt64>)
     func `random lives agree with the model`(revision: Revision, part: UInt64) {
@@ -37,7 +37,7 @@ import Testing
         #expect(reached == ends)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(.slow, arguments: Revision.allCases)
     func `lives meet everything that can happen to a proposal`(revision: Revision) {
         var events = ModelEvent.allCases.filter { $0.since <= revision }
         // Only an emergency vote can be reopened before its first end.

@@ -9,7 +9,7 @@ import Testing
 @testable import LedgerFixtures
 
 /// Seeded searches for attacks that are cheaper than `AttackCosts.md` says.
-@Suite struct AdversaryTests {
+@Suite(.slow) struct AdversaryTests {
     private static let seeds = 1...scaled(1, full: 40) as ClosedRange<UInt64>
     private static let reactiveSeeds = 1...scaled(1, full: 5) as ClosedRange<UInt64>
 

@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Durations that people state hold in time, whatever the block rate.
-@Suite struct DurationTests {
+@Suite(.slow) struct DurationTests {
     private static let day = Milliseconds.day
 
     @Test(arguments: [(1_001, "ok"), (1_000, "tx.expired")] as [(UInt64, String)])

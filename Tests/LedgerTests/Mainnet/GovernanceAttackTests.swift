@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Each attack also runs against version 2, where it succeeds.
-@Suite struct GovernanceAttackTests {
+@Suite(.slow) struct GovernanceAttackTests {
     private static let versions = [Revision.two, .newest]
 
     enum Evasion: CaseIterable {

@@ -1,13 +1,14 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Stake that unbonds six days before a vote opens is in its snapshot, and matures around day 16.
-@Suite struct LockedStakeTests {
+@Suite(.slow) struct LockedStakeTests {
     private let alice = Mainnet.alice
     private let bob = Mainnet.bob
     private let carol = Mainnet.carol

@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Founders cannot act before members can (<doc:Governance#Opening-delays>).
-@Suite struct OpeningDelayTests {
+@Suite(.slow) struct OpeningDelayTests {
     private static let versions = [Revision.three, .newest]
     private static let amendment = Decision.setting(.depositPeriod, to: 10 * Milliseconds.day)
 

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -9,7 +10,7 @@ import Testing
 
 /// Recalled funds pay for the same proposal's spends (<doc:Governance#Recalls>). The 30-day limit
 /// is just under 100,000 tokens, and a large spend that does not wait takes 21 days.
-@Suite struct RecallOffsetTests {
+@Suite(.slow) struct RecallOffsetTests {
     private static let versions = [Revision.three, .newest]
     private let recall = Decision.recallStream(StreamID(1))
 

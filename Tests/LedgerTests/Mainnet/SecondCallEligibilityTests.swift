@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Which proposals an unopposed minority can pass (<doc:Governance#Second-call>).
-@Suite struct SecondCallEligibilityTests {
+@Suite(.slow) struct SecondCallEligibilityTests {
     private static let upgrade = Decision.upgrade(
         UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next")))
     private static let quorumCut = Decision.setting(

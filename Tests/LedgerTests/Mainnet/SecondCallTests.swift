@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Each account has a twelfth of the stake: above a third of most quorums, and below all of them.
-@Suite struct SecondCallTests {
+@Suite(.slow) struct SecondCallTests {
     private static let no = BallotWeights(no: 10_000)
     private let net: Mainnet
 

@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// Each attack also runs against version 2, where it succeeds.
-@Suite struct TreasuryAttackTests {
+@Suite(.slow) struct TreasuryAttackTests {
     private static let versions = [Revision.two, .newest]
 
     private func floor(_ tokens: UInt64) -> Decision {

@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// One proposal's outcome does not harm another. Version 3 has each fault.
-@Suite struct UnrelatedProposalTests {
+@Suite(.slow) struct UnrelatedProposalTests {
     private static let versions = [Revision.three, .newest]
 
     /// Alice funds a small spend with 100 tokens, and another spend then makes it a medium one.

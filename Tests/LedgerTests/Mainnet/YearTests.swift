@@ -2,13 +2,14 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 @testable import LedgerFixtures
 
 /// One year of a community under mainnet rules. Every wait ends with an audit of the books.
-@Suite struct YearTests {
+@Suite(.slow) struct YearTests {
     private let net: Mainnet
 
     init() throws {

@@ -10,7 +10,7 @@ import Testing
 
 /// Carries out the attacks of `AttackCosts.md` with slightly more and slightly less than their
 /// price. `CensorshipTests` has the one on block space.
-@Suite struct AttackCostsTests {
+@Suite(.slow) struct AttackCostsTests {
     /// In percent of the price. The margin covers the rewards that accrue during an attack.
     static let budgets: [UInt64] = [97, 103]
 

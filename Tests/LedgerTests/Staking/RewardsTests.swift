@@ -88,8 +88,8 @@ import Testing
             Self.seat(50, 100), Self.seat(30, 95), Self.seat(15, 94), Self.seat(5, 0),
         ]
         // 850 by power; 150 in four parts of 37.
-        #expect(
-            Rewards.parts(of: 1_000, among: seats, .one) == [425 + 37, 242 + 37, 119, 0])
+        let expected: [UInt64] = [425 + 37, 242 + 37, 119, 0]
+        #expect(Rewards.parts(of: 1_000, among: seats, .one) == expected)
     }
 
     @Test func `nobody gets more than is there, whatever the figures are`() {
@@ -113,8 +113,8 @@ import Testing
     @Test func `an equal part is at most what the power earned`() {
         let seats = [Self.seat(970, 100), Self.seat(10, 100), Self.seat(10, 50), Self.seat(10, 0)]
         // Of 10,000 one percent of the power earns 85, and as much again instead of 375.
-        #expect(
-            Rewards.parts(of: 10_000, among: seats, .two) == [2_762 + 375, 85 + 85, 42, 0])
+        let expected: [UInt64] = [2_762 + 375, 85 + 85, 42, 0]
+        #expect(Rewards.parts(of: 10_000, among: seats, .two) == expected)
         #expect(Rewards.parts(of: 10_000, among: seats, .one)[1] == 85 + 375)
     }
 
