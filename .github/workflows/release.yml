@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - run: .ci/container Tools/package --image
+      - run: .ci/container .ci/run long-package
       - uses: actions/upload-artifact@v6
         with:
           name: packages

@@ -11,7 +11,7 @@ public struct LiveTrait: SuiteTrait, TestScoping {
         while onTime < 10 {
             let start = ContinuousClock.now
             try await Task.sleep(for: .milliseconds(50))
-            onTime = ContinuousClock.now - start < .milliseconds(150) ? onTime + 1 : 0
+            onTime = ContinuousClock.now - start < .milliseconds(250) ? onTime + 1 : 0
         }
     }
 
