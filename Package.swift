@@ -193,7 +193,7 @@ let package = Package(
         .executableTarget(
             name: "simulate-devnet",
             dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
-            path: "Tools/simulate-devnet"),
+            path: "Tools/simulate-devnet", exclude: ["run"]),
         .target(name: "Harness", path: "Tools/harness"),
         .executableTarget(
             name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),

@@ -27,24 +27,14 @@ package enum ScenarioSimulator {
             guard let sources = #filePath.range(of: "/Sources/", options: .backwards) else {
                 return
             }
-            let root = String(#filePath[..<sources.lowerBound])
-            guard FileManager.default.isExecutableFile(atPath: root + "/Tools/build") else {
-                return
-            }
-            // A shell keeps the build in this process group, so that Ctrl-C stops it.
-            let script = """
-                [ "$ALTHING_SKIP_BUILD" ] || {
-                    echo "Building the simulator, which the development binary omits."
-                    "$0/Tools/build" --product simulate-devnet </dev/null
-                } >&2 && exec "$0/.build/dev/release/simulate-devnet" "$@"
-                """
-            let words = ["sh", "-c", script, root] + CommandLine.arguments.dropFirst()
+            let script = String(#filePath[..<sources.lowerBound]) + "/Tools/simulate-devnet/run"
+            let words: [String] = [script] + CommandLine.arguments.dropFirst()
             // The new program would inherit this worker thread's blocked signals.
             var none = sigset_t()
             sigemptyset(&none)
             pthread_sigmask(SIG_SETMASK, &none, nil)
             signal(SIGPIPE, SIG_DFL)
-            execv("/bin/sh", words.map { strdup($0) } + [nil])
+            execv(script, words.map { strdup($0) } + [nil])
         }
     #endif
 }
