@@ -1,8 +1,326 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// The targets, bottom-up. A target exists only to forbid an import or to serve a second consumer;
-// Tests/TidyTests holds the imports that each may use.
+// The layers, from the bottom (Sources/README.md). Tests/TidyTests lists the permitted imports.
+
+/// C libraries.
+let system: [Target] = [
+    .systemLibrary(
+        name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
+    .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
+    .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
+    .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
+    .systemLibrary(
+        name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
+    .systemLibrary(name: "CPrefetch"),
+]
+
+/// Deterministic code: no I/O, clock, randomness, tasks or Foundation.
+let core: [Target] = [
+    .target(name: "Mutants"),
+    .target(name: "Codec", dependencies: ["CPrefetch"]),
+    .target(name: "Machine"),
+    .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
+    .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),
+    .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
+    .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),
+    .target(
+        name: "Consensus",
+        dependencies: ["Mutants", "Codec", "Cryptography", "Chain", orderedCollections]),
+    .target(
+        name: "Ledger",
+        dependencies: [
+            "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Machine",
+            orderedCollections,
+        ]),
+    .target(
+        name: "Replica",
+        dependencies: [
+            "Mutants", "Codec", "Cryptography", "Chain", "Consensus", orderedCollections,
+        ]),
+    .target(
+        name: "Host",
+        dependencies: [
+            "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
+            "Replica", "LightClient",
+        ]),
+    .target(
+        name: "LightClient", dependencies: ["Codec", "Cryptography", "StateTree", "Chain"]),
+    .target(name: "Discovery", dependencies: ["Mutants", "Codec", "Cryptography"]),
+]
+
+/// What a program needs to use a chain without running a node.
+let client: [Target] = [
+    .target(
+        name: "API",
+        dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
+    .target(name: "AlthingHTTP", dependencies: ["AlthingCurl"]),
+    .target(
+        name: "AlthingClient",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
+        ]),
+    .target(name: "PageFiles", exclude: ["www"]),
+    .target(name: "ContractFiles"),
+    .target(
+        name: "ContractKit",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Machine", "Chain", "Texts", "Ledger",
+            "ContractFiles",
+        ],
+        // These are compiled for RISC-V.
+        exclude: ["SDK", "Standard", "Template"]),
+]
+
+/// The node: the core connected to sockets, disks and clocks.
+let server: [Target] = [
+    .target(name: "Metering"),
+    .target(
+        name: "SettingsFormat",
+        dependencies: ["Chain", "Texts", .product(name: "TOMLKit", package: "TOMLKit")]),
+    .target(
+        name: "Sockets",
+        dependencies: ["Discovery", .product(name: "NIOCore", package: "swift-nio"), log]),
+    .target(
+        name: "Networking",
+        dependencies: [
+            "Codec", "Cryptography", "Discovery", "Sockets",
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+            .product(name: "NIOSOCKS", package: "swift-nio-extras"),
+            log,
+        ]),
+    .target(
+        name: "Storage",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Host", "Metering", "CRocksDB",
+        ]),
+    .target(
+        name: "APIServer",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
+            "PageFiles", "Discovery", "Sockets", "CZlib", "Metering",
+            .product(name: "HTTPTypes", package: "swift-http-types"),
+            .product(name: "HummingbirdCore", package: "hummingbird"),
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOHTTP1", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+            .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+            lifecycle, log,
+        ]),
+    .target(
+        name: "Node",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
+            "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
+            "Sockets", "LightClient", "Metering", "SettingsFormat", lifecycle, log,
+        ]),
+]
+
+/// The core connected to a simulated network, disk and clock.
+let simulator: [Target] = [
+    .target(
+        name: "Simulator",
+        dependencies: [
+            "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
+            "Replica", "Host", "ContractKit", "Discovery",
+        ])
+]
+
+/// The commands, including the genesis and key tools.
+let cli: [Target] = [
+    .target(
+        name: "Terminal", dependencies: ["Cryptography", "Chain", "Texts", argumentParser]),
+    .target(
+        name: "KeyTool",
+        dependencies: ["Codec", "Cryptography", "Terminal", argumentParser],
+        path: "Tools/keys"),
+    .target(
+        name: "GenesisTool",
+        dependencies: [
+            "Codec", "Cryptography", "Chain", "Texts", "Ledger", "Terminal", "KeyTool",
+            argumentParser,
+        ],
+        path: "Tools/genesis"),
+    .target(
+        name: "CommandSupport",
+        dependencies: forCommands + [
+            "StateTree", "LightClient", "APIServer", "ContractKit", "SettingsFormat",
+        ]),
+    .target(
+        name: "ClientCommands",
+        dependencies: forCommands + ["CommandSupport", "APIServer", "ContractKit", "Machine"]),
+    .target(
+        name: "OperatorCommands",
+        dependencies: forCommands + [
+            "CommandSupport", "StateTree", "LightClient", "Host", "Storage", "Node",
+            "APIServer", "SettingsFormat", log, lifecycle,
+            .product(name: "UnixSignals", package: "swift-service-lifecycle"),
+        ]),
+    .target(name: "SimulatedDevnet", dependencies: ["Chain", "OperatorCommands", "Simulator"]),
+]
+
+/// The `althing` binary, and the developers' tools.
+let programs: [Target] = [
+    .executableTarget(
+        name: "althing",
+        dependencies: [
+            "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
+            "ClientCommands", "OperatorCommands", argumentParser,
+        ]),
+    .executableTarget(
+        name: "simulate",
+        dependencies: ["Mutants", "Chain", "Simulator", argumentParser],
+        path: "Tools/simulate"),
+    .executableTarget(
+        name: "simulate-devnet",
+        dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
+        path: "Tools/simulate-devnet", exclude: ["run"]),
+    .target(name: "Harness", path: "Tools/harness"),
+    .executableTarget(
+        name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
+    .executableTarget(
+        name: "benchmark",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
+            "Host", "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
+            "Harness", "LegacyStorage", argumentParser,
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOHTTP1", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+        ],
+        path: "Tools/benchmark"),
+]
+
+/// Shared fixtures, then one test target per target.
+let tests: [Target] = [
+    .target(name: "TestScale", path: "Tests/TestScale"),
+    // Shared by the ledger's tests and its fuzz target.
+    .target(
+        name: "LedgerFixtures",
+        dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Ledger"],
+        path: "Tests/LedgerFixtures"),
+    // Data formats 1 to 4, for the tree's oracle, migration tests and paired benchmarks.
+    .target(
+        name: "LegacyStorage",
+        dependencies: ["Codec", "Cryptography", "StateTree", "Host", "Storage", "CRocksDB"],
+        path: "Tests/LegacyStorage"),
+
+    .testTarget(name: "CodecTests", dependencies: ["Codec"]),
+    .testTarget(name: "MachineTests", dependencies: ["Machine"]),
+    .testTarget(
+        name: "CryptographyTests",
+        dependencies: ["Codec", "Cryptography"],
+        resources: [.copy("Vectors")]),
+    .testTarget(
+        name: "StateTreeTests",
+        dependencies: ["Codec", "Cryptography", "StateTree", "LegacyStorage"]),
+    .testTarget(name: "ChainTests", dependencies: ["Codec", "Cryptography", "Chain"]),
+    .testTarget(name: "TextsTests", dependencies: ["Chain", "Texts"]),
+    .testTarget(
+        name: "ConsensusTests",
+        dependencies: ["Codec", "Cryptography", "Chain", "Consensus"],
+        resources: [.copy("Scenarios")]),
+    .testTarget(
+        name: "LedgerTests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LedgerFixtures",
+            "Replica", "Host",
+        ]),
+    .testTarget(
+        name: "ReplicaTests",
+        dependencies: ["Codec", "Cryptography", "Chain", "Consensus", "Replica"]),
+    .testTarget(
+        name: "HostTests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
+            "Host", "LightClient", "Simulator", "LedgerFixtures", "API",
+        ]),
+    .testTarget(
+        name: "LightClientTests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "LightClient",
+        ],
+        exclude: ["Vectors"]),
+    .testTarget(name: "DiscoveryTests", dependencies: ["Codec", "Cryptography", "Discovery"]),
+    .testTarget(
+        name: "SocketsTests",
+        dependencies: [
+            "Discovery", "Sockets",
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+            log,
+        ]),
+    .testTarget(
+        name: "NetworkingTests",
+        dependencies: [
+            "Codec", "Cryptography", "Discovery", "Sockets", "Networking",
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOEmbedded", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+            log,
+        ],
+        resources: [.copy("Vectors")]),
+    .testTarget(
+        name: "StorageTests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
+            "LegacyStorage",
+            "Metering",
+        ]),
+    .testTarget(
+        name: "APITests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
+            "ContractKit", "Discovery", "Sockets", "Metering",
+            .product(name: "NIOCore", package: "swift-nio"),
+            .product(name: "NIOPosix", package: "swift-nio"),
+            lifecycle, log,
+        ]),
+    .testTarget(
+        name: "NodeTests",
+        dependencies: [
+            "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
+            "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
+            "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator", log,
+        ]),
+    .testTarget(
+        name: "SimulatorTests",
+        dependencies: [
+            "Mutants", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
+            "Host", "Simulator", "Codec", "Discovery",
+        ]),
+    .testTarget(
+        name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
+    .testTarget(name: "TerminalTests", dependencies: ["Chain", "Terminal"]),
+    .testTarget(
+        name: "ToolsTests",
+        dependencies: [
+            "Codec", "Cryptography", "Chain", "Ledger", "Terminal", "KeyTool", "GenesisTool",
+            argumentParser,
+        ]),
+    .testTarget(
+        name: "althingTests",
+        dependencies: [
+            "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
+            "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
+            "Ledger", "Host",
+            "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
+            "SimulatedDevnet", argumentParser,
+        ], exclude: ["Examples"]),
+    .testTarget(
+        name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
+        resources: [.copy("Corpus")]),
+    .testTarget(name: "TidyTests"),
+]
+
+let layers = ["System": system, "Core": core, "Client": client, "Server": server, "CLI": cli]
+for (layer, targets) in layers {
+    for target in targets where target.path == nil {
+        target.path = "Sources/\(layer)/\(target.name)"
+    }
+}
+
 let package = Package(
     name: "Althing",
     products: [
@@ -27,308 +345,7 @@ let package = Package(
         .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     ],
-    targets: [
-        // Libraries of the system.
-        .systemLibrary(
-            name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"])]),
-        .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
-        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(
-            name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
-        .systemLibrary(name: "CPrefetch"),
-
-        // The pure core: no I/O, no clock, no chance, no tasks, no Foundation.
-        .target(name: "Mutants"),
-        .target(name: "Codec", dependencies: ["CPrefetch"]),
-        .target(name: "Machine"),
-        .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
-        .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),
-        .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
-        .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),
-        .target(
-            name: "Consensus",
-            dependencies: ["Mutants", "Codec", "Cryptography", "Chain", orderedCollections]),
-        .target(
-            name: "Ledger",
-            dependencies: [
-                "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Machine",
-                orderedCollections,
-            ]),
-        .target(
-            name: "Replica",
-            dependencies: [
-                "Mutants", "Codec", "Cryptography", "Chain", "Consensus", orderedCollections,
-            ]),
-
-        .target(
-            name: "Host",
-            dependencies: [
-                "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
-                "Replica", "LightClient",
-            ]),
-
-        .target(
-            name: "LightClient", dependencies: ["Codec", "Cryptography", "StateTree", "Chain"]),
-
-        .target(name: "Discovery", dependencies: ["Mutants", "Codec", "Cryptography"]),
-
-        // What a node's HTTP interface says, for both of its ends.
-        .target(
-            name: "API",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
-
-        // The HTTP client, which the indexer uses without compiling the ledger.
-        .target(name: "AlthingHTTP", dependencies: ["AlthingCurl"]),
-
-        // A program's way to a node, for the commands and for strangers' packages.
-        .target(
-            name: "AlthingClient",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
-            ]),
-
-        // The page for people that every node serves, as part of the program.
-        .target(name: "PageFiles", exclude: ["www"]),
-
-        // Authors build and test contracts with this. The excluded folders are for RISC-V.
-        .target(name: "ContractFiles"),
-        .target(
-            name: "ContractKit",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Machine", "Chain", "Texts", "Ledger",
-                "ContractFiles",
-            ],
-            exclude: ["SDK", "Standard", "Template"]),
-
-        // The shells: sockets, disk, HTTP.
-        .target(name: "Metering"),
-        .target(
-            name: "SettingsFormat",
-            dependencies: ["Chain", "Texts", .product(name: "TOMLKit", package: "TOMLKit")]),
-        .target(
-            name: "Sockets",
-            dependencies: ["Discovery", .product(name: "NIOCore", package: "swift-nio"), log]),
-        .target(
-            name: "Networking",
-            dependencies: [
-                "Codec", "Cryptography", "Discovery", "Sockets",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "NIOSOCKS", package: "swift-nio-extras"),
-                log,
-            ]),
-        .target(
-            name: "Storage",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Host", "Metering", "CRocksDB",
-            ]),
-        .target(
-            name: "APIServer",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-                "PageFiles", "Discovery", "Sockets", "CZlib", "Metering",
-                .product(name: "HTTPTypes", package: "swift-http-types"),
-                .product(name: "HummingbirdCore", package: "hummingbird"),
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-                lifecycle, log,
-            ]),
-        .target(
-            name: "Node",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
-                "Sockets", "LightClient", "Metering", "SettingsFormat", lifecycle, log,
-            ]),
-        .target(
-            name: "Simulator",
-            dependencies: [
-                "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
-                "Replica", "Host", "ContractKit", "Discovery",
-            ]),
-
-        // The operators' package, and the programs.
-        .target(
-            name: "Terminal", dependencies: ["Cryptography", "Chain", "Texts", argumentParser]),
-        .target(
-            name: "KeyTool",
-            dependencies: ["Codec", "Cryptography", "Terminal", argumentParser],
-            path: "Tools/keys"),
-        .target(
-            name: "GenesisTool",
-            dependencies: [
-                "Codec", "Cryptography", "Chain", "Texts", "Ledger", "Terminal", "KeyTool",
-                argumentParser,
-            ],
-            path: "Tools/genesis"),
-        .target(
-            name: "CommandSupport",
-            dependencies: forCommands + [
-                "StateTree", "LightClient", "APIServer", "ContractKit", "SettingsFormat",
-            ]),
-        .target(
-            name: "ClientCommands",
-            dependencies: forCommands + ["CommandSupport", "APIServer", "ContractKit", "Machine"]),
-        .target(
-            name: "OperatorCommands",
-            dependencies: forCommands + [
-                "CommandSupport", "StateTree", "LightClient", "Host", "Storage", "Node",
-                "APIServer", "SettingsFormat", log, lifecycle,
-                .product(name: "UnixSignals", package: "swift-service-lifecycle"),
-            ]),
-        .target(name: "SimulatedDevnet", dependencies: ["Chain", "OperatorCommands", "Simulator"]),
-        .executableTarget(
-            name: "althing",
-            dependencies: [
-                "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
-                "ClientCommands", "OperatorCommands", argumentParser,
-            ]),
-        .executableTarget(
-            name: "simulate",
-            dependencies: ["Mutants", "Chain", "Simulator", argumentParser],
-            path: "Tools/simulate"),
-        .executableTarget(
-            name: "simulate-devnet",
-            dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
-            path: "Tools/simulate-devnet", exclude: ["run"]),
-        .target(name: "Harness", path: "Tools/harness"),
-        .executableTarget(
-            name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
-        .executableTarget(
-            name: "benchmark",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Storage", "Node", "Terminal", "KeyTool", "GenesisTool", "ContractKit",
-                "Harness", "LegacyStorage", argumentParser,
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOHTTP1", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-            ],
-            path: "Tools/benchmark"),
-
-        .target(name: "TestScale", path: "Tests/TestScale"),
-        // Shared by the ledger's tests and its fuzz target.
-        .target(
-            name: "LedgerFixtures",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Ledger"],
-            path: "Tests/LedgerFixtures"),
-        // Data formats 1 to 4, for the tree's oracle, migration tests and paired benchmarks.
-        .target(
-            name: "LegacyStorage",
-            dependencies: ["Codec", "Cryptography", "StateTree", "Host", "Storage", "CRocksDB"],
-            path: "Tests/LegacyStorage"),
-
-        // One test target per target.
-        .testTarget(name: "CodecTests", dependencies: ["Codec"]),
-        .testTarget(name: "MachineTests", dependencies: ["Machine"]),
-        .testTarget(
-            name: "CryptographyTests",
-            dependencies: ["Codec", "Cryptography"],
-            resources: [.copy("Vectors")]),
-        .testTarget(
-            name: "StateTreeTests",
-            dependencies: ["Codec", "Cryptography", "StateTree", "LegacyStorage"]),
-        .testTarget(name: "ChainTests", dependencies: ["Codec", "Cryptography", "Chain"]),
-        .testTarget(name: "TextsTests", dependencies: ["Chain", "Texts"]),
-        .testTarget(
-            name: "ConsensusTests",
-            dependencies: ["Codec", "Cryptography", "Chain", "Consensus"],
-            resources: [.copy("Scenarios")]),
-        .testTarget(
-            name: "LedgerTests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "LedgerFixtures",
-                "Replica", "Host",
-            ]),
-        .testTarget(
-            name: "ReplicaTests",
-            dependencies: ["Codec", "Cryptography", "Chain", "Consensus", "Replica"]),
-        .testTarget(
-            name: "HostTests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "LightClient", "Simulator", "LedgerFixtures", "API",
-            ]),
-        .testTarget(
-            name: "LightClientTests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "LightClient",
-            ],
-            exclude: ["Vectors"]),
-        .testTarget(name: "DiscoveryTests", dependencies: ["Codec", "Cryptography", "Discovery"]),
-        .testTarget(
-            name: "SocketsTests",
-            dependencies: [
-                "Discovery", "Sockets",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                log,
-            ]),
-        .testTarget(
-            name: "NetworkingTests",
-            dependencies: [
-                "Codec", "Cryptography", "Discovery", "Sockets", "Networking",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOEmbedded", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                log,
-            ],
-            resources: [.copy("Vectors")]),
-        .testTarget(
-            name: "StorageTests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
-                "LegacyStorage",
-                "Metering",
-            ]),
-        .testTarget(
-            name: "APITests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
-                "ContractKit", "Discovery", "Sockets", "Metering",
-                .product(name: "NIOCore", package: "swift-nio"),
-                .product(name: "NIOPosix", package: "swift-nio"),
-                lifecycle, log,
-            ]),
-        .testTarget(
-            name: "NodeTests",
-            dependencies: [
-                "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-                "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator", log,
-            ]),
-        .testTarget(
-            name: "SimulatorTests",
-            dependencies: [
-                "Mutants", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
-                "Host", "Simulator", "Codec", "Discovery",
-            ]),
-        .testTarget(
-            name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
-        .testTarget(name: "TerminalTests", dependencies: ["Chain", "Terminal"]),
-        .testTarget(
-            name: "ToolsTests",
-            dependencies: [
-                "Codec", "Cryptography", "Chain", "Ledger", "Terminal", "KeyTool", "GenesisTool",
-                argumentParser,
-            ]),
-        .testTarget(
-            name: "althingTests",
-            dependencies: [
-                "Cryptography", "Chain", "Texts", "API", "Node", "Terminal", "KeyTool",
-                "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
-                "Ledger", "Host",
-                "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
-                "SimulatedDevnet", argumentParser,
-            ], exclude: ["Examples"]),
-        .testTarget(
-            name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
-            resources: [.copy("Corpus")]),
-        .testTarget(name: "TidyTests"),
-    ],
+    targets: [system, core, client, server, simulator, cli, programs, tests].flatMap { $0 },
     swiftLanguageModes: [.v6],
     // PageFiles and ContractFiles embed files.
     cLanguageStandard: .c2x

@@ -5,7 +5,8 @@ import Foundation
 enum Folders {
     static let tests = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
         .deletingLastPathComponent()
-    static let kit = tests.appendingPathComponent("../../Sources/ContractKit").standardized.path
+    static let kit = tests.appendingPathComponent("../../Sources/Client/ContractKit").standardized
+        .path
 
     static func of(_ contract: StandardContract) -> ContractFolder {
         ContractFolder(path: "\(kit)/Standard/\(contract.rawValue)")

@@ -33,6 +33,6 @@ import Testing
     @Test(arguments: ["SDK", "Template"])
     func `the program carries every file of a folder`(_ name: String) throws {
         let isSame = try Files.read(in: "\(Folders.kit)/\(name)") == EmbeddedFiles.inFolder(name)
-        #expect(isSame, "see Sources/ContractFiles/ContractFiles.c")
+        #expect(isSame, "see Sources/Client/ContractFiles/ContractFiles.c")
     }
 }

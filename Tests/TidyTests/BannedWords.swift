@@ -3,12 +3,12 @@ extension BannedWord {
 
     private static let ledger = ["precondition", "preconditionFailure"].map {
         BannedWord(
-            word: $0, suffix: "(", within: ["Sources/Ledger"],
+            word: $0, suffix: "(", within: ["Sources/Core/Ledger"],
             // These check the arguments of public functions, and never what the state holds.
             except: [
                 "BrokenInvariant", "BlockExecutor", "GenesisState", "GasSchedule", "Accounts/Fees",
                 "Governance/Tally", "Staking/StakeQueries",
-            ].map { "Sources/Ledger/\($0).swift" },
+            ].map { "Sources/Core/Ledger/\($0).swift" },
             instead: "`state.violate`, or `corruptStorage` for a row that does not decode")
     }
 
@@ -22,21 +22,21 @@ extension BannedWord {
         BannedWord(
             word: "assert", suffix: "(",
             except: [
-                "Sources/Consensus/VoteCollector.swift",
-                "Sources/Node/Verification/KnownKeys.swift",
+                "Sources/Core/Consensus/VoteCollector.swift",
+                "Sources/Server/Node/Verification/KnownKeys.swift",
             ],
             instead: "`precondition`; or name the target in `asserting` of Package.swift"),
         BannedWord(word: "unowned", instead: "a strong or weak reference"),
         BannedWord(word: "inlinable", instead: "nothing: the release build specialises"),
         BannedWord(
-            word: "package", suffix: " ", within: timeless + ["Sources/Storage"],
+            word: "package", suffix: " ", within: timeless + ["Sources/Server/Storage"],
             instead: "`public`, which allows specialisation"),
     ]
 
     private static let clockInstead = "time is an argument of pure code"
     private static let chanceInstead = "pure code has no chance; pass the seed"
     private static let taskInstead = "pure code has no tasks; return an effect"
-    private static let shared = Imports.pureFolders.filter { $0 != "Sources/Cryptography" }
+    private static let shared = Imports.pureFolders.filter { $0 != "Sources/Core/Cryptography" }
 
     /// The simulator too has no clock and no chance but its own.
     private static let timeless = Imports.pureFolders + ["Sources/Simulator"]
@@ -67,18 +67,20 @@ extension BannedWord {
         BannedWord(
             word: "class", suffix: " ", within: shared,
             // The flag must survive discarded copies of a state.
-            except: ["Sources/Ledger/BrokenInvariant.swift"],
+            except: ["Sources/Core/Ledger/BrokenInvariant.swift"],
             instead: "a struct or an enum"),
         // The files declare functions of this name, which make text.
         BannedWord(
             word: "print", suffix: "(", within: Imports.pureFolders,
-            except: ["Sources/Texts/ParameterText.swift", "Sources/Texts/TimeText.swift"],
+            except: [
+                "Sources/Core/Texts/ParameterText.swift", "Sources/Core/Texts/TimeText.swift",
+            ],
             instead: "an effect"),
         BannedWord(
-            word: "unsafe", within: shared.filter { $0 != "Sources/Codec" },
+            word: "unsafe", within: shared.filter { $0 != "Sources/Core/Codec" },
             // The switch of the mutation check is a global variable, and the processor makes its
             // own checks of bounds.
-            except: ["Sources/Mutants/Mutant.swift", "Sources/Machine/Processor.swift"],
+            except: ["Sources/Core/Mutants/Mutant.swift", "Sources/Core/Machine/Processor.swift"],
             instead: "unsafe code is in Codec, Cryptography, Storage and Networking"),
     ]
 }

@@ -12,73 +12,73 @@ enum Imports {
 
     /// By the target's folder.
     static let allowed: [String: Set<String>] = [
-        "Sources/Mutants": [],
-        "Sources/Codec": ["CPrefetch"],
-        "Sources/Machine": [],
-        "Sources/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
-        "Sources/StateTree": pure,
-        "Sources/Chain": pure,
-        "Sources/Discovery": pure,
-        "Sources/Texts": pure.union(["Chain"]),
-        "Sources/Consensus": pure.union(["Chain", "OrderedCollections"]),
-        "Sources/Ledger": pure.union(["Chain", "Machine", "StateTree", "OrderedCollections"]),
-        "Sources/Replica": pure.union(["Chain", "Consensus", "OrderedCollections"]),
-        "Sources/Host": pure.union([
+        "Sources/Core/Mutants": [],
+        "Sources/Core/Codec": ["CPrefetch"],
+        "Sources/Core/Machine": [],
+        "Sources/Core/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
+        "Sources/Core/StateTree": pure,
+        "Sources/Core/Chain": pure,
+        "Sources/Core/Discovery": pure,
+        "Sources/Core/Texts": pure.union(["Chain"]),
+        "Sources/Core/Consensus": pure.union(["Chain", "OrderedCollections"]),
+        "Sources/Core/Ledger": pure.union(["Chain", "Machine", "StateTree", "OrderedCollections"]),
+        "Sources/Core/Replica": pure.union(["Chain", "Consensus", "OrderedCollections"]),
+        "Sources/Core/Host": pure.union([
             "Chain", "Consensus", "Ledger", "LightClient", "Replica", "StateTree",
         ]),
-        "Sources/LightClient": pure.union(["Chain", "StateTree"]),
+        "Sources/Core/LightClient": pure.union(["Chain", "StateTree"]),
         "Sources/Simulator": pure.union([
             "Chain", "StateTree", "Consensus", "ContractKit", "Discovery", "Host", "Ledger",
             "Replica",
         ]),
-        "Sources/ContractKit": pure.union([
+        "Sources/Client/ContractKit": pure.union([
             "Chain", "ContractFiles", "Foundation", "Ledger", "Machine", "StateTree", "Texts",
         ]),
-        "Sources/Metering": ["Synchronization"],
-        "Sources/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
-        "Sources/Networking": pure.union(system).union([
+        "Sources/Server/Metering": ["Synchronization"],
+        "Sources/Server/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
+        "Sources/Server/Networking": pure.union(system).union([
             "Discovery", "Logging", "NIOCore", "NIOPosix", "NIOSOCKS", "Sockets",
         ]),
-        "Sources/Storage": pure.union(system).union([
+        "Sources/Server/Storage": pure.union(system).union([
             "Chain", "CRocksDB", "Host", "Metering", "StateTree",
         ]),
         "Tools/indexer": system.union([
             "AlthingHTTP", "ArgumentParser", "CIndexer", "FoundationEssentials",
             "FoundationNetworking", "PackageDescription",
         ]),
-        "Sources/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
-        "Sources/AlthingHTTP": system.union(["AlthingCurl", "FoundationNetworking"]),
-        "Sources/AlthingClient": pure.union(system).union([
+        "Sources/Client/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
+        "Sources/Client/AlthingHTTP": system.union(["AlthingCurl", "FoundationNetworking"]),
+        "Sources/Client/AlthingClient": pure.union(system).union([
             "API", "AlthingHTTP", "Chain", "FoundationNetworking", "LightClient", "StateTree",
         ]),
-        "Sources/APIServer": pure.union(system).union([
+        "Sources/Server/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "NIOPosix", "PageFiles", "ServiceLifecycle", "Sockets",
             "StateTree", "Texts", "UnixSignals", "CZlib", "Metering",
         ]),
-        "Sources/Node": pure.union(system).union([
+        "Sources/Server/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
             "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
             "Storage", "SettingsFormat", "Texts", "Metering",
         ]),
-        "Sources/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
-        "Sources/CommandSupport": commands.union([
+        "Sources/Server/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
+        "Sources/CLI/CommandSupport": commands.union([
             "APIServer", "ContractKit", "LightClient", "SettingsFormat", "StateTree",
         ]),
-        "Sources/ClientCommands": commands.union([
+        "Sources/CLI/ClientCommands": commands.union([
             "APIServer", "CommandSupport", "ContractKit", "Machine",
         ]),
-        "Sources/OperatorCommands": commands.union([
+        "Sources/CLI/OperatorCommands": commands.union([
             "APIServer", "CommandSupport", "Host", "LightClient", "Logging", "Node",
             "ServiceLifecycle",
             "SettingsFormat", "StateTree", "Storage", "UnixSignals",
         ]),
-        "Sources/SimulatedDevnet": ["Chain", "OperatorCommands", "Simulator"],
+        "Sources/CLI/SimulatedDevnet": ["Chain", "OperatorCommands", "Simulator"],
         "Sources/althing": [
             "ArgumentParser", "ClientCommands", "CommandSupport", "Cryptography", "Foundation",
             "GenesisTool", "KeyTool", "OperatorCommands", "SimulatedDevnet", "Terminal",
         ],
-        "Sources/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
+        "Sources/CLI/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
         "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),
         "Tools/genesis": pure.union(system).union([
             "ArgumentParser", "Chain", "KeyTool", "Ledger", "Terminal", "Texts",
@@ -100,8 +100,11 @@ enum Imports {
 
     /// The folders whose code has no I/O, clock, chance or task.
     static let pureFolders = [
-        "Sources/Mutants", "Sources/Codec", "Sources/Cryptography", "Sources/StateTree",
-        "Sources/Chain", "Sources/Texts", "Sources/Consensus", "Sources/Ledger", "Sources/Replica",
-        "Sources/Host", "Sources/LightClient", "Sources/Machine", "Sources/Discovery",
+        "Sources/Core/Mutants", "Sources/Core/Codec", "Sources/Core/Cryptography",
+        "Sources/Core/StateTree",
+        "Sources/Core/Chain", "Sources/Core/Texts", "Sources/Core/Consensus", "Sources/Core/Ledger",
+        "Sources/Core/Replica",
+        "Sources/Core/Host", "Sources/Core/LightClient", "Sources/Core/Machine",
+        "Sources/Core/Discovery",
     ]
 }

@@ -29,7 +29,7 @@ import Testing
 
     /// Not even by a command line that defines the flag.
     @Test func `a build with the flag and without the debug configuration is an error`() throws {
-        let text = try MutantTests.text("Sources/Mutants/Mutant.swift")
+        let text = try MutantTests.text("Sources/Core/Mutants/Mutant.swift")
         let lines = text.split(separator: "\n").prefix(3).map {
             $0.trimmingCharacters(in: .whitespaces)
         }
@@ -39,7 +39,7 @@ import Testing
     }
 
     @Test func `without the flag no mutant is ever active`() throws {
-        let text = try MutantTests.text("Sources/Mutants/Mutant.swift")
+        let text = try MutantTests.text("Sources/Core/Mutants/Mutant.swift")
         let bodies = text.components(separatedBy: "-> Bool {").dropFirst()
         #expect(bodies.count == 2)
         for body in bodies {
@@ -56,11 +56,13 @@ import Testing
             return text.contains("#if MUTANTS") || text.contains("Mutant.active")
         }
         #expect(
-            Set(users) == ["Sources/Mutants/Mutant.swift", "Tools/simulate/MutantsReport.swift"])
+            Set(users) == [
+                "Sources/Core/Mutants/Mutant.swift", "Tools/simulate/MutantsReport.swift",
+            ])
     }
 
     @Test func `every mutant has a place in the code`() throws {
-        let list = try MutantTests.text("Sources/Mutants/Mutant.swift")
+        let list = try MutantTests.text("Sources/Core/Mutants/Mutant.swift")
         let names = list.components(separatedBy: "\n").compactMap { line -> String? in
             let words = line.split(separator: " ")
             return words.count == 2 && words[0] == "case" ? String(words[1]) : nil

@@ -127,26 +127,26 @@ import Testing
     @Test func `SEC-26 only the own log, store and signer are trusted without a check`() throws {
         #expect(
             try Self.users(of: ".restored(") == [
-                "Chain/Agreement/Verified.swift", "Consensus/Engine+Recovery.swift",
-                "Host/BlockStore+Records.swift", "Host/VoteSigner.swift",
-                "Node/Verification/Verifier.swift",
+                "Core/Chain/Agreement/Verified.swift", "Core/Consensus/Engine+Recovery.swift",
+                "Core/Host/BlockStore+Records.swift", "Core/Host/VoteSigner.swift",
+                "Server/Node/Verification/Verifier.swift",
             ])
     }
 
     /// Elsewhere a key gets power only after it was checked.
     @Test func `SEC-26 only keys that the state holds are trusted without a check`() throws {
         #expect(
-            try Self.users(of: "StoredValidatorSet.self") == ["Ledger/Epochs/Epochs.swift"])
+            try Self.users(of: "StoredValidatorSet.self") == ["Core/Ledger/Epochs/Epochs.swift"])
         #expect(
             try Self.users(of: "StoredValidatorSet(") == [
                 // The hash that the validators before signed stands for the keys of a proof.
-                "Chain/Agreement/EpochProof.swift", "Chain/Agreement/ValidatorSet.swift",
-                "LightClient/FollowedEpoch.swift",
+                "Core/Chain/Agreement/EpochProof.swift", "Core/Chain/Agreement/ValidatorSet.swift",
+                "Core/LightClient/FollowedEpoch.swift",
             ])
         #expect(
             try Self.users(of: "trustingKeysOf") == [
-                "Chain/Agreement/ValidatorSet.swift", "Ledger/Epochs/Election.swift",
-                "Ledger/Staking/ValidatorIndex.swift",
+                "Core/Chain/Agreement/ValidatorSet.swift", "Core/Ledger/Epochs/Election.swift",
+                "Core/Ledger/Staking/ValidatorIndex.swift",
             ])
     }
 

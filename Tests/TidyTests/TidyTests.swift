@@ -24,15 +24,15 @@ import Testing
     }
 
     @Test(arguments: [
-        ("Sources/Consensus/A.swift", "import Ledger"),
-        ("Sources/Consensus/A.swift", "@testable import Ledger"),
-        ("Sources/Ledger/A.swift", "import struct Foundation.Date"),
-        ("Sources/Codec/A.swift", "import Foundation"),
-        ("Sources/API/A.swift", "import Node"),
-        ("Sources/CommandSupport/A.swift", "import Node"),
-        ("Sources/ClientCommands/Staking/A.swift", "import Storage"),
-        ("Sources/ClientCommands/A.swift", "import Simulator"),
-        ("Sources/OperatorCommands/A.swift", "import ClientCommands"),
+        ("Sources/Core/Consensus/A.swift", "import Ledger"),
+        ("Sources/Core/Consensus/A.swift", "@testable import Ledger"),
+        ("Sources/Core/Ledger/A.swift", "import struct Foundation.Date"),
+        ("Sources/Core/Codec/A.swift", "import Foundation"),
+        ("Sources/Client/API/A.swift", "import Node"),
+        ("Sources/CLI/CommandSupport/A.swift", "import Node"),
+        ("Sources/CLI/ClientCommands/Staking/A.swift", "import Storage"),
+        ("Sources/CLI/ClientCommands/A.swift", "import Simulator"),
+        ("Sources/CLI/OperatorCommands/A.swift", "import ClientCommands"),
         ("Tools/keys/A.swift", "public import Ledger"),
     ])
     func `a planted import is found`(_ path: String, _ line: String) {
@@ -45,7 +45,8 @@ import Testing
     }
 
     @Test func `an allowed import passes`() {
-        #expect(lines(Rules.imports, "Sources/Ledger/A.swift", "import Chain\nimport Codec") == [])
+        #expect(
+            lines(Rules.imports, "Sources/Core/Ledger/A.swift", "import Chain\nimport Codec") == [])
         #expect(lines(Rules.imports, "Tests/LedgerTests/A.swift", "import Foundation") == [])
     }
 
@@ -57,12 +58,12 @@ import Testing
         "let n = \"\\(Float(1))\"", "assert(x)",
     ])
     func `a planted word is found`(_ line: String) {
-        #expect(lines(Rules.words, "Sources/Consensus/A.swift", "// a\n" + line) == [2])
+        #expect(lines(Rules.words, "Sources/Core/Consensus/A.swift", "// a\n" + line) == [2])
     }
 
     @Test(arguments: ["Chain", "Ledger", "StateTree", "Codec", "Consensus", "Replica"])
     func `SEC-27 no module that executes blocks can read a clock`(_ module: String) {
-        let path = "Sources/\(module)/A.swift"
+        let path = "Sources/Core/\(module)/A.swift"
         for line in [
             "let now = Date()", "let now = ContinuousClock.now", "SuspendingClock()",
             "clock_gettime(CLOCK_REALTIME, &time)", "gettimeofday(&time, nil)",
@@ -84,30 +85,30 @@ import Testing
             let long = #"fatalError " Double"#
             /// `try!`
             """
-        #expect(lines(Rules.words, "Sources/Consensus/A.swift", text) == [])
+        #expect(lines(Rules.words, "Sources/Core/Consensus/A.swift", text) == [])
     }
 
     @Test func `a shell may have clocks and tasks but no floating point`() {
         let text = "let now = Date()\nawait f()\nlet x: Double = 1"
-        #expect(lines(Rules.words, "Sources/Node/A.swift", text) == [3])
+        #expect(lines(Rules.words, "Sources/Server/Node/A.swift", text) == [3])
     }
 
     @Test(arguments: ["// TODO: this", "let x = 1  // FIXME", "/* HACK */"])
     func `a planted note of open work is found`(_ line: String) {
-        #expect(lines(Rules.openWork, "Sources/Node/A.swift", line) == [1])
-        #expect(lines(Rules.openWork, "Sources/Node/A.swift", "let s = \"TODO\"") == [])
+        #expect(lines(Rules.openWork, "Sources/Server/Node/A.swift", line) == [1])
+        #expect(lines(Rules.openWork, "Sources/Server/Node/A.swift", "let s = \"TODO\"") == [])
     }
 
     @Test func `the hundredth column is the last`() {
         let hundred = String(repeating: "a", count: 100)
-        #expect(lines(Rules.columns, "Sources/Node/A.swift", hundred) == [])
-        #expect(lines(Rules.columns, "Sources/Node/A.swift", "b\n" + hundred + "a") == [2])
+        #expect(lines(Rules.columns, "Sources/Server/Node/A.swift", hundred) == [])
+        #expect(lines(Rules.columns, "Sources/Server/Node/A.swift", "b\n" + hundred + "a") == [2])
     }
 
     @Test func `the six hundredth line is the last`() {
         let text = String(repeating: "a\n", count: 600)
-        #expect(lines(Rules.fileLength, "Sources/Node/A.swift", text) == [])
-        #expect(lines(Rules.fileLength, "Sources/Node/A.swift", text + "a\n") == [601])
+        #expect(lines(Rules.fileLength, "Sources/Server/Node/A.swift", text) == [])
+        #expect(lines(Rules.fileLength, "Sources/Server/Node/A.swift", text + "a\n") == [601])
     }
 
     @Test(arguments: ["func f() {", "init() {", "public static func f() -> Int {"])
@@ -115,14 +116,14 @@ import Testing
         let body = String(repeating: "        if a { b }\n", count: 68)
         let short = "struct A {\n    \(head)\n\(body)    }\n}"
         let long = "struct A {\n    \(head)\n\(body)        b()\n    }\n}"
-        #expect(lines(Rules.functionLength, "Sources/Node/A.swift", short) == [])
-        #expect(lines(Rules.functionLength, "Sources/Node/A.swift", long) == [2])
+        #expect(lines(Rules.functionLength, "Sources/Server/Node/A.swift", short) == [])
+        #expect(lines(Rules.functionLength, "Sources/Server/Node/A.swift", long) == [2])
     }
 
     @Test func `a requirement of a protocol has no length`() {
         let requirements = String(repeating: "    func f()\n", count: 90)
         let text = "protocol A {\n\(requirements)}"
-        #expect(lines(Rules.functionLength, "Sources/Node/A.swift", text) == [])
+        #expect(lines(Rules.functionLength, "Sources/Server/Node/A.swift", text) == [])
     }
 
     private func lines(_ rule: Rule, _ path: String, _ text: String) -> [Int] {
@@ -141,7 +142,8 @@ import Testing
         }
         #expect(words.count >= 4)
         let nodes = files.filter {
-            $0.path.hasPrefix("Sources/Node/") || $0.path.hasPrefix("Sources/OperatorCommands/")
+            $0.path.hasPrefix("Sources/Server/Node/")
+                || $0.path.hasPrefix("Sources/CLI/OperatorCommands/")
         }
         for word in words {
             let isSaid = nodes.contains { file in file.lines.contains { $0.contains(word) } }

@@ -20,7 +20,7 @@ import httpx
 
 NODE = os.environ["ALTHING_NODE"]
 ACCOUNT, CONTRACT, TRANSACTION, ATTACHMENT = sys.argv[1:]
-MANUAL = Path(__file__).resolve().parents[3] / "Sources/API/API.docc/HTTPInterface.md"
+MANUAL = Path(__file__).resolve().parents[3] / "Sources/Client/API/API.docc/HTTPInterface.md"
 COMMITTEE = httpx.get(f"{NODE}/v1/committees").json()["items"][0]["address"]
 OWNERS = {"contracts": CONTRACT, "committees": COMMITTEE}
 # The chain has no such records, so these exercise the typed errors.

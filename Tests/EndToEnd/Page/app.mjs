@@ -41,7 +41,7 @@ Object.defineProperty(globalThis, 'navigator', {
   configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
+(await import('../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname, searchParams }) => {
   const entry = responses[pathname.slice('/v1/'.length)];
   const body = typeof entry === 'function' ? entry(Object.fromEntries(searchParams)) : entry;
@@ -49,7 +49,7 @@ globalThis.fetch = async ({ pathname, searchParams }) => {
 };
 
 /** @param {string} name */
-export const module = (name) => import(`../../../Sources/PageFiles/www/js/${name}.js`);
+export const module = (name) => import(`../../../Sources/Client/PageFiles/www/js/${name}.js`);
 
 await (await module('client/session')).begin();
 const { loadRecords } = await module('client/storage');

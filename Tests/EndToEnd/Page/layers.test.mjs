@@ -10,7 +10,7 @@ const LAYERS = ['client', 'components', 'screens', 'app.js', 'load-failure.js'];
 /** Each module takes a request on every visit, even if the browser has cached it. */
 const MODULES_PER_SCREEN_MAX = 60;
 
-const root = new URL('../../../Sources/PageFiles/www/js/', import.meta.url);
+const root = new URL('../../../Sources/Client/PageFiles/www/js/', import.meta.url);
 const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.js'));
 const layerOf = (file) => LAYERS.indexOf(file.split('/')[0]);
 const codeOf = (file) =>

@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../../Sources/PageFiles/www/js/client/numbers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };
@@ -23,12 +23,12 @@ const responses = {
 Object.defineProperty(globalThis, 'navigator', { value: {} });
 Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
+(await import('../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
-const { begin } = await import('../../../Sources/PageFiles/www/js/client/session.js');
-const { read } = await import('../../../Sources/PageFiles/www/js/components/forms.js');
-const deeds = await import('../../../Sources/PageFiles/www/js/screens/deeds.js');
+const { begin } = await import('../../../Sources/Client/PageFiles/www/js/client/session.js');
+const { read } = await import('../../../Sources/Client/PageFiles/www/js/components/forms.js');
+const deeds = await import('../../../Sources/Client/PageFiles/www/js/screens/deeds.js');
 await begin();
 
 beforeEach(() => {
@@ -182,7 +182,7 @@ test('dates follow the browser’s first valid locale', async () => {
     he: /^\u200f8 .*03:00\u200e$/,
   })) {
     navigator.languages = ['en-US@posix', locale];
-    const { date } = await import(`../../../Sources/PageFiles/www/js/client/format.js?${locale}`);
+    const { date } = await import(`../../../Sources/Client/PageFiles/www/js/client/format.js?${locale}`);
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });

@@ -6,26 +6,26 @@ import assert from 'node:assert/strict';
 import { Agent, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer, json } from 'node:stream/consumers';
-import { addressOfKey, addressText } from '../../../Sources/PageFiles/www/js/client/address.js';
-import { Reader, concat, fromHex, toHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
-import { keyFrom } from '../../../Sources/PageFiles/www/js/client/keys.js';
-import { get, list, sleep, useNode } from '../../../Sources/PageFiles/www/js/client/node.js';
+import { addressOfKey, addressText } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { Reader, concat, fromHex, toHex } from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { keyFrom } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
+import { get, list, sleep, useNode } from '../../../Sources/Client/PageFiles/www/js/client/node.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
   RefreshSchedule,
   ballotCacheMs,
-} from '../../../Sources/PageFiles/www/js/client/refresh.js';
-import { chain, useChain } from '../../../Sources/PageFiles/www/js/client/session.js';
-import { withSignatures } from '../../../Sources/PageFiles/www/js/client/signers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/refresh.js';
+import { chain, useChain } from '../../../Sources/Client/PageFiles/www/js/client/session.js';
+import { withSignatures } from '../../../Sources/Client/PageFiles/www/js/client/signers.js';
 import {
   bytesOf,
   plan,
   send,
   signWith,
   signed,
-} from '../../../Sources/PageFiles/www/js/client/transaction.js';
-import * as wire from '../../../Sources/PageFiles/www/js/client/wire.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/transaction.js';
+import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */
 /** @typedef {Record<string, Request[][]>} Screen */
@@ -229,7 +229,7 @@ async function replay(accounts, recording) {
   const members = [];
   for (const account of accounts) {
     const client = await import(
-      `../../../Sources/PageFiles/www/js/client/node.js?${account.address}`
+      `../../../Sources/Client/PageFiles/www/js/client/node.js?${account.address}`
     );
     client.useNode(node);
     members.push(new Member(account, recording, client));

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { addressText } from '../../../Sources/PageFiles/www/js/client/address.js';
-import { Reader, fromHex } from '../../../Sources/PageFiles/www/js/client/bytes.js';
+import { addressText } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { Reader, fromHex } from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../LightClientTests/Vectors/proofs.json', import.meta.url)));
@@ -33,19 +33,19 @@ const kept = new Map();
 Object.defineProperty(globalThis, 'localStorage', { value: {
   getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
 } });
-(await import('../../../Sources/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
+(await import('../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
 globalThis.fetch = async ({ pathname }) => {
   const answer = node[pathname.slice(1)];
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
 };
 
 const { addressNamed, begin, representativeNamed } =
-  await import('../../../Sources/PageFiles/www/js/client/session.js');
-const seal = await import('../../../Sources/PageFiles/www/js/client/light/seal.js');
+  await import('../../../Sources/Client/PageFiles/www/js/client/session.js');
+const seal = await import('../../../Sources/Client/PageFiles/www/js/client/light/seal.js');
 const { seal: footer, sure } =
-  await import('../../../Sources/PageFiles/www/js/components/verification.js');
+  await import('../../../Sources/Client/PageFiles/www/js/components/verification.js');
 const { Lie, about, account, treasury } =
-  await import('../../../Sources/PageFiles/www/js/client/light/answers.js');
+  await import('../../../Sources/Client/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
 
@@ -102,7 +102,7 @@ test('a token passes only with its number and its decimals', async () => {
 
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
   const { provenStream } =
-    await import('../../../Sources/PageFiles/www/js/client/light/community.js');
+    await import('../../../Sources/Client/PageFiles/www/js/client/light/community.js');
   node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
   const stream = await provenStream(1);
   await until(() => seal.verdictOf(stream) !== 'pending');

@@ -8,13 +8,13 @@ import {
   argumentBytes,
   parameterUnit,
   writeContent,
-} from '../../../Sources/PageFiles/www/js/client/actions.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/actions.js';
 import {
   addressBytes,
   addressOfKey,
   addressText,
-} from '../../../Sources/PageFiles/www/js/client/address.js';
-import { checkAccount, keyOf, keysOf } from '../../../Sources/PageFiles/www/js/client/authority.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { checkAccount, keyOf, keysOf } from '../../../Sources/Client/PageFiles/www/js/client/authority.js';
 import {
   Reader,
   digest,
@@ -22,50 +22,50 @@ import {
   hasCrypto,
   toHex,
   utf8,
-} from '../../../Sources/PageFiles/www/js/client/bytes.js';
-import { decoded, encoded } from '../../../Sources/PageFiles/www/js/client/codec.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { decoded, encoded } from '../../../Sources/Client/PageFiles/www/js/client/codec.js';
 import {
   allocationProblem,
   sharesFrom,
-} from '../../../Sources/PageFiles/www/js/client/election.js';
-import { inUnits } from '../../../Sources/PageFiles/www/js/client/format.js';
-import { countElection } from '../../../Sources/PageFiles/www/js/client/governance.js';
-import { keyFrom, sign } from '../../../Sources/PageFiles/www/js/client/keys.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/election.js';
+import { inUnits } from '../../../Sources/Client/PageFiles/www/js/client/format.js';
+import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/governance.js';
+import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
 import {
   Lie,
   contract as checkContract,
   proposal as checkProposal,
   stake as checkStake,
-} from '../../../Sources/PageFiles/www/js/client/light/answers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/light/answers.js';
 import {
   ProvenState,
   Refusal,
   decode,
   readHeader,
-} from '../../../Sources/PageFiles/www/js/client/light/blocks.js';
-import { fromGenesis, persistable } from '../../../Sources/PageFiles/www/js/client/light/chain.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/light/blocks.js';
+import { fromGenesis, persistable } from '../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
 import {
   checkCommittee,
   checkMotion,
   provenActions,
-} from '../../../Sources/PageFiles/www/js/client/light/committees.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/light/committees.js';
 import {
   readIdentity,
   readParameters,
-} from '../../../Sources/PageFiles/www/js/client/light/genesis.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/light/genesis.js';
 import {
   blockOf,
   finalBlock,
   known,
   startFrom,
   trust,
-} from '../../../Sources/PageFiles/www/js/client/light/seal.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/light/seal.js';
 import {
   complaint,
   newWords,
   seedOf,
   wordsIn,
-} from '../../../Sources/PageFiles/www/js/client/mnemonic.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/mnemonic.js';
 import {
   Problem,
   get,
@@ -74,14 +74,14 @@ import {
   post,
   sleep,
   useNode,
-} from '../../../Sources/PageFiles/www/js/client/node.js';
-import { parseAmount } from '../../../Sources/PageFiles/www/js/client/numbers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/node.js';
+import { parseAmount } from '../../../Sources/Client/PageFiles/www/js/client/numbers.js';
 import {
   compacted,
   isRanked,
   rankingProblem,
-} from '../../../Sources/PageFiles/www/js/client/ranking.js';
-import { useChain } from '../../../Sources/PageFiles/www/js/client/session.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/ranking.js';
+import { useChain } from '../../../Sources/Client/PageFiles/www/js/client/session.js';
 import {
   among,
   choose,
@@ -89,7 +89,7 @@ import {
   signersOf,
   withLowS,
   withSignatures,
-} from '../../../Sources/PageFiles/www/js/client/signers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/signers.js';
 import {
   bytesOf,
   defaultExpiry,
@@ -97,8 +97,8 @@ import {
   messageOf,
   sessionFor,
   simulate,
-} from '../../../Sources/PageFiles/www/js/client/transaction.js';
-import * as wire from '../../../Sources/PageFiles/www/js/client/wire.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/transaction.js';
+import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */
 export const createLayer = (_storage) => ({
