@@ -128,7 +128,7 @@ import Testing
         #expect(
             try Self.users(of: ".restored(") == [
                 "Core/Chain/Agreement/Verified.swift", "Core/Consensus/Engine+Recovery.swift",
-                "Core/Host/BlockStore+Records.swift", "Core/Host/VoteSigner.swift",
+                "Core/Host/Blocks/BlockStore+Records.swift", "Core/Host/Votes/VoteSigner.swift",
                 "Server/Node/Verification/Verifier.swift",
             ])
     }

@@ -8,7 +8,7 @@ const { AccountList } = await module('client/lists/account-list');
 const { ListError, listFileText, writeCSV } = await module('client/lists/csv');
 const { listGuests, listPayments } = await module('client/lists/entries');
 const { useChain } = await module('client/session');
-const { statementCSV } = await module('client/statement-csv');
+const { statementCSV } = await module('client/treasury/statement-csv');
 
 async function read({ content, isPayroll, decimalMark }, { assets, invitation }) {
   const text = await listFileText(new File([Buffer.from(content, 'base64')], 'list.csv'));

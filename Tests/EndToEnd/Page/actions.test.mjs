@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { argumentBytes, argumentsIn, writeContent }
-  from '../../../Sources/Client/PageFiles/www/js/client/actions.js';
+  from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
 import { addressText } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
 import { Writer, toHex } from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
 import { decoded } from '../../../Sources/Client/PageFiles/www/js/client/codec.js';

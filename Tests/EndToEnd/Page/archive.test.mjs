@@ -5,7 +5,7 @@ import test from 'node:test';
 import { mainText, module } from './app.mjs';
 import { recorded, verify } from './recorded.mjs';
 
-const { contentHash } = await module('client/actions');
+const { contentHash } = await module('client/transactions/actions');
 const { Lie, proposals } = await module('client/light/answers');
 const { Refusal } = await module('client/light/blocks');
 const { view } = await module('screens/proposal');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { module } from './app.mjs';
 
-const { attach, requireLoaded, upload, uploadMatching } = await module('client/attachments');
+const { attach, requireLoaded, upload, uploadMatching } = await module('client/governance/attachments');
 
 const file = (name, size = 1) => new File([new Uint8Array(size)], name);
 

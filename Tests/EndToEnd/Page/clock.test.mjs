@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { chainNow, syncClock } from '../../../Sources/Client/PageFiles/www/js/client/clock.js';
-import { left } from '../../../Sources/Client/PageFiles/www/js/client/format.js';
+import { left } from '../../../Sources/Client/PageFiles/www/js/client/text/format.js';
 
 const DAY = 86_400_000;
 let machineMs = Date.UTC(2027, 0, 1);

@@ -6,13 +6,13 @@ import { mainText, markup, module } from './app.mjs';
 
 const { addressText, numberedAccount } = await module('client/address');
 const { concat, integer } = await module('client/bytes');
-const { date } = await module('client/format');
-const { invitationURL, parseInvitation } = await module('client/invitations');
+const { date } = await module('client/text/format');
+const { invitationURL, parseInvitation } = await module('client/accounts/invitations');
 const { Lie } = await module('client/light/answers');
 const { checkInvitation, checkProfile, checkStream } = await module('client/light/community');
 const { chain, short } = await module('client/session');
-const { validatorsWithCapacity } = await module('client/staking');
-const { milestonesOf } = await module('client/streams');
+const { validatorsWithCapacity } = await module('client/accounts/staking');
+const { milestonesOf } = await module('client/treasury/streams');
 const { profileCard } = await module('components/profile');
 const { effects, eventText } = await module('components/say');
 const streams = await module('screens/streams');

@@ -3,7 +3,7 @@ import test from 'node:test';
 import { mainText, module } from './app.mjs';
 
 const { eventText } = await module('components/say');
-const { argumentBytes, argumentsIn } = await module('client/actions');
+const { argumentBytes, argumentsIn } = await module('client/transactions/actions');
 
 const emitted = (fields) =>
   mainText(eventText({ type: 'contractEmitted', contract: 'C', name: 'sold', fields }));

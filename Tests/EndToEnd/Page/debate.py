@@ -24,7 +24,7 @@ return [document.querySelector('div.terminal code').textContent,
 """
 SEND_WITH_SESSION_KEY = """
 const [sender, actions, done] = arguments;
-import('./js/client/transaction.js')
+import('./js/client/transactions/transaction.js')
   .then(async ({ plan, send, signed }) => send(await signed(await plan(sender, actions))))
   .then(({ status }) => done(status), ({ message }) => done(message));
 """

@@ -6,13 +6,13 @@ import { mainText, markup, module, responses } from './app.mjs';
 import { recorded, verify } from './recorded.mjs';
 
 const { Reader, Writer, fromHex } = await module('client/bytes');
-const { commentCharge, defaultAllowance, depositTopUp } = await module('client/debate');
-const { textDiff } = await module('client/diff');
+const { commentCharge, defaultAllowance, depositTopUp } = await module('client/governance/debate');
+const { textDiff } = await module('client/text/diff');
 const { Lie } = await module('client/light/answers');
 const { loadArchive } = await module('client/light/archive');
 const { readProposal } = await module('client/light/proposal-record');
 const { chain } = await module('client/session');
-const { Thread, interleaved } = await module('client/thread');
+const { Thread, interleaved } = await module('client/governance/thread');
 const { discussion } = await module('components/comments');
 const { readContent, revisionForm } = await module('components/content-editor');
 const { depositLoss } = await module('components/proposals');

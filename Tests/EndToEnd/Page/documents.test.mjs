@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { contentHash, rootOf } from '../../../Sources/Client/PageFiles/www/js/client/actions.js';
+import { contentHash, rootOf } from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
 import { addressText } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
 import { utf8 } from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
 

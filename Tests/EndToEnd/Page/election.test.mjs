@@ -7,12 +7,12 @@ import { recorded, verify } from './recorded.mjs';
 
 const { addressText } = await module('client/address');
 const { allocationProblem, minimumDeposit, sharesFrom, withBallot } =
-  await module('client/election');
-const { splitStorageCosts } = await module('client/fees');
-const { candidateRefund, countElection } = await module('client/governance');
+  await module('client/governance/election');
+const { splitStorageCosts } = await module('client/transactions/fees');
+const { candidateRefund, countElection } = await module('client/governance/governance');
 const check = await module('client/light/answers');
 const { chain } = await module('client/session');
-const { verdict } = await module('client/tally');
+const { verdict } = await module('client/governance/tally');
 const { candidateList, loadThresholdNotice } = await module('components/election');
 const { taskList } = await module('components/tasks');
 

@@ -5,9 +5,9 @@ import test from 'node:test';
 import { module, responses } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { invitationKey } = await module('client/invitations');
+const { invitationKey } = await module('client/accounts/invitations');
 const { chain } = await module('client/session');
-const { plan } = await module('client/transaction');
+const { plan } = await module('client/transactions/transaction');
 
 const sender = addressText(new Uint8Array(32).fill(1), 'alth');
 const key = await invitationKey('01'.repeat(32));

@@ -8,7 +8,7 @@ import { address, sender } from './payer.mjs';
 const { openInvitations } = await module('client/bulk/guests');
 const { rowsOf, savedRun } = await module('client/bulk/journal');
 const { planBatch, sendBatch } = await module('client/bulk/sender');
-const { invitationKey } = await module('client/invitations');
+const { invitationKey } = await module('client/accounts/invitations');
 
 const guest = (name, person = `${name.toLowerCase()}@a.test`) => ({
   cells: [name],

@@ -3,7 +3,7 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, module, responses } from './app.mjs';
 import { disk } from './indexeddb.mjs';
 
-const { reserveLane, slotForFile, unusedLane } = await module('client/lanes');
+const { reserveLane, slotForFile, unusedLane } = await module('client/transactions/lanes');
 const { chain } = await module('client/session');
 
 const account = { address: 'club', sequence: '3', sessions: [{ lane: 9 }] };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, markup, module } from './app.mjs';
 
-const { parseMarkdown } = await module('client/markdown');
+const { parseMarkdown } = await module('client/text/markdown');
 const { proposalText } = await module('components/markdown');
 
 const outline = (nodes) =>

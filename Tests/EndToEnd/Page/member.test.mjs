@@ -5,9 +5,9 @@ import test from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { mainText, module, responses } from './app.mjs';
 
-const { invitationStake } = await module('client/joining');
+const { invitationStake } = await module('client/accounts/joining');
 const { renameKey } = await module('client/keys');
-const { dueMilestones } = await module('client/pending');
+const { dueMilestones } = await module('client/transactions/pending');
 const session = await module('client/session');
 const { costNotice, explainShortfall } = await module('components/costs');
 const { loadTasks, taskList } = await module('components/tasks');

@@ -5,9 +5,9 @@ import test from 'node:test';
 import { mainText, module, responses } from './app.mjs';
 import { recorded } from './recorded.mjs';
 
-const { ballotCSV } = await module('client/ballot-csv');
-const { publicNames } = await module('client/export');
-const { date } = await module('client/format');
+const { ballotCSV } = await module('client/governance/ballot-csv');
+const { publicNames } = await module('client/text/export');
+const { date } = await module('client/text/format');
 const { callIt, short } = await module('client/session');
 const { changes, phaseOf, proposalList } = await module('components/proposals');
 const ballotScreen = await module('screens/ballots');

@@ -6,7 +6,7 @@ import { mainText, markup, module, responses } from './app.mjs';
 
 const { addressText, numberedAccount } = await module('client/address');
 const { digest, integer } = await module('client/bytes');
-const { beginScreen, labelOf, loadLabels, loadShown } = await module('client/labels');
+const { beginScreen, labelOf, loadLabels, loadShown } = await module('client/text/labels');
 const { contact } = await module('client/node');
 const { addressNamed, callIt, community, learnValidators, short, whoText } =
   await module('client/session');

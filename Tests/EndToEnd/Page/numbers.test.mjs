@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../../Sources/Client/PageFiles/www/js/client/numbers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };
@@ -182,7 +182,7 @@ test('dates follow the browser’s first valid locale', async () => {
     he: /^\u200f8 .*03:00\u200e$/,
   })) {
     navigator.languages = ['en-US@posix', locale];
-    const { date } = await import(`../../../Sources/Client/PageFiles/www/js/client/format.js?${locale}`);
+    const { date } = await import(`../../../Sources/Client/PageFiles/www/js/client/text/format.js?${locale}`);
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });

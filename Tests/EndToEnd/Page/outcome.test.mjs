@@ -3,7 +3,7 @@ import test from 'node:test';
 import { module, responses } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { outcomeOfError, outcomeOfFile, outcomeOfHash } = await module('client/outcome');
+const { outcomeOfError, outcomeOfFile, outcomeOfHash } = await module('client/transactions/outcome');
 
 const sender = addressText(new Uint8Array(32), 'alth');
 const transfer = { type: 'transfer', to: sender, asset: 0, amount: 5 };

@@ -3,7 +3,7 @@
 import { module, responses } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { invitationKey } = await module('client/invitations');
+const { invitationKey } = await module('client/accounts/invitations');
 const { chain, keyring } = await module('client/session');
 
 export const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');

@@ -6,8 +6,8 @@ import { clearSiteData, module, responses } from './app.mjs';
 import { disk } from './indexeddb.mjs';
 import { account, address, sender } from './payer.mjs';
 
-const { earlierAttempt, recordAttempt, sendAttempt } = await module('client/payments');
-const { plan, signed } = await module('client/transaction');
+const { earlierAttempt, recordAttempt, sendAttempt } = await module('client/treasury/payments');
+const { plan, signed } = await module('client/transactions/transaction');
 
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
 

@@ -5,14 +5,14 @@ import test from 'node:test';
 import { fullText, module, responses } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { date } = await module('client/format');
+const { date } = await module('client/text/format');
 const { chain } = await module('client/session');
 const { exclusionText, openingNotices } = await module('components/proposals');
 const { particulars } = await module('components/say');
 const deeds = await module('screens/deeds');
-const { stakeVotes } = await module('client/governance');
+const { stakeVotes } = await module('client/governance/governance');
 const { safety } = await module('components/rights');
-const { blockTime } = await module('client/transaction');
+const { blockTime } = await module('client/transactions/transaction');
 
 const DAY = 86_400_000;
 const NOW = Date.UTC(2027, 0, 1);

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, mainText, markup, module, responses } from './app.mjs';
 
-const { searchProposals } = await module('client/proposals');
-const { verdict } = await module('client/tally');
+const { searchProposals } = await module('client/governance/proposals');
+const { verdict } = await module('client/governance/tally');
 const { proposalTypes } = await module('components/proposal-types');
 const { results } = await module('components/results');
 const { view } = await module('screens/proposals');

@@ -6,7 +6,7 @@ import { mainText, module, responses } from './app.mjs';
 import { recorded, verify } from './recorded.mjs';
 
 const { Lie } = await module('client/light/answers');
-const ranking = await module('client/ranking');
+const ranking = await module('client/governance/ranking');
 const { intents, labelledRanking } = await module('components/intents');
 const { proposalList } = await module('components/proposals');
 const deeds = await module('screens/deeds');

@@ -6,7 +6,7 @@ import { module } from './app.mjs';
 
 const { contact, get, post } = await module('client/node');
 const { REFRESH_INTERVAL_MS, RefreshSchedule } = await module('client/refresh');
-const { send } = await module('client/transaction');
+const { send } = await module('client/transactions/transaction');
 
 /**
  * Refuses requests as a proxy does, and collects the client's waits.

@@ -14,7 +14,7 @@ const wire = await module('client/wire');
 const { encoded } = await module('client/codec');
 const { flatten } = await module('components/details');
 const { contractWarning } = await module('components/recipients');
-const { fileText, readFile } = await module('client/signers');
+const { fileText, readFile } = await module('client/accounts/signers');
 const [sign, review, proposal] = await Promise.all(
   ['screens/sign', 'screens/confirm', 'screens/proposal'].map(module),
 );

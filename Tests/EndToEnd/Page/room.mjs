@@ -17,14 +17,14 @@ import {
   ballotCacheMs,
 } from '../../../Sources/Client/PageFiles/www/js/client/refresh.js';
 import { chain, useChain } from '../../../Sources/Client/PageFiles/www/js/client/session.js';
-import { withSignatures } from '../../../Sources/Client/PageFiles/www/js/client/signers.js';
+import { withSignatures } from '../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
 import {
   bytesOf,
   plan,
   send,
   signWith,
   signed,
-} from '../../../Sources/Client/PageFiles/www/js/client/transaction.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/transactions/transaction.js';
 import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */

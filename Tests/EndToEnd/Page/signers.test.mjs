@@ -9,7 +9,7 @@ import { fromBase64, fromHex, toBase64, toHex, utf8 }
   from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
 import { decoded, encoded } from '../../../Sources/Client/PageFiles/www/js/client/codec.js';
 import { choose, fileText, fromDER, isGenuine, readFile, withSignatures }
-  from '../../../Sources/Client/PageFiles/www/js/client/signers.js';
+  from '../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
 import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 // The answers that a node asks its library for at each start.

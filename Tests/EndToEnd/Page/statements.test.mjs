@@ -5,8 +5,8 @@ import test from 'node:test';
 import { mainText, module, responses } from './app.mjs';
 
 const { quoted } = await module('client/lists/csv');
-const { statementCSV } = await module('client/statement-csv');
-const { CONSOLIDATED, Statement, periodOf } = await module('client/statements');
+const { statementCSV } = await module('client/treasury/statement-csv');
+const { CONSOLIDATED, Statement, periodOf } = await module('client/treasury/statements');
 const { loadRewards, rewardHistory } = await module('components/statements');
 const { view } = await module('screens/statement');
 

@@ -10,7 +10,7 @@ const { digest, toHex, utf8 } = await module('client/bytes');
 const { address, bytes, encoded, optional, struct, u64 } = await module('client/codec');
 const { chain } = await module('client/session');
 const { loadRecords } = await module('client/storage');
-const { Thread, setMuted, threaded } = await module('client/thread');
+const { Thread, setMuted, threaded } = await module('client/governance/thread');
 const { discussion } = await module('components/comments');
 
 chain.parameters = [{ name: 'gov.secondCall', value: 1 }];

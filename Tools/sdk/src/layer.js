@@ -8,13 +8,13 @@ import {
   argumentBytes,
   parameterUnit,
   writeContent,
-} from '../../../Sources/Client/PageFiles/www/js/client/actions.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
 import {
   addressBytes,
   addressOfKey,
   addressText,
 } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
-import { checkAccount, keyOf, keysOf } from '../../../Sources/Client/PageFiles/www/js/client/authority.js';
+import { checkAccount, keyOf, keysOf } from '../../../Sources/Client/PageFiles/www/js/client/accounts/authority.js';
 import {
   Reader,
   digest,
@@ -27,9 +27,9 @@ import { decoded, encoded } from '../../../Sources/Client/PageFiles/www/js/clien
 import {
   allocationProblem,
   sharesFrom,
-} from '../../../Sources/Client/PageFiles/www/js/client/election.js';
-import { inUnits } from '../../../Sources/Client/PageFiles/www/js/client/format.js';
-import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/governance.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/governance/election.js';
+import { inUnits } from '../../../Sources/Client/PageFiles/www/js/client/text/format.js';
+import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/governance/governance.js';
 import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
 import {
   Lie,
@@ -75,12 +75,12 @@ import {
   sleep,
   useNode,
 } from '../../../Sources/Client/PageFiles/www/js/client/node.js';
-import { parseAmount } from '../../../Sources/Client/PageFiles/www/js/client/numbers.js';
+import { parseAmount } from '../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
 import {
   compacted,
   isRanked,
   rankingProblem,
-} from '../../../Sources/Client/PageFiles/www/js/client/ranking.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/governance/ranking.js';
 import { useChain } from '../../../Sources/Client/PageFiles/www/js/client/session.js';
 import {
   among,
@@ -89,7 +89,7 @@ import {
   signersOf,
   withLowS,
   withSignatures,
-} from '../../../Sources/Client/PageFiles/www/js/client/signers.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
 import {
   bytesOf,
   defaultExpiry,
@@ -97,7 +97,7 @@ import {
   messageOf,
   sessionFor,
   simulate,
-} from '../../../Sources/Client/PageFiles/www/js/client/transaction.js';
+} from '../../../Sources/Client/PageFiles/www/js/client/transactions/transaction.js';
 import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */

@@ -2,8 +2,8 @@
 // says about itself.
 
 import { chainNow, syncClock } from './client/clock.js';
-import { date, duration } from './client/format.js';
-import { beginScreen, loadShown } from './client/labels.js';
+import { date, duration } from './client/text/format.js';
+import { beginScreen, loadShown } from './client/text/labels.js';
 import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';

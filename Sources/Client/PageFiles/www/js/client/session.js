@@ -3,10 +3,10 @@
 import { addressBytes, addressText, electedAddress } from './address.js';
 import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { chainNow, syncClock } from './clock.js';
-import { asTyped, inUnits, rounded, roundedStake } from './format.js';
-import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './labels.js';
+import { asTyped, inUnits, rounded, roundedStake } from './text/format.js';
+import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './text/labels.js';
 import { readAccounts } from './light/genesis.js';
-import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './lookalikes.js';
+import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './text/lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
 import { hasCommittees, hasCommunity, protocolVersion } from './protocol.js';
 import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';

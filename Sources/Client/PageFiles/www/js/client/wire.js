@@ -1,7 +1,7 @@
 // The bytes of transactions and of the rights of accounts. The page never takes them from a node.
 
 import { content, contracts, documents, keeper, optionList, publicProfile, roster, sum,
-  topicNames } from './actions.js';
+  topicNames } from './transactions/actions.js';
 import { digest, fromHex, toHex } from './bytes.js';
 import { address, blob, both, bytes, choice, encoded, fixed, flagged, joined, list, oneOf, optional,
   struct, text, u16, u32, u64, u8 } from './codec.js';

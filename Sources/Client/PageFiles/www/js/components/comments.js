@@ -2,11 +2,11 @@
 // keeps each proposal's unsent text until it is posted.
 
 import { utf8 } from '../client/bytes.js';
-import { COMMENT_BYTES_MAX, commentCharge } from '../client/debate.js';
-import { grouped } from '../client/format.js';
+import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/debate.js';
+import { grouped } from '../client/text/format.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain, isMine, me } from '../client/session.js';
-import { firstPages, groupCollapsed, setMuted, threaded } from '../client/thread.js';
+import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, reading } from './forms.js';
@@ -84,7 +84,7 @@ function commentForm(page) {
     ${notice}<p class="row"><button class="button plain">Review comment</button>
       ${replyTo && button('Cancel reply', () => startReply(page, null))}</p></form>`;
 }
-/** @import { Post } from '../client/thread.js' */
+/** @import { Post } from '../client/governance/thread.js' */
 
 const COLLAPSED_AUTHORS = {
   unstaked: 'accounts without stake',

@@ -1,6 +1,6 @@
 // A committee's standing, and the form for its members.
 
-import { date } from '../client/format.js';
+import { date } from '../client/text/format.js';
 import { Mistake, inputs, read, reading } from './forms.js';
 import { form } from './parts.js';
 

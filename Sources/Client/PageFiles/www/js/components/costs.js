@@ -1,7 +1,7 @@
 // States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
 
-import { atPrice } from '../client/fees.js';
-import { duration } from '../client/format.js';
+import { atPrice } from '../client/transactions/fees.js';
+import { duration } from '../client/text/format.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
 import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';

@@ -1,7 +1,7 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
-import { rootOf } from '../client/actions.js';
-import { held, uploadMatching } from '../client/attachments.js';
+import { rootOf } from '../client/transactions/actions.js';
+import { held, uploadMatching } from '../client/governance/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
 import { getBytes, pageProblem } from '../client/node.js';
 import { html } from './dom.js';

@@ -11,14 +11,14 @@ import {
   sharesText,
   spreadWarning,
   withBallot,
-} from '../client/election.js';
-import { date, part, percent } from '../client/format.js';
-import { candidacyOf, countElection, hasPart, isLive } from '../client/governance.js';
+} from '../client/governance/election.js';
+import { date, part, percent } from '../client/text/format.js';
+import { candidacyOf, countElection, hasPart, isLive } from '../client/governance/governance.js';
 import { profileOf } from '../client/light/community.js';
 import { get } from '../client/node.js';
-import { inputText } from '../client/numbers.js';
+import { inputText } from '../client/text/numbers.js';
 import { chain, me } from '../client/session.js';
-import { verdict } from '../client/tally.js';
+import { verdict } from '../client/governance/tally.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, inputs, read, reading } from './forms.js';
@@ -319,7 +319,7 @@ export function nominationPanel(page) {
     ${standForm(page)}`;
 }
 
-/** @typedef {import('../client/election.js').Share} Share */
+/** @typedef {import('../client/governance/election.js').Share} Share */
 /** @typedef {{points: Record<string, string>, isUneven?: boolean}} Selection */
 
 const CHOICES = { yes: 'Vote for candidates', no: 'No', abstain: 'Abstain', veto: 'Veto' };

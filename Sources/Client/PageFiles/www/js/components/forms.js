@@ -3,10 +3,10 @@
 
 import { addressBytes } from '../client/address.js';
 import { utf8 } from '../client/bytes.js';
-import { capital } from '../client/format.js';
+import { capital } from '../client/text/format.js';
 import { pageProblem } from '../client/node.js';
 import { NumberError, inputText, parseAmount, parseInteger, parsePeriod, parseRatio }
-  from '../client/numbers.js';
+  from '../client/text/numbers.js';
 import { addressNamed, chain } from '../client/session.js';
 import { html } from './dom.js';
 import { button, field as line, select } from './parts.js';

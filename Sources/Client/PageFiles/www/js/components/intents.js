@@ -1,13 +1,13 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { contentHash } from '../client/actions.js';
+import { contentHash } from '../client/transactions/actions.js';
 import { toBase64, utf8 } from '../client/bytes.js';
-import { exactDuration, inUnits } from '../client/format.js';
+import { exactDuration, inUnits } from '../client/text/format.js';
 import { get, list } from '../client/node.js';
-import { compacted, isRanked, rankingProblem } from '../client/ranking.js';
+import { compacted, isRanked, rankingProblem } from '../client/governance/ranking.js';
 import { accounts, book, chain } from '../client/session.js';
-import { fileText } from '../client/signers.js';
-import { answerText } from '../client/tally.js';
+import { fileText } from '../client/accounts/signers.js';
+import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, link, mono, note, paragraph, paragraphs, plainText, rankingText,

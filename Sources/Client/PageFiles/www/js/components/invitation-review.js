@@ -1,8 +1,8 @@
 // The terms that a new member reads before accepting an invitation.
 
-import { splitStorageCosts } from '../client/fees.js';
-import { duration } from '../client/format.js';
-import { eligibleVotes } from '../client/governance.js';
+import { splitStorageCosts } from '../client/transactions/fees.js';
+import { duration } from '../client/text/format.js';
+import { eligibleVotes } from '../client/governance/governance.js';
 import { chain } from '../client/session.js';
 import { bold, inFull, terms, userText } from './parts.js';
 import { sure } from './verification.js';

@@ -1,7 +1,7 @@
 // The form fields and errors of a CSV list.
 
 import { actionsOf, isStarted, savedRuns } from '../client/bulk/journal.js';
-import { capital } from '../client/format.js';
+import { capital } from '../client/text/format.js';
 import { AccountList } from '../client/lists/account-list.js';
 import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
 import { Problem } from '../client/node.js';

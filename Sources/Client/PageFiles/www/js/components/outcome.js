@@ -56,7 +56,7 @@ export const states = {
   ],
 };
 
-/** @param {import('../client/outcome.js').Outcome} outcome */
+/** @param {import('../client/transactions/outcome.js').Outcome} outcome */
 export function outcomeNotice({ state, hash, detail }) {
   const [tone, icon, label, advice] = states[state];
   // The node may add that the transaction was dropped, or can become valid again.

@@ -1,11 +1,11 @@
 // Parts that pages have in common.
 
-import { date, moment } from '../client/format.js';
+import { date, moment } from '../client/text/format.js';
 import { sleep } from '../client/node.js';
-import { rankGroups } from '../client/ranking.js';
+import { rankGroups } from '../client/governance/ranking.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn, short }
   from '../client/session.js';
-import { answerText, mainAnswer } from '../client/tally.js';
+import { answerText, mainAnswer } from '../client/governance/tally.js';
 import { html, live } from './dom.js';
 
 const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
@@ -295,7 +295,7 @@ export function bar(parts, threshold) {
 export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
 
-/** @param {import('../client/staking.js').Validator} validator */
+/** @param {import('../client/accounts/staking.js').Validator} validator */
 export function validatorChoice(validator) {
   const [operator, name] = validatorOption(validator);
   const standing = validator.status === 'active' ? '' : ', not elected';

@@ -1,7 +1,7 @@
 // Turns an action back into the texts of its form: the inverse of `read` in forms.js.
 
-import { spanText } from '../client/format.js';
-import { inputText } from '../client/numbers.js';
+import { spanText } from '../client/text/format.js';
+import { inputText } from '../client/text/numbers.js';
 import { chain } from '../client/session.js';
 
 /** @typedef {Record<string, any>} Fields */

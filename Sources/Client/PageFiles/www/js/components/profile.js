@@ -1,13 +1,13 @@
 // Self-declared profiles. A name never appears without its address.
 
-import { rememberProfileName } from '../client/labels.js';
+import { rememberProfileName } from '../client/text/labels.js';
 import { declaredIdentity, identityOf, short } from '../client/session.js';
 import { html } from './dom.js';
 import { accountTag } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {import('../client/light/community.js').Profile} Profile */
-/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
 
 /**
  * Prefers the profile's name to a contact name, because the profile is the subject.

@@ -1,16 +1,16 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
 import { chainNow } from '../client/clock.js';
-import { date, duration, exact, grouped, left, ratioPercent } from '../client/format.js';
+import { date, duration, exact, grouped, left, ratioPercent } from '../client/text/format.js';
 import { canCastBallot, expectsSecondCall, hasPart, outflowWaitEnd }
-  from '../client/governance.js';
+  from '../client/governance/governance.js';
 import { units } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
-import { isRanked, winnerOf } from '../client/ranking.js';
+import { isRanked, winnerOf } from '../client/governance/ranking.js';
 import { accounts, chain, me } from '../client/session.js';
-import { streamFundings } from '../client/streams.js';
-import { answerText, verdict } from '../client/tally.js';
+import { streamFundings } from '../client/treasury/streams.js';
+import { answerText, verdict } from '../client/governance/tally.js';
 import { html } from './dom.js';
 import { bdi, caution, futureAccount, icon, link, listed, paragraph, rankingText, small, soft, time,
   userText, who } from './parts.js';

@@ -1,16 +1,16 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { argumentsIn, contractText, parameterUnit } from '../client/actions.js';
+import { argumentsIn, contractText, parameterUnit } from '../client/transactions/actions.js';
 import { addressBytes } from '../client/address.js';
-import { capital, date, exactDuration, grouped, inUnits } from '../client/format.js';
-import { hasPart } from '../client/governance.js';
-import { labelOf, loadLabels, lookUp } from '../client/labels.js';
+import { capital, date, exactDuration, grouped, inUnits } from '../client/text/format.js';
+import { hasPart } from '../client/governance/governance.js';
+import { labelOf, loadLabels, lookUp } from '../client/text/labels.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
 import { protocolVersion } from '../client/protocol.js';
-import { isRanked, winnerOf } from '../client/ranking.js';
+import { isRanked, winnerOf } from '../client/governance/ranking.js';
 import { chain, short } from '../client/session.js';
-import { withoutStreamTransfers } from '../client/streams.js';
+import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html, live } from './dom.js';
 import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
   userText, who } from './parts.js';

@@ -9,7 +9,7 @@ import {
   gapText,
   periodOf,
   utcDay,
-} from '../client/statements.js';
+} from '../client/treasury/statements.js';
 import { html } from './dom.js';
 import { asked, bold, caution, column, link, paragraph, small, table, trouble } from './parts.js';
 import { sure } from './verification.js';

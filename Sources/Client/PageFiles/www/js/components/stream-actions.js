@@ -1,11 +1,11 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
 import { chainNow } from '../client/clock.js';
-import { asTyped, date, inUnits } from '../client/format.js';
-import { labelOf } from '../client/labels.js';
-import { parsePositiveAmount } from '../client/numbers.js';
+import { asTyped, date, inUnits } from '../client/text/format.js';
+import { labelOf } from '../client/text/labels.js';
+import { parsePositiveAmount } from '../client/text/numbers.js';
 import { canActAs, chain, me } from '../client/session.js';
-import { milestonesOf, streamKind } from '../client/streams.js';
+import { milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { costNotice } from './costs.js';
 import { handOver, parseField, readScalar, reading } from './forms.js';
 import {
@@ -25,9 +25,9 @@ import {
 } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/streams.js').Stream} Stream */
-/** @typedef {import('../client/numbers.js').Unit} Unit */
-/** @typedef {import('../client/staking.js').Validator} Validator */
+/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../client/text/numbers.js').Unit} Unit */
+/** @typedef {import('../client/accounts/staking.js').Validator} Validator */
 
 /** @type {(stream: Stream, draft: Fields, action: Fields) => void} */
 const review = ({ id }, draft, action) =>

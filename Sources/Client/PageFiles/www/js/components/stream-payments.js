@@ -1,9 +1,9 @@
 // The payments of a budget, grant or stream, read from its account's statement.
 
-import { grouped } from '../client/format.js';
+import { grouped } from '../client/text/format.js';
 import { chain } from '../client/session.js';
-import { Statement } from '../client/statements.js';
-import { totalAmount } from '../client/streams.js';
+import { Statement } from '../client/treasury/statements.js';
+import { totalAmount } from '../client/treasury/streams.js';
 import { html } from './dom.js';
 import { statementDownloads } from './downloads.js';
 import {

@@ -1,13 +1,13 @@
 // A table of budgets, grants, vesting streams and ordinary streams.
 
-import { percent } from '../client/format.js';
-import { labelOf, loadLabels, lookUp } from '../client/labels.js';
-import { streamKind } from '../client/streams.js';
+import { percent } from '../client/text/format.js';
+import { labelOf, loadLabels, lookUp } from '../client/text/labels.js';
+import { streamKind } from '../client/treasury/streams.js';
 import { bdi, link, table, who } from './parts.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
-/** @typedef {import('../client/streams.js').Stream} Stream */
+/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
 
 /** @param {Stream} stream */
 export const unpaid = ({ total, claimed }) => BigInt(total) - BigInt(claimed);

@@ -1,12 +1,12 @@
 // The home page's to-do list, for all accounts in this browser.
 
-import { rightsOf } from '../client/authority.js';
-import { left } from '../client/format.js';
-import { candidacyOf, stakeVotes } from '../client/governance.js';
+import { rightsOf } from '../client/accounts/authority.js';
+import { left } from '../client/text/format.js';
+import { candidacyOf, stakeVotes } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { candidateClaims, claimsOf, dueMilestones, wardsOf } from '../client/pending.js';
+import { candidateClaims, claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending.js';
 import { hasCommittees } from '../client/protocol.js';
 import {
   accounts,
@@ -118,7 +118,7 @@ const motionTasks = ({ owner, motions }) =>
       `motions/${id}`,
     ]);
 
-/** @type {(claim: import('../client/pending.js').Claim) => Task} */
+/** @type {(claim: import('../client/transactions/pending.js').Claim) => Task} */
 const claimTask = ({ text, path, amount, asset }) => [
   text,
   amount ? sure(null, amountOf(amount, asset)) : 'Deposit refund',

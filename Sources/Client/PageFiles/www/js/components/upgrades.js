@@ -1,6 +1,6 @@
 // What a proposed protocol version changes. The node's binary supplies this, so it has no proof.
 
-import { percent } from '../client/format.js';
+import { percent } from '../client/text/format.js';
 import { get } from '../client/node.js';
 import { html } from './dom.js';
 import { bdi, caution, listed, section, small, table, who } from './parts.js';

@@ -1,7 +1,7 @@
 // Shows what the light client has verified, and marks every value that it has not.
 
 import { hasCrypto } from '../client/bytes.js';
-import { hasPart } from '../client/governance.js';
+import { hasPart } from '../client/governance/governance.js';
 import { found, isProven, known, lie, verdictOf } from '../client/light/seal.js';
 import { html } from './dom.js';
 import { bold, caution, icon, note, paragraphs, small } from './parts.js';

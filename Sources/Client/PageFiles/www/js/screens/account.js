@@ -1,18 +1,18 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { formerKeyUses, keyOf, keysOf, rightsOf } from '../client/authority.js';
+import { formerKeyUses, keyOf, keysOf, rightsOf } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
-import { date, duration, inUnits } from '../client/format.js';
-import { labelOf } from '../client/labels.js';
+import { date, duration, inUnits } from '../client/text/format.js';
+import { labelOf } from '../client/text/labels.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, profileOf, provenList } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { claimsOf, watched } from '../client/pending.js';
+import { claimsOf, watched } from '../client/transactions/pending.js';
 import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
   whoText } from '../client/session.js';
-import { among, keyText } from '../client/signers.js';
+import { among, keyText } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
 import { act, answered, avatarAndName, bdi, bold, button, column, copy, field, figures, folded,
@@ -30,7 +30,7 @@ import { sure } from '../components/verification.js';
 
 export const title = ({ id }) => whoText(id);
 
-/** @param {import('../client/pending.js').Claim[] | null} claims null if loading failed */
+/** @param {import('../client/transactions/pending.js').Claim[] | null} claims null if loading failed */
 function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,

@@ -1,6 +1,6 @@
 // Everything that accounts can have here, and one of it.
 
-import { exact } from '../client/format.js';
+import { exact } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { html } from '../components/dom.js';

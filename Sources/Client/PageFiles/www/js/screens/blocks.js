@@ -1,6 +1,6 @@
 // The newest blocks, with the way to all else that an explorer shows; and one block.
 
-import { capital, grouped, percent } from '../client/format.js';
+import { capital, grouped, percent } from '../client/text/format.js';
 import { get, list } from '../client/node.js';
 import { chain, learnValidators } from '../client/session.js';
 import { html } from '../components/dom.js';

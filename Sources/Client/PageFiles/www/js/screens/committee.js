@@ -1,7 +1,7 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
-import { rightsOf } from '../client/authority.js';
-import { capital, date, inUnits, left } from '../client/format.js';
+import { rightsOf } from '../client/accounts/authority.js';
+import { capital, date, inUnits, left } from '../client/text/format.js';
 import { checkMotion, committeeOf } from '../client/light/committees.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { gather } from '../client/node.js';

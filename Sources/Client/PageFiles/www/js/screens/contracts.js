@@ -2,12 +2,12 @@
 
 import { addressText } from '../client/address.js';
 import { Reader, fromHex } from '../client/bytes.js';
-import { date, inUnits, part } from '../client/format.js';
+import { date, inUnits, part } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
 import { proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list, post } from '../client/node.js';
 import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
-  from '../client/numbers.js';
+  from '../client/text/numbers.js';
 import { chain, me } from '../client/session.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';

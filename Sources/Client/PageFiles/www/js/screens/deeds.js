@@ -1,22 +1,22 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-import { argumentBytes, candidatesHash, contentHash } from '../client/actions.js';
+import { argumentBytes, candidatesHash, contentHash } from '../client/transactions/actions.js';
 import { addressBytes } from '../client/address.js';
-import { held } from '../client/attachments.js';
-import { learnKeys } from '../client/authority.js';
+import { held } from '../client/governance/attachments.js';
+import { learnKeys } from '../client/accounts/authority.js';
 import { utf8 } from '../client/bytes.js';
-import { commentCharge } from '../client/debate.js';
-import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/format.js';
-import { candidateRefund, eligibleVotes, withdrawalCost } from '../client/governance.js';
+import { commentCharge } from '../client/governance/debate.js';
+import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/text/format.js';
+import { candidateRefund, eligibleVotes, withdrawalCost } from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
-import { NumberError, parseInteger, parsePositiveAmount } from '../client/numbers.js';
+import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
-import { compacted, isRanked, rankArgument, rankingProblem } from '../client/ranking.js';
+import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
 import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
-import { answers, ballot } from '../client/tally.js';
+import { answers, ballot } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
@@ -336,7 +336,7 @@ export const rank = about('castRanking', async (proposal, { id, ranks: text = ''
 
 export const elect = about('castAllocation', async (proposal, { id, shares: text = '' }) => {
   const { allocationProblem, candidateIdentity, sharesText, spreadWarning } =
-    await import('../client/election.js');
+    await import('../client/governance/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
   const problem = allocationProblem(proposal, shares);

@@ -1,12 +1,12 @@
 // The delegate directory: statements, voting power and voting records.
 
-import { topicNames } from '../client/actions.js';
+import { topicNames } from '../client/transactions/actions.js';
 import {
   DELEGATES_MAX,
   delegatePower,
   listDelegates,
   representEverywhere,
-} from '../client/delegates.js';
+} from '../client/governance/delegates.js';
 import { profileOf } from '../client/light/community.js';
 import { gather, list } from '../client/node.js';
 import { chain, me, nameOf, whoText } from '../client/session.js';
@@ -37,7 +37,7 @@ import { requireCommunity } from '../components/unavailable.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
 
 /** Each entry takes two requests. */
 const PAGE_SIZE = 10;

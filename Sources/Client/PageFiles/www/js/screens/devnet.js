@@ -5,7 +5,7 @@ import { toHex } from '../client/bytes.js';
 import { keyFrom } from '../client/keys.js';
 import { get } from '../client/node.js';
 import { chain, common, me, nativeOf } from '../client/session.js';
-import { plan, send, signed } from '../client/transaction.js';
+import { plan, send, signed } from '../client/transactions/transaction.js';
 import { html } from '../components/dom.js';
 import { bdi, button, heading, link, mono, section, shell, table, trouble, who }
   from '../components/parts.js';

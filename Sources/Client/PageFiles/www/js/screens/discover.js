@@ -1,13 +1,13 @@
 // Finds the accounts that list one of this browser's keys as a signer. Anybody can add a public key
 // to an account that they control, so an account is only offered, with everyone who can control it.
 
-import { keyOf, rightsOf } from '../client/authority.js';
-import { date } from '../client/format.js';
+import { keyOf, rightsOf } from '../client/accounts/authority.js';
+import { date } from '../client/text/format.js';
 import { about, stake as checkStake } from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, isMine, keyring, nativeOf } from '../client/session.js';
-import { among, keyText, signersOf } from '../client/signers.js';
+import { among, keyText, signersOf } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import {
   asked,

@@ -1,11 +1,11 @@
 // The visitor's tasks and the open votes, then the state of the DAO and the network.
 
-import { duration, pace, percent } from '../client/format.js';
+import { duration, pace, percent } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
 import { profileOf } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { listProposals } from '../client/proposals.js';
+import { listProposals } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain, community, communityName, learnValidators, me, nativeOf }
   from '../client/session.js';

@@ -4,10 +4,10 @@
 
 import { addressBytes } from '../client/address.js';
 import { hasCrypto, toHex, utf8 } from '../client/bytes.js';
-import { listDelegates } from '../client/delegates.js';
-import { eligibleVotes } from '../client/governance.js';
-import { findInvitation, parseInvitation } from '../client/invitations.js';
-import { invitationStake, planAcceptance } from '../client/joining.js';
+import { listDelegates } from '../client/governance/delegates.js';
+import { eligibleVotes } from '../client/governance/governance.js';
+import { findInvitation, parseInvitation } from '../client/accounts/invitations.js';
+import { invitationStake, planAcceptance } from '../client/accounts/joining.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
 import { profileOf } from '../client/light/community.js';
 import { adoptCheckpoint, lie } from '../client/light/seal.js';
@@ -24,8 +24,8 @@ import {
   learnValidators,
   me,
 } from '../client/session.js';
-import { validatorsWithCapacity } from '../client/staking.js';
-import { send, signed } from '../client/transaction.js';
+import { validatorsWithCapacity } from '../client/accounts/staking.js';
+import { send, signed } from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
@@ -58,7 +58,7 @@ import {
 } from '../components/recovery-phrase.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/delegates.js').Delegate} Delegate */
+/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
 
 const NAME_BYTES_MAX = 64;
 

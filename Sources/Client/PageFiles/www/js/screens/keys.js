@@ -1,21 +1,21 @@
 // Forms for who may sign: keys, guardians, groups, recovery and session keys.
 
 import { addressBytes } from '../client/address.js';
-import { hashOf, homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/authority.js';
+import { hashOf, homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
 import { random, toHex } from '../client/bytes.js';
-import { defaultAllowance } from '../client/debate.js';
-import { asTyped, spanText } from '../client/format.js';
+import { defaultAllowance } from '../client/governance/debate.js';
+import { asTyped, spanText } from '../client/text/format.js';
 import { renameKey } from '../client/keys.js';
-import { loadLabels } from '../client/labels.js';
-import { lanesOf, unusedLane } from '../client/lanes.js';
+import { loadLabels } from '../client/text/labels.js';
+import { lanesOf, unusedLane } from '../client/transactions/lanes.js';
 import { unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
-import { inputText } from '../client/numbers.js';
+import { inputText } from '../client/text/numbers.js';
 import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
-  from '../client/passkeys.js';
+  from '../client/accounts/passkeys.js';
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
-import { among, idOf, keyText, signersOf } from '../client/signers.js';
+import { among, idOf, keyText, signersOf } from '../client/accounts/signers.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';

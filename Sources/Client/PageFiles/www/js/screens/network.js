@@ -1,7 +1,7 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
 import { hasCrypto } from '../client/bytes.js';
-import { date, duration } from '../client/format.js';
+import { date, duration } from '../client/text/format.js';
 import { Refusal } from '../client/light/blocks.js';
 import { known, trust } from '../client/light/seal.js';
 import { Problem, gather, get, list } from '../client/node.js';

@@ -1,6 +1,6 @@
 // What holders may change, with what each of it does.
 
-import { exactDuration, grouped } from '../client/format.js';
+import { exactDuration, grouped } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { protocolVersion } from '../client/protocol.js';

@@ -1,6 +1,6 @@
 // A form to pay a CSV list from the user's account, or from the budget in `?stream=`.
 
-import { rightsOf } from '../client/authority.js';
+import { rightsOf } from '../client/accounts/authority.js';
 import { openRun } from '../client/bulk/sender.js';
 import { provenStream } from '../client/light/community.js';
 import { unitOf } from '../client/light/seal.js';

@@ -1,21 +1,21 @@
 // One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
 
-import { held } from '../client/attachments.js';
-import { rightsOf } from '../client/authority.js';
+import { held } from '../client/governance/attachments.js';
+import { rightsOf } from '../client/accounts/authority.js';
 import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
-import { REVISIONS_MAX, isRevisable } from '../client/debate.js';
-import { capital, date, duration, left, ratioPercent } from '../client/format.js';
+import { REVISIONS_MAX, isRevisable } from '../client/governance/debate.js';
+import { capital, date, duration, left, ratioPercent } from '../client/text/format.js';
 import { canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart, isLive,
-  isReopenable, outflowWaitEnd, withdrawalCost } from '../client/governance.js';
+  isReopenable, outflowWaitEnd, withdrawalCost } from '../client/governance/governance.js';
 import { gather, get } from '../client/node.js';
-import { listBallots, provenProposal } from '../client/proposals.js';
-import { isRanked, slatesIn } from '../client/ranking.js';
+import { listBallots, provenProposal } from '../client/governance/proposals.js';
+import { isRanked, slatesIn } from '../client/governance/ranking.js';
 import { ballotCacheMs } from '../client/refresh.js';
 import { chain, me } from '../client/session.js';
-import { signersOf } from '../client/signers.js';
-import { answers, verdict } from '../client/tally.js';
-import { Thread, mutedAuthors } from '../client/thread.js';
+import { signersOf } from '../client/accounts/signers.js';
+import { answers, verdict } from '../client/governance/tally.js';
+import { Thread, mutedAuthors } from '../client/governance/thread.js';
 import { discussion } from '../components/comments.js';
 import { costNotice } from '../components/costs.js';
 import { proposalDetails } from '../components/details.js';

@@ -1,6 +1,6 @@
 // The proposal list. Its search text and status filter are kept in the URL.
 
-import { searchProposals } from '../client/proposals.js';
+import { searchProposals } from '../client/governance/proposals.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';

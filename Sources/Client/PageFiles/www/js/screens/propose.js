@@ -1,11 +1,11 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { attach, isLoaded, requireLoaded } from '../client/attachments.js';
+import { attach, isLoaded, requireLoaded } from '../client/governance/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { depositTopUp, isDraftable, isRevisable } from '../client/debate.js';
-import { duration, grouped } from '../client/format.js';
+import { depositTopUp, isDraftable, isRevisable } from '../client/governance/debate.js';
+import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
-import { provenProposal } from '../client/proposals.js';
+import { provenProposal } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
 import { canActAs, chain } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }

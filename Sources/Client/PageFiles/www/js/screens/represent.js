@@ -1,6 +1,6 @@
 // A form to choose who votes with one's stake on a topic.
 
-import { inputText, parseBasisPoints } from '../client/numbers.js';
+import { inputText, parseBasisPoints } from '../client/text/numbers.js';
 import { getMine, lentFor, nameOf, representativeNamed } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';

@@ -2,18 +2,18 @@
 // not be undone, in this order, every time.
 
 import { createdCommittee } from '../client/address.js';
-import { upload } from '../client/attachments.js';
-import { splitStorageCosts } from '../client/fees.js';
-import { date } from '../client/format.js';
-import { reserveLane } from '../client/lanes.js';
+import { upload } from '../client/governance/attachments.js';
+import { splitStorageCosts } from '../client/transactions/fees.js';
+import { date } from '../client/text/format.js';
+import { reserveLane } from '../client/transactions/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
-import { earlierAttempt, recordAttempt, sendAttempt } from '../client/payments.js';
+import { earlierAttempt, recordAttempt, sendAttempt } from '../client/treasury/payments.js';
 import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn }
   from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
 import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, send, signWith, signed,
-  useful } from '../client/transaction.js';
+  useful } from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
@@ -85,7 +85,7 @@ async function replan(reviewed, texts) {
 /**
  * Never throws: the proposal exists, so a failure must not lead back to the sign button.
  * @param {{set: (change: object) => void}} page
- * @param {import('../client/attachments.js').Attachment[]} documents
+ * @param {import('../client/governance/attachments.js').Attachment[]} documents
  */
 async function uploadAttachments(page, documents) {
   const report = (uploadNotice) => page.set({ uploadNotice });

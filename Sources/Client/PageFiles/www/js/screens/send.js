@@ -1,7 +1,7 @@
 // A form to send tokens.
 
-import { inUnits } from '../client/format.js';
-import { parsePositiveAmount } from '../client/numbers.js';
+import { inUnits } from '../client/text/format.js';
+import { parsePositiveAmount } from '../client/text/numbers.js';
 import { addressNamed, chain, getMine } from '../client/session.js';
 import { costNotice } from '../components/costs.js';
 import { parseField, reading } from '../components/forms.js';

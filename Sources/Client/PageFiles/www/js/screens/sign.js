@@ -2,19 +2,19 @@
 // is read from its bytes.
 
 import { createdCommittee } from '../client/address.js';
-import { learnKeys, rightsOf } from '../client/authority.js';
+import { learnKeys, rightsOf } from '../client/accounts/authority.js';
 import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
-import { atPrice, splitStorageCosts } from '../client/fees.js';
-import { date } from '../client/format.js';
-import { reserveLane } from '../client/lanes.js';
+import { atPrice, splitStorageCosts } from '../client/transactions/fees.js';
+import { date } from '../client/text/format.js';
+import { reserveLane } from '../client/transactions/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
-import { outcomeOfFile } from '../client/outcome.js';
+import { outcomeOfFile } from '../client/transactions/outcome.js';
 import { chain, keyring } from '../client/session.js';
-import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/signers.js';
+import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/accounts/signers.js';
 import { withStorageLock } from '../client/storage.js';
 import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful }
-  from '../client/transaction.js';
+  from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
@@ -51,7 +51,7 @@ async function take({ state }, text) {
 
 /**
  * The dry run comes first, so that the outcome explains a sequence number that it finds used.
- * @param {import('../client/outcome.js').Transaction} transaction
+ * @param {import('../client/transactions/outcome.js').Transaction} transaction
  */
 async function standing(transaction) {
   const simulation = await simulate(transaction);

@@ -1,11 +1,11 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
 import { addressBytes } from '../client/address.js';
-import { capital, exact, inUnits } from '../client/format.js';
+import { capital, exact, inUnits } from '../client/text/format.js';
 import { learnUnit, unitOf, units } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
-import { CONSOLIDATED, Statement, periodOf } from '../client/statements.js';
+import { CONSOLIDATED, Statement, periodOf } from '../client/treasury/statements.js';
 import { html } from '../components/dom.js';
 import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';
 import {
@@ -35,7 +35,7 @@ import { gapNotice } from '../components/statements.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/numbers.js').Unit} Unit */
+/** @typedef {import('../client/text/numbers.js').Unit} Unit */
 
 const PAGES_PER_STEP = 3;
 /** Each symbol takes one request, and anyone can send an account new tokens. */

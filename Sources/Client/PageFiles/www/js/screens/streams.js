@@ -1,12 +1,12 @@
 // The list of treasury streams, and the page of one.
 
-import { capital } from '../client/format.js';
-import { labelOf, loadLabels } from '../client/labels.js';
+import { capital } from '../client/text/format.js';
+import { labelOf, loadLabels } from '../client/text/labels.js';
 import { checkStream, provenList, provenStream } from '../client/light/community.js';
 import { unitOf } from '../client/light/seal.js';
 import { canActAs, learnValidators } from '../client/session.js';
-import { validatorsWithCapacity } from '../client/staking.js';
-import { milestonesOf, streamKind } from '../client/streams.js';
+import { validatorsWithCapacity } from '../client/accounts/staking.js';
+import { milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
 import {
   bold,
@@ -29,7 +29,7 @@ import { streamName, streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/streams.js').Stream} Stream */
+/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
 
 /** @param {Fields} page */
 export const load = ({ query, recall }) =>

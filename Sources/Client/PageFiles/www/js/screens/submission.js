@@ -1,8 +1,8 @@
 // The review of a new proposal or a revision.
 
-import { requireLoaded } from '../client/attachments.js';
-import { REVISIONS_MAX, depositTopUp } from '../client/debate.js';
-import { proposalFile } from '../client/draft.js';
+import { requireLoaded } from '../client/governance/attachments.js';
+import { REVISIONS_MAX, depositTopUp } from '../client/governance/debate.js';
+import { proposalFile } from '../client/governance/draft.js';
 import {
   date,
   duration,
@@ -10,12 +10,12 @@ import {
   grouped,
   ratioPercent,
   spanText,
-} from '../client/format.js';
-import { mayGetSecondCall } from '../client/governance.js';
+} from '../client/text/format.js';
+import { mayGetSecondCall } from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
-import { isRanked, optionsOf } from '../client/ranking.js';
+import { isRanked, optionsOf } from '../client/governance/ranking.js';
 import { chain, me } from '../client/session.js';
-import { plan } from '../client/transaction.js';
+import { plan } from '../client/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
@@ -54,7 +54,7 @@ async function tried(draft) {
   });
 }
 
-/** @param {import('../client/governance.js').Rules} rules */
+/** @param {import('../client/governance/governance.js').Rules} rules */
 const thresholdText = ({ quorum, approve, minYes }) =>
   `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
   of the non-abstaining votes must be Yes.${

@@ -1,10 +1,10 @@
 // One transaction: what was asked for, and what became of it.
 
-import { date } from '../client/format.js';
+import { date } from '../client/text/format.js';
 import { get } from '../client/node.js';
-import { outcomeOfHash } from '../client/outcome.js';
+import { outcomeOfHash } from '../client/transactions/outcome.js';
 import { chain } from '../client/session.js';
-import { withoutStreamTransfers } from '../client/streams.js';
+import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
 import { outcomeNotice, states } from '../components/outcome.js';
 import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, trouble,

@@ -1,18 +1,18 @@
 // The treasury's balances, cash flow, commitments and outflow limits.
 
 import { chainNow } from '../client/clock.js';
-import { date, inUnits, rounded } from '../client/format.js';
-import { hasPart, outflowWaitEnd } from '../client/governance.js';
+import { date, inUnits, rounded } from '../client/text/format.js';
+import { hasPart, outflowWaitEnd } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { listProposals } from '../client/proposals.js';
+import { listProposals } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
-import { utcDay } from '../client/statements.js';
-import { streamKind } from '../client/streams.js';
-import { cashFlow, outflowsOf, remainingLimit, sumByAsset } from '../client/treasury.js';
+import { utcDay } from '../client/treasury/statements.js';
+import { streamKind } from '../client/treasury/streams.js';
+import { cashFlow, outflowsOf, remainingLimit, sumByAsset } from '../client/treasury/treasury.js';
 import { cashFlowCharts } from '../components/cash-flow.js';
 import { html } from '../components/dom.js';
 import {
@@ -36,8 +36,8 @@ import { streamTable, unpaid } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/streams.js').Stream} Stream */
-/** @typedef {import('../client/numbers.js').Unit} Unit */
+/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../client/text/numbers.js').Unit} Unit */
 
 /** By their length in days. */
 const PERIODS = new Map([

@@ -3,15 +3,15 @@
 
 import { addressBytes } from '../client/address.js';
 import { chainNow } from '../client/clock.js';
-import { duration, part, percent } from '../client/format.js';
-import { eligibleVotes, stakeVotes } from '../client/governance.js';
+import { duration, part, percent } from '../client/text/format.js';
+import { eligibleVotes, stakeVotes } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get } from '../client/node.js';
-import { parsePositiveAmount } from '../client/numbers.js';
-import { rankArgument } from '../client/ranking.js';
+import { parsePositiveAmount } from '../client/text/numbers.js';
+import { rankArgument } from '../client/governance/ranking.js';
 import { chain, declaredIdentity, learnValidators, me } from '../client/session.js';
-import { answerText, mainAnswer } from '../client/tally.js';
+import { answerText, mainAnswer } from '../client/governance/tally.js';
 import { costNotice } from '../components/costs.js';
 import { html, printable } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';

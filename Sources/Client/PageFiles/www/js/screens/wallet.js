@@ -2,13 +2,13 @@
 // and the comparison with the paper. Words and seed live in the visit alone and are gone when one
 // leaves the page.
 
-import { keysOf, rightsOf } from '../client/authority.js';
+import { keysOf, rightsOf } from '../client/accounts/authority.js';
 import { fromHex, hasCrypto } from '../client/bytes.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
   from '../client/keys.js';
 import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
-import { among } from '../client/signers.js';
+import { among } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { bdi, button, caution, copy, field, folded, form, heading, icon, identicon, link, listed,
   paragraph, save, section, shell, small, soft, trouble } from '../components/parts.js';

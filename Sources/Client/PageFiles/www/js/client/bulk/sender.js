@@ -2,10 +2,10 @@
 
 import { toHex } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { reserveLane } from '../lanes.js';
+import { reserveLane } from '../transactions/lanes.js';
 import { Problem, pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
-import { choose, fileText, readFile, withSignatures } from '../signers.js';
+import { choose, fileText, readFile, withSignatures } from '../accounts/signers.js';
 import { withStorageLock } from '../storage.js';
 import {
   bytesOf,
@@ -16,7 +16,7 @@ import {
   send,
   signWith,
   useful,
-} from '../transaction.js';
+} from '../transactions/transaction.js';
 import * as wire from '../wire.js';
 import {
   actionsOf,

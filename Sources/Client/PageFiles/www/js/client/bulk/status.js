@@ -1,12 +1,12 @@
 // The status of a batch. It counts as unsigned only when the node rules out its earlier attempt.
 
-import { isExpired } from '../lanes.js';
+import { isExpired } from '../transactions/lanes.js';
 import { isProven } from '../light/seal.js';
 import { get } from '../node.js';
-import { outcomeOfFile } from '../outcome.js';
+import { outcomeOfFile } from '../transactions/outcome.js';
 import { chain } from '../session.js';
-import { readFile } from '../signers.js';
-import { openedMotion } from '../transaction.js';
+import { readFile } from '../accounts/signers.js';
+import { openedMotion } from '../transactions/transaction.js';
 import { markPaid } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
@@ -15,7 +15,7 @@ import { markPaid } from './journal.js';
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
  * A committee's batch counts as `paid` unless its motion is proven to have been discarded.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
- * @typedef {{stage: Stage, outcome?: import('../outcome.js').Outcome | null,
+ * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome | null,
  *   motionStatus?: string}} BatchStatus
  */
 

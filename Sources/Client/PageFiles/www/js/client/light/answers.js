@@ -2,15 +2,15 @@
 // the page to mark.
 
 import { candidatesHash, contentBytes, contentHash, documentBytes, publicProfile, topicNames,
-  upgradePlan } from '../actions.js';
+  upgradePlan } from '../transactions/actions.js';
 import { addressBytes, addressText, electedAddress } from '../address.js';
 import { Reader, digest, fromHex, integer, toHex } from '../bytes.js';
 import { optional, struct } from '../codec.js';
-import { date, inUnits } from '../format.js';
-import { countVote, hasPart, petitionThreshold } from '../governance.js';
-import { countRanked, isRanked, optionsOf, slatesIn } from '../ranking.js';
+import { date, inUnits } from '../text/format.js';
+import { countVote, hasPart, petitionThreshold } from '../governance/governance.js';
+import { countRanked, isRanked, optionsOf, slatesIn } from '../governance/ranking.js';
 import { chain, short, whoText } from '../session.js';
-import { answers } from '../tally.js';
+import { answers } from '../governance/tally.js';
 import { refuseUnless } from './blocks.js';
 import { parameterNames, readParameters, readValue } from './genesis.js';
 import { readProposal, readStoredCode, statuses } from './proposal-record.js';

@@ -1,7 +1,7 @@
 // Loads comments and revisions, and verifies them against their proposal's hash chains. Entries are
 // rebuilt from the hashed bytes, so no field that the hash omits can pass for verified.
 
-import { contentHash, documents, optionList, writeContent } from '../actions.js';
+import { contentHash, documents, optionList, writeContent } from '../transactions/actions.js';
 import { digest, hasCrypto, toHex, utf8 } from '../bytes.js';
 import { address, bytes, decoded, encoded, joined, optional, struct, u64 } from '../codec.js';
 import { Problem, get } from '../node.js';

@@ -1,17 +1,17 @@
 // Compares streams, invitations and profiles with the records that prove them.
 
-import { milestones, publicProfile, schedule } from '../actions.js';
+import { milestones, publicProfile, schedule } from '../transactions/actions.js';
 import { numberedAccount } from '../address.js';
 import { concat, isEqual, toHex } from '../bytes.js';
 import { address, bytes, encoded, oneOf, struct, u64 } from '../codec.js';
 import { list } from '../node.js';
 import { chain, short } from '../session.js';
-import { vestedAt } from '../streams.js';
+import { vestedAt } from '../treasury/streams.js';
 import { Lie, digits, key, same } from './answers.js';
 import { proven } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../streams.js').Stream} Stream */
+/** @typedef {import('../treasury/streams.js').Stream} Stream */
 /** @typedef {import('./blocks.js').ProvenState} ProvenState */
 /** @typedef {{name: string, statement: string, link: string}} Profile */
 

@@ -1,7 +1,7 @@
 // Decodes the state record of a proposal.
 
 import { bytes, choice, list, optional, struct, u16, u32, u64, u8 } from '../codec.js';
-import { byAnswer } from '../tally.js';
+import { byAnswer } from '../governance/tally.js';
 import { refuseUnless } from './blocks.js';
 import { readValue } from './genesis.js';
 

@@ -1,6 +1,6 @@
 // The state records of who acts for an account: its keys and guardians, or a committee's members.
 
-import { roster } from '../actions.js';
+import { roster } from '../transactions/actions.js';
 import { addressOfKey } from '../address.js';
 import { digest, fromHex, isEqual, toHex } from '../bytes.js';
 import {

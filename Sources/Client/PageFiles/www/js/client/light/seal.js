@@ -1,7 +1,7 @@
 // Requests proofs from the node, and records which responses are verified.
 
 import { hasCrypto } from '../bytes.js';
-import { date } from '../format.js';
+import { date } from '../text/format.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
 import { Lie, asset } from './answers.js';

@@ -9,7 +9,7 @@ import { findTable, ignoreColumns } from './layout.js';
 import { sortOutText, sortOutTotals } from './skipping.js';
 
 /** @typedef {import('./csv.js').Row} Row */
-/** @typedef {import('../numbers.js').Unit} Unit */
+/** @typedef {import('../text/numbers.js').Unit} Unit */
 
 /**
  * @typedef {object} ListOptions

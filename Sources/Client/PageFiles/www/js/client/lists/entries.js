@@ -1,13 +1,13 @@
 // Reads a list as payments, or as people to invite.
 
 import { addressBytes } from '../address.js';
-import { inUnits } from '../format.js';
+import { inUnits } from '../text/format.js';
 import { book, chain } from '../session.js';
 import { isEmail } from './cells.js';
 import { checkUnreadCells } from './checks.js';
 import { ListError } from './csv.js';
 
-/** @typedef {import('../numbers.js').Unit} Unit */
+/** @typedef {import('../text/numbers.js').Unit} Unit */
 
 const NAME_LENGTH_MAX = 100;
 

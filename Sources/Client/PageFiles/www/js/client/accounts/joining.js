@@ -1,0 +1,68 @@
+// The transaction that accepts an invitation.
+
+import { addressText, numberedAccount } from '../address.js';
+import { commentCharge } from '../governance/debate.js';
+import { representEverywhere } from '../governance/delegates.js';
+import { atPrice } from '../transactions/fees.js';
+import { invitationKey } from './invitations.js';
+import { INVITATION_MODULE } from '../light/community.js';
+import { pageProblem } from '../node.js';
+import { chain, keyring } from '../session.js';
+import { plan } from '../transactions/transaction.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('./invitations.js').Link} Link */
+
+/** Enough for several hundred votes. */
+const RESERVE_GAS = 100_000_000;
+const RESERVE_COMMENTS = 100n;
+
+/**
+ * A member keeps enough for fees, comments and a poll's deposit, up to a quarter of the amount.
+ * `althing invite accept` follows the same rule.
+ * @param {Fields} invitation
+ */
+export function invitationStake({ amount }) {
+  const [minimum, base, factor] = [
+    'staking.minDelegation',
+    'gov.depositBase',
+    'gov.textDeposit',
+  ].map((name) => BigInt(chain.parameter(name)));
+  const fees = atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
+  const wanted = fees + RESERVE_COMMENTS * commentCharge(1) + base * factor;
+  const quarter = BigInt(amount) / 4n;
+  const affordable = wanted < quarter ? wanted : quarter;
+  const rest = BigInt(amount) - (affordable > fees ? affordable : fees);
+  return rest > minimum ? rest : minimum;
+}
+
+/**
+ * @param {Link} link
+ * @param {Fields} invitation
+ * @param {{account: string, name?: string, validator?: string, representative?: string}} choices
+ * @returns {Promise<Fields>} the plan, with the keys that sign it
+ */
+export async function planAcceptance(
+  { secret },
+  invitation,
+  { account, name, validator, representative },
+) {
+  const key = await invitationKey(secret);
+  const keys = [...keyring, key];
+  const feePayer = addressText(
+    await numberedAccount(INVITATION_MODULE, invitation.id),
+    chain.prefix,
+  );
+  /** @type {Fields[]} */
+  const actions = [{ type: 'acceptInvitation', invitation: invitation.id }];
+  if (name) actions.push({ type: 'setProfile', name, statement: '', link: '' });
+  if (validator) actions.push({ type: 'delegate', validator, amount: invitationStake(invitation) });
+  if (representative) actions.push(...representEverywhere(representative));
+  const planned = await plan(account, actions, { feePayer, payerKey: key.publicKey, keys });
+  if (planned.isWhole) return { ...planned, keys };
+  throw pageProblem(
+    'signers',
+    'This browser cannot sign for that account alone.',
+    'Go back and choose another wallet.',
+  );
+}

@@ -1,0 +1,115 @@
+// Keys of three kinds: their signatures, which of them a transaction carries, and the file in which
+// people collect them.
+
+import { concat, fromHex, keyFor, sha256, toBase64, toHex, utf8 } from '../bytes.js';
+import { decoded, encoded } from '../codec.js';
+import * as wire from '../wire.js';
+
+/** Lists of keys ascend by this. */
+export const idOf = (key) => toHex(encoded(wire.key, key));
+export const among = (keys, key) => keys.find((each) => idOf(each) === idOf(key));
+export const keyText = ({ kind, publicKey }) => (kind === 'ed25519' ? '' : `${kind}:`) + publicKey;
+
+export const alone = (key) => ({ keys: [{ ...key, weight: 1 }], threshold: 1 });
+export const signersOf = ({ keys, threshold, publicKey = '' }) =>
+  (keys ? { keys, threshold } : alone({ kind: 'ed25519', publicKey }));
+
+export const weightOf = ({ keys }, signed) =>
+  keys.reduce((sum, key) => sum + (among(signed, key) ? key.weight : 0), 0);
+
+/**
+ * Of those that signed: each once, in the order of the sets, and none that could be left out.
+ *
+ * @returns null if they miss a threshold.
+ */
+export function choose(signed, sets) {
+  const suffice = (keys) => sets.every((set) => weightOf(set, keys) >= set.threshold);
+  const all = [...new Set(sets.flatMap(({ keys }) => keys.map((key) => among(signed, key))))]
+    .filter(Boolean);
+  return suffice(all) ? all.reduceRight((kept, key) => {
+    const rest = kept.filter((each) => each !== key);
+    return suffice(rest) ? rest : kept;
+  }, all) : null;
+}
+
+/** Ed25519 alone has the older form, without kinds. */
+export function withSignatures(bytes, signatures) {
+  const isPlain = signatures.every(({ kind }) => kind === 'ed25519');
+  return concat(bytes, [signatures.length + (isPlain ? 0 : 64)],
+    ...signatures.map((each) => encoded(wire.signature, each).slice(isPlain ? 1 : 0)));
+}
+
+/** The curve P-256. Source: FIPS 186-4, D.1.2.3. */
+const p = 2n ** 256n - 2n ** 224n + 2n ** 192n + 2n ** 96n - 1n;
+const b = 0x5ac635d8aa3a93e7b3ebbd55769886bc651d06b0cc53b0f63bce3c3e27d2604bn;
+const n = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
+const digits = (number) => number.toString(16).padStart(64, '0');
+
+/** Not all browsers take a compressed point. Each refuses one that is not on the curve. */
+function pointOf(publicKey) {
+  const x = BigInt(`0x${publicKey.slice(2)}`);
+  const y = [...((p + 1n) / 4n).toString(2)].reduce((power, bit) =>
+    (power ** 2n * (x ** 3n - 3n * x + b) ** BigInt(bit)) % p, 1n);
+  const isOdd = { '02': 0n, '03': 1n }[publicKey.slice(0, 2)];
+  return fromHex(`04${digits(x)}${digits((y ^ isOdd) & 1n ? p - y : y)}`);
+}
+
+/**
+ * r ‖ s with the lower s, which is the only form that the chain accepts.
+ * @param {...Uint8Array} parts r and s
+ */
+export function withLowS(...parts) {
+  const [r, s] = parts.map((part) => BigInt(`0x${toHex(part)}`));
+  return digits(r) + digits(s > n / 2n ? n - s : s);
+}
+
+/** The same, out of the DER that authenticators give. */
+export const fromDER = (der) => withLowS(der.slice(4, 4 + der[3]), der.slice(6 + der[3]));
+
+/** What a browser puts before the rest of a passkey's client data. */
+export const opening = (message) =>
+  utf8(`{"type":"webauthn.get","challenge":"${toBase64(message)}"`);
+
+/**
+ * @param {Record<string, any>} signed a key with its signature
+ * @param {Uint8Array} message
+ */
+export async function isGenuine({ kind, publicKey, signature, data, rest }, message) {
+  const verify = async (algorithm, point, bytes) => crypto.subtle.verify(algorithm,
+    await keyFor('verify', algorithm, point), fromHex(signature), bytes);
+  try {
+    if (kind === 'ed25519') return await verify('Ed25519', fromHex(publicKey), message);
+    // The person was there and was verified: bits 0 and 2.
+    const isFit = kind === 'p256' || (data.length >= 74 && data.length <= 512
+      && rest.length <= 1024 && (fromHex(data)[32] & 5) === 5);
+    return isFit && signature.slice(64) <= digits(n / 2n) && await verify(
+      { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }, pointOf(publicKey), kind === 'p256'
+        ? message : concat(fromHex(data), await sha256(opening(message), fromHex(rest))));
+  } catch {
+    return false;
+  }
+}
+
+const format = 'althing-transaction-1';
+
+export const fileText = (genesisHash, bytes, signatures) => JSON.stringify({
+  format, genesisHash, transaction: toHex(bytes),
+  signatures: signatures.map((each) => toHex(encoded(wire.signature, each))),
+});
+
+/** @throws unless it is for this chain, and the page understands every byte of the transaction. */
+export function readFile(text, { genesisHash, chainID, prefix }) {
+  const file = text.length <= 1 << 18 && JSON.parse(text);
+  if (file.format !== format) throw new RangeError('It is not an Althing transaction file.');
+  const transaction = decoded(wire.transaction, file.transaction.toLowerCase(), prefix);
+  if (file.genesisHash !== genesisHash || transaction.chainID !== chainID) {
+    throw new RangeError('It is for another chain.');
+  }
+  return { transaction, signatures: file.signatures.map((hex) => {
+    try {
+      return decoded(wire.signature, hex.toLowerCase());
+    } catch {
+      return null;
+    }
+  }) };
+}

@@ -1,0 +1,123 @@
+// Election ballots: their shares, their effect on the count, and what a candidacy costs.
+
+import { chainNow } from '../clock.js';
+import { candidacyOf } from './governance.js';
+import { nameKey } from '../text/lookalikes.js';
+import { chain, declaredIdentity, identityOf } from '../session.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {{candidate: string, weight: number}} Share in basis points */
+
+export const CANDIDATES_MAX = 32;
+const BASIS_POINTS = 10_000;
+
+/**
+ * Rounds down, and gives the remainder to the first of the largest weights, as the ledger does.
+ * @type {(amount: bigint, weights: number[]) => bigint[]}
+ */
+function split(amount, weights) {
+  const whole = BigInt(weights.reduce((sum, weight) => sum + weight, 0));
+  const parts = weights.map((weight) => (amount * BigInt(weight)) / whole);
+  const remainder = parts.reduce((rest, part) => rest - part, amount);
+  const largest = weights.indexOf(Math.max(...weights));
+  return parts.map((part, index) => (index === largest ? part + remainder : part));
+}
+
+/** @type {(points: [candidate: string, points: number][]) => Share[]} */
+export function sharesFrom(points) {
+  const weights = split(
+    BigInt(BASIS_POINTS),
+    points.map(([, each]) => each),
+  );
+  return points.map(([candidate], index) => ({ candidate, weight: Number(weights[index]) }));
+}
+
+/** @type {(proposal: Fields, shares: Share[]) => string | undefined} */
+export function allocationProblem(proposal, shares) {
+  if (!proposal.election) return `Proposal ${proposal.id} is not an election.`;
+  const { seats } = proposal.election;
+  const chosen = new Set(shares.map(({ candidate }) => candidate));
+  if (!shares.length) return 'Choose at least one candidate.';
+  if (shares.length > seats) return `Choose at most ${seats} of the candidates, one for each seat.`;
+  if (chosen.size < shares.length) return 'Choose each candidate only once.';
+  if ([...chosen].some((each) => !candidacyOf(proposal, each)))
+    return 'Choose only candidates who stand in this election.';
+  const isWhole =
+    shares.every(({ weight }) => Number.isInteger(weight) && weight > 0) &&
+    shares.reduce((sum, { weight }) => sum + weight, 0) === BASIS_POINTS;
+  return isWhole ? undefined : 'Shares must be positive and add up to 100% (10,000 basis points).';
+}
+
+/** @type {(election: Fields, shares: Share[]) => string | false} */
+export const spreadWarning = ({ threshold }, shares) =>
+  shares.length < threshold &&
+  `You back fewer than ${threshold} candidates, but any ${threshold} members control the committee.
+  If most voters do the same, a minority can win control, or nobody is seated.`;
+
+/**
+ * The proposal with the candidates' votes after this ballot, which replaces the voter's earlier one
+ * or overrides their representatives.
+ * @type {(proposal: Fields, weight: Fields, shares: Share[]) => Fields}
+ */
+export function withBallot(proposal, { ballot, lent, power, cappedPower }, shares) {
+  /** @type {(cast: {power: string, allocation?: Share[]}, account: string) => bigint} */
+  const votesFor = ({ power: amount, allocation = [] }, account) => {
+    const parts = split(
+      BigInt(amount),
+      allocation.map(({ weight }) => weight),
+    );
+    return parts[allocation.findIndex(({ candidate }) => candidate === account)] ?? 0n;
+  };
+  const candidates = [...proposal.election.candidates].map((each) => {
+    let votes = BigInt(each.votes);
+    for (const cast of ballot ? [ballot] : lent) votes -= votesFor(cast, each.account);
+    const added = votesFor({ power: cappedPower ?? power, allocation: shares }, each.account);
+    // A representative's ballot may be capped below the delegated part.
+    return { ...each, votes: (votes > 0n ? votes : 0n) + added };
+  });
+  return { ...proposal, election: { ...proposal.election, candidates } };
+}
+
+/**
+ * Uses the profile's name, which is verified, rather than the account's label.
+ * @type {(proposal: Fields, address: string) => import('../session.js').Identity}
+ */
+export function candidateIdentity(proposal, address) {
+  /** @param {Fields} candidate */
+  const identify = ({ account, profile }) =>
+    profile?.name ? declaredIdentity(account, profile.name) : identityOf(account);
+  const own = identify(candidacyOf(proposal, address) ?? { account: address });
+  const name = nameKey(own.name ?? '');
+  const isCopied =
+    name &&
+    [...proposal.election.candidates].some(
+      ({ account, profile }) => account !== address && nameKey(profile?.name ?? '') === name,
+    );
+  return isCopied ? { ...own, warning: 'Another candidate has a similar name' } : own;
+}
+
+/**
+ * In the last fifth of the nominations, nobody is displaced and nobody can withdraw.
+ * @param {Fields} proposal
+ */
+export const areCandidatesLocked = ({ discussion }) => chainNow() >= discussion.revisableUntilMs;
+
+/**
+ * What a new candidate must deposit.
+ * @param {{candidates: {deposit: string}[]}} election
+ */
+export function minimumDeposit({ candidates }) {
+  const base = BigInt(chain.parameter('gov.depositBase'));
+  if (candidates.length < CANDIDATES_MAX) return base;
+  const displacing = candidates
+    .map(({ deposit }) => 2n * BigInt(deposit))
+    .reduce((least, each) => (each < least ? each : least));
+  return displacing > base ? displacing : base;
+}
+
+/**
+ * As in `althing gov vote --for`.
+ * @param {Share[]} shares
+ */
+export const sharesText = (shares) =>
+  shares.map(({ candidate, weight }) => `${candidate}=${weight / 100}%`).join();

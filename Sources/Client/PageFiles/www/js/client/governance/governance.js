@@ -1,0 +1,236 @@
+// Governance rules that the web app derives from API responses.
+
+import { date, duration } from '../text/format.js';
+import { protocolVersion } from '../protocol.js';
+
+/** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
+
+/**
+ * Whether a petition may reopen the vote during the proposal's timelock. On the fast track that
+ * depends on the vote's emergency flag, which is set when the vote passes. The light client
+ * verifies `open` against that flag.
+ * @param {{track: string, petitions: {reopened: boolean, reopen: {open: boolean}}}} proposal
+ * @returns {boolean}
+ */
+export const isReopenable = ({ track, petitions }) =>
+  track === 'fast' ? petitions.reopen.open : !petitions.reopened;
+
+/**
+ * When a spend is expected to fit the treasury's outflow limit.
+ * @param {{history: Step[]}} proposal
+ * @returns {number | null} milliseconds since the Unix epoch, or null if the spend need not wait
+ */
+export function outflowWaitEnd({ history }) {
+  const step = history.at(-1);
+  return step?.code === 'gov.outflow_wait' ? Number(step.facts?.until?.value) || null : null;
+}
+
+/**
+ * Describes the votes in which a change of stake or representatives counts. The warm-up is
+ * approximate because it starts at the end of the current epoch.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{nextElection: {expected: {atMs: number}}}} staking
+ * @returns {string}
+ */
+export function eligibleVotes(chain, { nextElection }) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  if (!warmUpMs) return 'votes that open from now on';
+  const from = date(nextElection.expected.atMs + warmUpMs);
+  return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
+}
+
+/**
+ * Says when bonded stake can vote.
+ * @param {{parameter: (name: string) => unknown}} chain
+ */
+export function stakeVotes(chain) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  return warmUpMs ? `votes after a warm-up of ${duration(warmUpMs)}` : 'votes';
+}
+
+/** @typedef {{numerator: number, denominator: number}} Ratio */
+/** @typedef {{quorum: Ratio, approve: Ratio, minYes: Ratio}} Rules */
+/** @typedef {{yes: bigint, no: bigint, abstain: bigint, veto: bigint}} Votes */
+/** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
+/**
+ * @typedef {object} Vote
+ * @property {Votes} tally
+ * @property {bigint} totalPower
+ * @property {Rules} rules
+ * @property {boolean} [allowsSecondCall]
+ * @property {boolean} [isSecondCall]
+ */
+
+/** @type {(dividend: bigint, divisor: bigint) => bigint} */
+const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
+
+/**
+ * Counts a vote as the ledger does (“Thresholds” and “Second call” in the governance manual).
+ * @param {Vote} vote
+ * @returns {{passing: boolean, secondCall?: SecondCall}}
+ */
+export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecondCall = false }) {
+  const { yes, no, abstain, veto } = tally;
+  const nonAbstaining = yes + no + veto;
+  /** @param {Ratio} ratio */
+  const share = (ratio) =>
+    divideUp(totalPower * BigInt(ratio.numerator), BigInt(ratio.denominator));
+  const isApproved =
+    yes * BigInt(rules.approve.denominator) > nonAbstaining * BigInt(rules.approve.numerator);
+  const passesOrdinary =
+    isApproved &&
+    nonAbstaining + abstain >= share(rules.quorum) &&
+    yes >= share(rules.minYes) &&
+    3n * veto <= nonAbstaining;
+  if (!allowsSecondCall) return { passing: passesOrdinary };
+
+  const yesNeeded = divideUp(share(rules.quorum), 3n);
+  const met = isApproved && yes >= yesNeeded && 5n * yes >= 4n * nonAbstaining;
+  const decisive = isSecondCall && met && !passesOrdinary;
+  return {
+    passing: passesOrdinary || decisive,
+    secondCall: { started: isSecondCall, yesNeeded, met, decisive },
+  };
+}
+
+/**
+ * Counts an election as the ledger does (“Counting” in the committees manual).
+ * @param {Record<string, any>} proposal
+ * @returns {Record<'leaders' | 'winners' | 'tied', string[]> &
+ *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
+ */
+export function countElection({
+  election: { seats, threshold, candidates },
+  rules: { minYes },
+  totalPower,
+}) {
+  // The sort is stable, so a tie goes to the earlier nomination.
+  const ranked = [...candidates]
+    .map(({ account, votes }) => ({ account, votes: BigInt(votes) }))
+    .sort((one, other) => Number(other.votes - one.votes));
+  /** @param {typeof ranked} some */
+  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
+  /** @param {typeof ranked} some */
+  const accounts = (some) => some.map(({ account }) => account);
+  const yes = total(ranked);
+  const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
+  const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
+  const assured = leaders.filter(({ votes }) => votes * BigInt(seats + 1) > yes).length;
+  const lineups = leaders
+    .map((_, index) => leaders.slice(0, index + 1))
+    .slice(Math.max(threshold, assured) - 1);
+  const needed = divideUp(
+    BigInt(totalPower ?? 0) * BigInt(minYes.numerator),
+    BigInt(minYes.denominator),
+  );
+  const winners = lineups.findLast((lineup) => total(lineup.slice(-threshold)) >= needed);
+  const last = (winners ?? leaders).at(-1);
+  const equal = ranked.filter(({ votes }) => votes === last?.votes);
+  return {
+    minimum,
+    leaders: accounts(leaders),
+    winners: accounts(winners ?? []),
+    tied: equal.at(-1) === last ? [] : accounts(equal),
+    mandate: lineups.length ? total((winners ?? lineups[0]).slice(-threshold)) : null,
+  };
+}
+
+/** @param {Record<string, any>} proposal */
+export const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
+
+/**
+ * @type {(proposal: Record<string, any>, address?: string) => Record<string, any> | undefined}
+ */
+export const candidacyOf = ({ election }, address) =>
+  [...(election?.candidates ?? [])].find(({ account }) => account === address);
+
+/**
+ * The candidate's deposit that an account can claim now.
+ * @type {(proposal: Record<string, any>, address?: string) => bigint}
+ */
+export const candidateRefund = (proposal, address) =>
+  isLive(proposal) ? 0n : BigInt(candidacyOf(proposal, address)?.deposit ?? 0);
+
+/**
+ * The power that a petition needs.
+ * @param {Vote} vote
+ * @param {'reopen' | 'cancel'} kind
+ */
+export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
+  const usual = divideUp(totalPower, kind === 'cancel' ? 3n : 10n);
+  const reduced = kind === 'cancel' ? tally.yes : divideUp(tally.yes, 4n);
+  return isSecondCall && reduced < usual ? reduced : usual;
+}
+
+/**
+ * Whether the vote would get a second call if it ended now.
+ * @param {{passing: boolean, secondCall?: {met: boolean}}} tally
+ */
+export const expectsSecondCall = ({ passing, secondCall }) => !passing && Boolean(secondCall?.met);
+
+const SPENDS = ['spend', 'stream', 'budget', 'grant', 'vesting', 'recallStream'];
+/** Protocol version 3 lists exclusions instead. */
+const NEEDS_FULL_QUORUM = [
+  'returnStake',
+  'createContract',
+  'callContract',
+  'migrateContract',
+  'setKeeper',
+];
+
+/**
+ * Rules out a second call for a proposal that is not submitted yet. The ledger decides at the
+ * opening.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
+ */
+export function mayGetSecondCall(chain, { track, actions }) {
+  if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
+  if (protocolVersion(chain) >= 4) {
+    const isLow = track === 'spend-S' || track === 'spend-M';
+    return actions.every(({ type }) => type === 'upgrade' || (isLow && SPENDS.includes(type)));
+  }
+  return actions.every(({ type, name = '', value }) => {
+    if (track === 'constitution')
+      return /^gov\.(?!fast|constitution)\w+(Quorum|MinYes)$/.test(name);
+    if (name === 'staking.minSelfBond') return Number(value) <= Number(chain.parameter(name));
+    return !NEEDS_FULL_QUORUM.includes(type);
+  });
+}
+
+/**
+ * Whether the ledger accepts an account's ballot. One without power can still override the
+ * account's representatives.
+ * @param {{power: string, ballot?: object | null, lent: {power: string}[]}} weight
+ */
+export const canCastBallot = ({ power, ballot, lent }) =>
+  power !== '0' || (!ballot && lent.some((part) => part.power !== '0'));
+
+/**
+ * What withdrawing a proposal costs its proposer now.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{status: string, deposit: {missing: string}, history?: Step[],
+ *   revisions?: object, election?: object}} proposal
+ */
+export function withdrawalCost(chain, { status, deposit, history, revisions, election }) {
+  const fifth = 'A fifth of your deposit goes to the treasury';
+  if (status === 'draft') return `${fifth}. You can claim the rest.`;
+  if (status === 'deposit' && deposit.missing === '0') {
+    const now = revisions
+      ? `${fifth}, because it began as a draft.`
+      : 'You can claim your deposit.';
+    const later = election ? 'you cannot withdraw it' : 'withdrawing costs your whole deposit';
+    return `${now} Once the vote opens, ${later}.`;
+  }
+  return protocolVersion(chain) >= 4 && history?.at(-1)?.code === 'gov.deposit_rose'
+    ? 'You can claim your whole deposit, because the required amount rose after it was met.'
+    : 'Your own deposit goes to the treasury.';
+}
+
+/**
+ * Whether the node has a part of a proposal. Older nodes keep no archive.
+ * @param {{isReceipt?: boolean, archive?: {missing: string[]}}} proposal
+ * @param {'text' | 'timeline' | 'effects' | 'ballots'} part
+ */
+export const hasPart = ({ isReceipt, archive }, part) =>
+  !isReceipt || Boolean(archive && !archive.missing.includes(part));

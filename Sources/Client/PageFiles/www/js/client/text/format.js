@@ -1,0 +1,127 @@
+// Numbers and dates as people read them. What one has is rounded down, what is missing is rounded
+// up, and what one signs is not rounded.
+
+import { chainNow } from '../clock.js';
+
+export const capital = (text) => text[0].toUpperCase() + text.slice(1);
+export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, ',');
+
+export function exact(amount, decimals) {
+  const digits = String(amount).padStart(Number(decimals) + 1, '0');
+  const cut = digits.length - decimals;
+  const rest = digits.slice(cut).replace(/0+$/, '');
+  return grouped(digits.slice(0, cut)) + (rest && `.${rest}`);
+}
+
+export const inUnits = (amount, { symbol, decimals }) =>
+  `${exact(amount, decimals)} ${symbol.toUpperCase()}`;
+/** As the command line takes it. */
+export const asTyped = (amount, unit) => inUnits(amount, unit).replace(/[, ]/g, '').toLowerCase();
+
+/** The last digit that matters: none after the point from 100 on, else at least two. */
+function roundingStep(value, decimals) {
+  const whole = value / 10n ** BigInt(decimals);
+  const kept = whole >= 100n ? 0 : Math.max(2, decimals - String(value).length + 2);
+  return 10n ** BigInt(Math.max(0, decimals - kept));
+}
+
+export function rounded(amount, decimals, isUp) {
+  const value = BigInt(amount);
+  const step = roundingStep(value, decimals);
+  return exact(((value + (isUp ? step - 1n : 0n)) / step) * step, decimals);
+}
+
+/**
+ * Rounds down, but ignores a shortfall of up to 1/10,000 of the last digit. Converting tokens to
+ * shares can lose a base unit, which must not look like the loss of a whole token.
+ * @param {bigint | string} amount
+ * @param {number} decimals
+ */
+export function roundedStake(amount, decimals) {
+  const value = BigInt(amount);
+  return rounded(value + roundingStep(value, decimals) / 10_000n, decimals);
+}
+
+/** A part of a whole, both of them whole numbers of any size, with one place behind the point. */
+export const percent = (part, whole) =>
+  `${BigInt(whole) && exact((BigInt(part) * 1000n) / BigInt(whole), 1)}%`;
+
+export const ratioPercent = ({ numerator, denominator }) =>
+  `${Math.round((1000 * numerator) / denominator) / 10}%`;
+
+export const part = (value, whole) => (Number(whole) ? Number(value) / Number(whole) : 0);
+
+/** The browser's languages, without invalid tags such as `en-US@posix`. */
+export const browserLocales = () => (globalThis.navigator?.languages ?? []).flatMap((language) => {
+  try {
+    return Intl.getCanonicalLocales(language);
+  } catch {
+    return [];
+  }
+});
+
+function writer(more) {
+  // Without its leading zero, 03:58 could be read as the afternoon.
+  const { hour12 } = new Intl.DateTimeFormat(browserLocales(), { hour: 'numeric' })
+    .resolvedOptions();
+  const { format } = new Intl.DateTimeFormat(browserLocales(), { day: 'numeric', month: 'long',
+    hour: hour12 ? 'numeric' : '2-digit', minute: '2-digit', ...more });
+  // Anybody can sign a time that no calendar has.
+  return (time) => format(Math.min(time, 8e15)).replace(' at ', ', ')
+    // Direction marks keep a right-to-left date in order within an English sentence.
+    .replace(/^.*[\u0590-\u08ff].*$/, '\u200f$&\u200e');
+}
+const [near, far, withSeconds] = [{}, { year: 'numeric' }, { second: '2-digit' }].map(writer);
+const away = (time) => Math.abs(time - chainNow());
+
+/** `28 December, 14:52`, in the browser's locale; with its year if that is half a year away. */
+export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time);
+
+/** What is soon over needs its seconds. */
+export const moment = (time) => (away(time) > 3_600_000 ? date : withSeconds)(time);
+
+const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1_000]];
+const count = (number, name) => `${number} ${name}${number === 1 ? '' : 's'}`;
+
+/** `9 days`, `1 day 4 hours`, `40 seconds`: the greatest unit, and the next one below two of it. */
+export function duration(milliseconds) {
+  const index = units.findIndex(([, length]) => milliseconds >= length);
+  if (index < 0) return `${Math.max(1, Math.round(milliseconds / 100)) / 10} seconds`;
+  const [name, length] = units[index];
+  const number = Math.floor(milliseconds / length);
+  const [small, smallLength] = units[index + 1] ?? [];
+  const rest = small && number < 2 ? Math.floor((milliseconds % length) / smallLength) : 0;
+  return count(number, name) + (rest ? ` ${count(rest, small)}` : '');
+}
+
+/**
+ * `2 days 12 hours`: a duration without rounding, for terms that a user signs or votes on.
+ * @param {number | string} milliseconds
+ */
+export function exactDuration(milliseconds) {
+  let rest = BigInt(milliseconds);
+  return [...units, ['millisecond', 1]].flatMap(([name, length]) => {
+    const number = Number(rest / BigInt(length));
+    rest %= BigInt(length);
+    return number ? count(number, name) : [];
+  }).join(' ');
+}
+
+export const left = (time) => (time > chainNow() ? `${duration(away(time))} left` : 'ends now');
+
+/** The time from one block to the next, in the middle of the last ones. */
+export function pace(blocks) {
+  const gaps = blocks.slice(1).map(({ timeMs }, index) => blocks[index].timeMs - timeMs)
+    .sort((one, other) => one - other);
+  return gaps[Math.floor(gaps.length / 2)];
+}
+
+/**
+ * A duration as forms and the CLI accept it.
+ * @param {number} span in milliseconds
+ */
+export function spanText(span) {
+  const [unit, length] = Object.entries({ d: 864e5, h: 36e5, s: 1e3, ms: 1 })
+    .find(([, each]) => span % each === 0);
+  return span / length + unit;
+}

@@ -1,0 +1,74 @@
+// Transaction fees and storage costs.
+
+import { withoutStreamTransfers } from '../treasury/streams.js';
+
+/** @typedef {bigint | number | string} Integer */
+/** @typedef {{numerator: Integer, denominator: Integer}} GasPrice */
+/** @typedef {{type: string, from?: string, to?: string, amount?: string}} ChainEvent */
+
+/** The highest price that the automatic fee outbids, as a multiple of the price floor. */
+const FLOOR_MULTIPLE_MAX = 100n;
+
+/**
+ * The fee for an amount of gas, rounded up.
+ * @param {Integer} gas
+ * @param {GasPrice} price
+ */
+export const atPrice = (gas, { numerator, denominator }) =>
+  (BigInt(gas) * BigInt(numerator) + BigInt(denominator) - 1n) / BigInt(denominator);
+
+/**
+ * Raises a fee to an eighth above the price paid in full blocks.
+ * @param {bigint} fee
+ * @param {Integer} gas
+ * @param {GasPrice} [congestion] absent unless blocks are full
+ */
+export function outbid(fee, gas, congestion) {
+  if (!congestion) return fee;
+  const raised = atPrice(gas, {
+    numerator: 9n * BigInt(congestion.numerator),
+    denominator: 8n * BigInt(congestion.denominator),
+  });
+  return raised > fee ? raised : fee;
+}
+
+/**
+ * The maximum fee to offer. Unpaid offers or a dishonest node can report any price, so it is capped.
+ * @param {Integer} gas
+ * @param {GasPrice} floor
+ * @param {{admission?: GasPrice, congestion?: GasPrice}} reported `admission` is the price that the
+ *   mempool requires, which already includes the raise by an eighth
+ */
+export function automaticFee(gas, floor, { admission, congestion }) {
+  const minimum = atPrice(gas, floor);
+  const admitted = atPrice(gas, admission ?? floor);
+  const wanted = outbid(admitted > minimum ? admitted : minimum, gas, congestion);
+  const numerator = FLOOR_MULTIPLE_MAX * BigInt(floor.numerator);
+  const cap = outbid(minimum, gas, { ...floor, numerator });
+  return { maxFee: wanted > cap ? cap : wanted, isFeeCapped: wanted > cap };
+}
+
+/**
+ * Separates the sender's storage costs from a dry run's other events, so that a review shows each
+ * payment once.
+ * @param {ChainEvent[]} events
+ * @param {{sender: string, actions: {type: string}[]}} transaction
+ * @param {{depositAccount: string | null, treasury: string}} chain
+ */
+export function splitStorageCosts(events, { sender, actions }, { depositAccount, treasury }) {
+  // With any other action, a transfer to the treasury could be an ordinary payment.
+  const onlySetsKeys = actions.every(({ type }) =>
+    ['stopChange', 'setAuthority', 'createAccount'].includes(type),
+  );
+  const costs = { deposit: 0n, fee: 0n, events: /** @type {ChainEvent[]} */ ([]) };
+  for (const event of withoutStreamTransfers(events)) {
+    const { type, from, to, amount = 0 } = event;
+    const isPayment = type === 'transferred' && from === sender;
+    // A candidate's deposit shares the account of storage deposits, but has its own event.
+    if (isPayment && events[events.indexOf(event) + 1]?.type === 'nominated') continue;
+    if (isPayment && to === depositAccount) costs.deposit += BigInt(amount);
+    else if (isPayment && to === treasury && onlySetsKeys) costs.fee += BigInt(amount);
+    else costs.events.push(event);
+  }
+  return costs;
+}
