@@ -8,14 +8,10 @@ extension Ledger {
     public static func prefetch(_ transaction: Transaction, over reader: some StateReader) {
         let (state, sender) = (State(over: reader), transaction.sender)
         _ = state.contains(.staking(.account(sender)))
-        switch transaction.actions.first {
-        case .transfer(let recipient, let asset, _): _ = state.balance(of: recipient, asset: asset)
-        case .castBallot(let cast): prefetchBallot(of: sender, on: cast.proposal, in: state)
-        case .community(.castRanking(let cast)):
-            prefetchBallot(of: sender, on: cast.proposal, in: state)
-        case .committee(.castAllocation(let cast)):
-            prefetchBallot(of: sender, on: cast.proposal, in: state)
-        default: break
+        if case .transfer(let recipient, let asset, _) = transaction.actions.first {
+            _ = state.balance(of: recipient, asset: asset)
+        } else if let id = transaction.actions.first?.ballotProposal {
+            prefetchBallot(of: sender, on: id, in: state)
         }
     }
 

@@ -67,10 +67,7 @@ package struct ActingCommittee {
             let title = "Propose: \(draft.title)"
             if isPlainText(title, bytesMax: MotionContent.titleBytesMax) { return title }
         }
-        let vote = { (id: ProposalID) in "Vote on proposal \(id)" }
-        for case .castBallot(let cast) in actions { return vote(cast.proposal) }
-        for case .community(.castRanking(let cast)) in actions { return vote(cast.proposal) }
-        for case .committee(.castAllocation(let cast)) in actions { return vote(cast.proposal) }
+        if let id = actions.compactMap(\.ballotProposal).first { return "Vote on proposal \(id)" }
         let words = (actions.first?.name ?? "").map {
             $0.isUppercase ? " \($0.lowercased())" : "\($0)"
         }.joined()

@@ -37,11 +37,7 @@ extension Ledger {
 extension Action {
     /// The open proposal on which this is a staked account's first ballot, if any.
     func proposal(firstVotedOnBy sender: Address, in state: State) -> ProposalID? {
-        var proposal: ProposalID?
-        if case .castBallot(let ballot) = self { proposal = ballot.proposal }
-        if case .community(.castRanking(let ballot)) = self { proposal = ballot.proposal }
-        if case .committee(.castAllocation(let ballot)) = self { proposal = ballot.proposal }
-        guard let proposal, state.contains(.proposalOfStatus(.voting, proposal)),
+        guard let proposal = ballotProposal, state.contains(.proposalOfStatus(.voting, proposal)),
             state.contains(.staking(.account(sender))), !state.contains(.ballot(proposal, sender))
         else { return nil }
         return proposal
