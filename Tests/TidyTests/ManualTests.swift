@@ -29,10 +29,9 @@ import Testing
         #expect(broken.isEmpty, "\(broken.joined(separator: "\n"))")
     }
 
-    @Test func `every page is found from the README or from its catalog's first page`() throws {
+    @Test func `every page is found from its catalog's index`() throws {
         let manual = try Manual.read()
-        let readme = try #require(manual.pages.first { $0.path == "README.md" })
-        for page in manual.pages where page.isInCatalog && !readme.text.contains(page.path) {
+        for page in manual.pages where page.isInCatalog && !page.path.hasSuffix("README.md") {
             let catalog = URL(fileURLWithPath: page.path).deletingLastPathComponent()
             let target = catalog.deletingPathExtension().lastPathComponent
             let first = manual.pages.first { $0.isInCatalog && $0.name == target }
@@ -79,7 +78,10 @@ private struct Page {
 
     init(path: String, text: String) {
         (self.path, self.text) = (path, text)
-        name = URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+        // A catalog's index is its README, which GitHub shows. Code cites it by the catalog's name.
+        name =
+            URL(fileURLWithPath: path.replacing(".docc/README.md", with: ".md"))
+            .deletingPathExtension().lastPathComponent
         let headings = text.split(separator: "\n").filter { $0.hasPrefix("#") }
         anchors = Set(
             headings.map { heading -> String in

@@ -20,7 +20,8 @@ struct DocumentedExample: Hashable {
     /// The examples in the READMEs, the guides and every command's help.
     static func all() throws -> [DocumentedExample] {
         let pages = try pages().filter {
-            $0.place.hasSuffix("README.md") || guides.contains($0.place)
+            $0.place.contains(".docc/")
+                ? guides.contains($0.place) : $0.place.hasSuffix("README.md")
         }
         return pages.flatMap { examples(in: $0.text, $0.place) }
             + CommandTree.all.flatMap { command in
