@@ -54,11 +54,17 @@ let client: [Target] = [
     .target(
         name: "API",
         dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger"]),
+    .target(name: "Metering"),
+    .target(name: "HomeDirectory"),
+    .target(
+        name: "StateQueries",
+        dependencies: ["Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "Metering"]),
     .target(name: "AlthingHTTP", dependencies: ["AlthingCurl"]),
     .target(
         name: "AlthingClient",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
+            "Ledger", "StateQueries",
         ]),
     .target(name: "PageFiles", exclude: ["www"]),
     .target(name: "ContractFiles"),
@@ -74,7 +80,6 @@ let client: [Target] = [
 
 /// The node: the core connected to sockets, disks and clocks.
 let server: [Target] = [
-    .target(name: "Metering"),
     .target(
         name: "SettingsFormat",
         dependencies: ["Chain", "Texts", .product(name: "TOMLKit", package: "TOMLKit")]),
@@ -94,12 +99,13 @@ let server: [Target] = [
         name: "Storage",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Host", "Metering", "CRocksDB",
+            "HomeDirectory",
         ]),
     .target(
         name: "APIServer",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-            "PageFiles", "Discovery", "Sockets", "CZlib", "Metering",
+            "PageFiles", "Discovery", "Sockets", "CZlib", "Metering", "StateQueries",
             .product(name: "HTTPTypes", package: "swift-http-types"),
             .product(name: "HummingbirdCore", package: "hummingbird"),
             .product(name: "NIOCore", package: "swift-nio"),
@@ -113,7 +119,8 @@ let server: [Target] = [
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
             "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
-            "Sockets", "LightClient", "Metering", "SettingsFormat", lifecycle, log,
+            "Sockets", "LightClient", "Metering", "SettingsFormat", "HomeDirectory", "StateQueries",
+            lifecycle, log,
         ]),
 ]
 
@@ -124,7 +131,8 @@ let simulator: [Target] = [
         dependencies: [
             "Mutants", "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger",
             "Replica", "Host", "ContractKit", "Discovery",
-        ])
+        ],
+        exclude: ["README.md"])
 ]
 
 /// The commands, including the genesis and key tools.
@@ -133,19 +141,20 @@ let cli: [Target] = [
         name: "Terminal", dependencies: ["Cryptography", "Chain", "Texts", argumentParser]),
     .target(
         name: "KeyTool",
-        dependencies: ["Codec", "Cryptography", "Terminal", argumentParser],
+        dependencies: ["Codec", "Cryptography", "Terminal", "HomeDirectory", argumentParser],
         path: "Tools/keys"),
     .target(
         name: "GenesisTool",
         dependencies: [
             "Codec", "Cryptography", "Chain", "Texts", "Ledger", "Terminal", "KeyTool",
+            "HomeDirectory",
             argumentParser,
         ],
         path: "Tools/genesis"),
     .target(
         name: "CommandSupport",
         dependencies: forCommands + [
-            "StateTree", "LightClient", "APIServer", "ContractKit", "SettingsFormat",
+            "StateTree", "LightClient", "ContractKit", "SettingsFormat",
         ]),
     .target(
         name: "ClientCommands",
@@ -167,7 +176,8 @@ let programs: [Target] = [
         dependencies: [
             "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
             "ClientCommands", "OperatorCommands", argumentParser,
-        ]),
+        ],
+        exclude: ["README.md"]),
     .executableTarget(
         name: "simulate",
         dependencies: ["Mutants", "Chain", "Simulator", argumentParser],
@@ -195,6 +205,7 @@ let programs: [Target] = [
 /// Shared fixtures, then one test target per target.
 let tests: [Target] = [
     .target(name: "TestScale", path: "Tests/TestScale"),
+    .target(name: "FileFaults", dependencies: ["HomeDirectory"], path: "Tests/FileFaults"),
     // Shared by the ledger's tests and its fuzz target.
     .target(
         name: "LedgerFixtures",
@@ -265,14 +276,13 @@ let tests: [Target] = [
         name: "StorageTests",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
-            "LegacyStorage",
-            "Metering",
+            "LegacyStorage", "Metering", "HomeDirectory",
         ]),
     .testTarget(
         name: "APITests",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
-            "ContractKit", "Discovery", "Sockets", "Metering",
+            "ContractKit", "Discovery", "Sockets", "Metering", "StateQueries",
             .product(name: "NIOCore", package: "swift-nio"),
             .product(name: "NIOPosix", package: "swift-nio"),
             lifecycle, log,
@@ -282,7 +292,8 @@ let tests: [Target] = [
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
             "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Node", "Discovery",
-            "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator", log,
+            "Sockets", "AlthingClient", "LightClient", "SettingsFormat", "Simulator", "FileFaults",
+            "HomeDirectory", log,
         ]),
     .testTarget(
         name: "SimulatorTests",
@@ -292,11 +303,14 @@ let tests: [Target] = [
         ]),
     .testTarget(
         name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
+    .testTarget(name: "HomeDirectoryTests", dependencies: ["HomeDirectory", "FileFaults"]),
     .testTarget(name: "TerminalTests", dependencies: ["Chain", "Terminal"]),
     .testTarget(
         name: "ToolsTests",
         dependencies: [
             "Codec", "Cryptography", "Chain", "Ledger", "Terminal", "KeyTool", "GenesisTool",
+            "FileFaults",
+            "HomeDirectory",
             argumentParser,
         ]),
     .testTarget(
@@ -306,7 +320,7 @@ let tests: [Target] = [
             "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
             "Ledger", "Host",
             "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
-            "SimulatedDevnet", argumentParser,
+            "SimulatedDevnet", "HomeDirectory", argumentParser,
         ], exclude: ["Examples"]),
     .testTarget(
         name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
@@ -366,6 +380,7 @@ var lifecycle: Target.Dependency {
 var forCommands: [Target.Dependency] {
     [
         "Codec", "Cryptography", "Chain", "Texts", "Ledger", "API", "AlthingClient", "Terminal",
+        "HomeDirectory",
         "KeyTool", "GenesisTool", argumentParser,
     ]
 }
@@ -376,7 +391,7 @@ var fuzzed: [Target.Dependency] {
         "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Consensus", "Ledger", "Replica",
         "Host", "LightClient", "Networking", "Storage", "Terminal", "KeyTool", "GenesisTool",
         "Machine", "Discovery", "LedgerFixtures", "API", "APIServer", "Node", "Metering",
-        "ContractKit", "CRocksDB", log,
+        "ContractKit", "CRocksDB", "StateQueries", log,
         .product(name: "HTTPTypes", package: "swift-http-types"),
         .product(name: "HummingbirdCore", package: "hummingbird"),
         .product(name: "NIOCore", package: "swift-nio"),

@@ -1,6 +1,7 @@
 import API
 import Cryptography
 import Metering
+import StateQueries
 import StateTree
 import TestScale
 import Testing

@@ -1,5 +1,6 @@
 import Discovery
 import Metering
+import StateQueries
 import TestScale
 import Testing
 
@@ -33,7 +34,7 @@ import Testing
         limits.connections = limit
         let throttle = Throttle(limits)
         let isServed = try await throttle.request(of: client) { bill in
-            var context = APIContext([], for: client)
+            var context = APIContext(for: client)
             context.bill = bill
             return try await context.waiting {
                 (try? await throttle.request(of: client) { _ in true }) ?? false

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import StateQueries
 import TestScale
 import Testing
 

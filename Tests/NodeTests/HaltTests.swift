@@ -2,7 +2,9 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
+import FileFaults
 import Foundation
+import HomeDirectory
 import Host
 import Logging
 import Storage
@@ -157,7 +159,7 @@ import Testing
         defer { network.remove() }
         let file = DivergenceFile(path: network.members[0].home.divergence)
         let value = Divergence(epoch: .zero, view: View(1_000_000), block: Self.block)
-        file.write(value)
+        try file.write(value)
         #expect(file.read() == value)
         let (lines, status, failure) = try await run(network) { $0.height > 3 }
         #expect(lines.contains("critical: The previous run stopped on a local divergence"))
@@ -166,7 +168,7 @@ import Testing
         #expect(failure == nil)
         #expect(file.read() == value)
 
-        file.write(Divergence(epoch: .zero, view: View(1), block: Self.block))
+        try file.write(Divergence(epoch: .zero, view: View(1), block: Self.block))
         let (later, now, _) = try await run(network) { $0.height > 4 }
         #expect(!later.contains("The previous run stopped"))
         #expect(now.halt == nil)
@@ -208,6 +210,23 @@ import Testing
         }
         #expect(status.halt == nil)
         #expect(failure == nil)
+    }
+
+    @Test(arguments: 0...6)
+    func `the divergence marker is whole and synced, or its failure is reported`(step: Int) throws {
+        try withScratchDirectory { directory in
+            let (file, faults) = (DivergenceFile(path: directory + "/divergence"), FileFaults())
+            let old = Divergence(epoch: Epoch(1), view: View(2), block: Self.block)
+            let new = Divergence(epoch: Epoch(3), view: View(4), block: Self.block)
+            try file.write(old)
+            let isDone = faults.run(
+                failing: step, inspect: { #expect(file.read() == old || file.read() == new) }
+            ) { try file.write(new) }
+            #expect(isDone == (step == 6))
+            guard isDone else { return }
+            #expect(file.read() == new)
+            #expect(faults.steps == [.open, .write, .sync, .rename, .open, .sync])
+        }
     }
 
     @Test(arguments: ["", "1 2", "1 2 3", "x 2 " + HaltTests.block.hex])

@@ -1,5 +1,31 @@
 extension BannedWord {
-    static let all = everywhere + pure + ledger
+    static let all = everywhere + pure + ledger + files
+
+    private static let files: [BannedWord] = [
+        rawCall("flock", "("), rawCall("lockf", "("), rawCall("F_SETLK"), rawCall("F_GETLK"),
+        rawCall("rename", "("), rawCall("replaceItemAt"), rawCall("atomically"), rawCall("atomic"),
+        rawCall("mkdir", "("), rawCall("createFile"),
+        // The append-only logs.
+        rawCall("fsync", "(", except: "Sources/Server/Storage/SystemFiles.swift"),
+        // A backup may cross file systems, and is published afterwards.
+        rawCall("moveItem", except: "Sources/CLI/OperatorCommands/Data/BackupCommand.swift"),
+        // Document chunks are verified on reading, and fetched again if they are lost.
+        rawCall(
+            "withIntermediateDirectories",
+            except: "Sources/Server/Node/Documents/DocumentFiles.swift"),
+    ]
+
+    private static func rawCall(_ word: String, _ suffix: String = "", except: String...)
+        -> BannedWord
+    {
+        BannedWord(
+            word: word, suffix: suffix,
+            within: [
+                "Sources/Client/AlthingClient", "Sources/Server", "Sources/CLI", "Sources/althing",
+                "Tools/keys", "Tools/genesis",
+            ],
+            except: except, instead: "`DurableFile` or `FileLock`")
+    }
 
     private static let ledger = ["precondition", "preconditionFailure"].map {
         BannedWord(

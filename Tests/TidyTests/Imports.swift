@@ -7,7 +7,7 @@ enum Imports {
     private static let pure: Set = ["Codec", "Cryptography", "Mutants"]
     private static let commands = pure.union(system).union([
         "API", "AlthingClient", "ArgumentParser", "Chain", "FoundationNetworking", "GenesisTool",
-        "KeyTool", "Ledger", "Terminal", "Texts",
+        "HomeDirectory", "KeyTool", "Ledger", "Terminal", "Texts",
     ])
 
     /// By the target's folder.
@@ -34,13 +34,17 @@ enum Imports {
         "Sources/Client/ContractKit": pure.union([
             "Chain", "ContractFiles", "Foundation", "Ledger", "Machine", "StateTree", "Texts",
         ]),
-        "Sources/Server/Metering": ["Synchronization"],
+        "Sources/Client/Metering": ["Synchronization"],
+        "Sources/Client/HomeDirectory": system,
+        "Sources/Client/StateQueries": pure.union([
+            "API", "Chain", "Ledger", "Metering", "StateTree", "Synchronization",
+        ]),
         "Sources/Server/Sockets": system.union(["Discovery", "Logging", "NIOCore"]),
         "Sources/Server/Networking": pure.union(system).union([
             "Discovery", "Logging", "NIOCore", "NIOPosix", "NIOSOCKS", "Sockets",
         ]),
         "Sources/Server/Storage": pure.union(system).union([
-            "Chain", "CRocksDB", "Host", "Metering", "StateTree",
+            "Chain", "CRocksDB", "HomeDirectory", "Host", "Metering", "StateTree",
         ]),
         "Tools/indexer": system.union([
             "AlthingHTTP", "ArgumentParser", "CIndexer", "FoundationEssentials",
@@ -49,21 +53,22 @@ enum Imports {
         "Sources/Client/API": pure.union(["Chain", "Foundation", "Ledger", "StateTree", "Texts"]),
         "Sources/Client/AlthingHTTP": system.union(["AlthingCurl", "FoundationNetworking"]),
         "Sources/Client/AlthingClient": pure.union(system).union([
-            "API", "AlthingHTTP", "Chain", "FoundationNetworking", "LightClient", "StateTree",
+            "API", "AlthingHTTP", "Chain", "FoundationNetworking", "Ledger", "LightClient",
+            "StateQueries", "StateTree",
         ]),
         "Sources/Server/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
             "NIOCore", "NIOHTTP1", "NIOPosix", "PageFiles", "ServiceLifecycle", "Sockets",
-            "StateTree", "Texts", "UnixSignals", "CZlib", "Metering",
+            "StateTree", "Texts", "UnixSignals", "CZlib", "Metering", "StateQueries",
         ]),
         "Sources/Server/Node": pure.union(system).union([
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
             "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
-            "Storage", "SettingsFormat", "Texts", "Metering",
+            "Storage", "SettingsFormat", "Texts", "Metering", "HomeDirectory", "StateQueries",
         ]),
         "Sources/Server/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
         "Sources/CLI/CommandSupport": commands.union([
-            "APIServer", "ContractKit", "LightClient", "SettingsFormat", "StateTree",
+            "ContractKit", "LightClient", "SettingsFormat", "StateTree",
         ]),
         "Sources/CLI/ClientCommands": commands.union([
             "APIServer", "CommandSupport", "ContractKit", "Machine",
@@ -79,9 +84,9 @@ enum Imports {
             "GenesisTool", "KeyTool", "OperatorCommands", "SimulatedDevnet", "Terminal",
         ],
         "Sources/CLI/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
-        "Tools/keys": pure.union(system).union(["ArgumentParser", "Terminal"]),
+        "Tools/keys": pure.union(system).union(["ArgumentParser", "HomeDirectory", "Terminal"]),
         "Tools/genesis": pure.union(system).union([
-            "ArgumentParser", "Chain", "KeyTool", "Ledger", "Terminal", "Texts",
+            "ArgumentParser", "Chain", "HomeDirectory", "KeyTool", "Ledger", "Terminal", "Texts",
         ]),
         "Tools/simulate": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Simulator",
@@ -99,12 +104,5 @@ enum Imports {
     ]
 
     /// The folders whose code has no I/O, clock, chance or task.
-    static let pureFolders = [
-        "Sources/Core/Mutants", "Sources/Core/Codec", "Sources/Core/Cryptography",
-        "Sources/Core/StateTree",
-        "Sources/Core/Chain", "Sources/Core/Texts", "Sources/Core/Consensus", "Sources/Core/Ledger",
-        "Sources/Core/Replica",
-        "Sources/Core/Host", "Sources/Core/LightClient", "Sources/Core/Machine",
-        "Sources/Core/Discovery",
-    ]
+    static let pureFolders = allowed.keys.filter { $0.hasPrefix("Sources/Core/") }.sorted()
 }

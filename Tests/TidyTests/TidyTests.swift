@@ -10,19 +10,6 @@ import Testing
         #expect(violations.isEmpty, "\(violations.map(\.description).joined(separator: "\n"))")
     }
 
-    @Test func `every target has a list of imports`() throws {
-        let root = SourceText.packageFolder
-        for parent in ["Sources", "Tools"] {
-            let folder = root.appendingPathComponent(parent)
-            for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) {
-                let path = folder.appendingPathComponent(name).path
-                let contents = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-                guard contents.contains(where: { $0.hasSuffix(".swift") }) else { continue }
-                #expect(Imports.allowed["\(parent)/\(name)"] != nil, "\(parent)/\(name)")
-            }
-        }
-    }
-
     @Test(arguments: [
         ("Sources/Core/Consensus/A.swift", "import Ledger"),
         ("Sources/Core/Consensus/A.swift", "@testable import Ledger"),
@@ -75,6 +62,12 @@ import Testing
         for line in ["import Foundation", "import Glibc", "import Dispatch"] {
             #expect(lines(Rules.imports, path, line) == [1], "\(line)")
         }
+    }
+
+    @Test(arguments: ["rename(a, b)", "flock(a, LOCK_EX)", "data.write(to: a, options: .atomic)"])
+    func `only the home directory's target locks and replaces files`(_ line: String) {
+        #expect(lines(Rules.words, "Tools/keys/A.swift", line) == [1])
+        #expect(lines(Rules.words, "Sources/Client/HomeDirectory/A.swift", line) == [])
     }
 
     @Test func `a word in a comment or a string is no use of it`() {

@@ -6,6 +6,7 @@ import Terminal
 import Testing
 
 @testable import GenesisTool
+@testable import HomeDirectory
 
 /// A validator's way to another machine.
 @Suite struct ValidatorTransferTests {
@@ -27,7 +28,7 @@ import Testing
             try old.writeKey(.consensus, seed: [UInt8](repeating: 7, count: 32))
             try old.writeKey(.network, seed: [UInt8](repeating: 8, count: 32))
             try new.writeKey(.network, seed: [UInt8](repeating: 6, count: 32))
-            try PrivateFile.replace(old.signedVotes, bytes: [1, 2, 3])
+            try DurableFile.replace(old.signedVotes, with: [1, 2, 3])
         }
 
         deinit { try? FileManager.default.removeItem(atPath: path) }
@@ -73,7 +74,7 @@ import Testing
         let homes = try Homes()
         let record = [UInt8](repeating: 1, count: SealedKey.secretBytesMax + 1)
         try homes.old.writeKey(.nextConsensus, seed: [UInt8](repeating: 9, count: 32))
-        try PrivateFile.replace(homes.old.signedVotes, bytes: record)
+        try DurableFile.replace(homes.old.signedVotes, with: record)
         _ = try homes.export()
         #expect(bring(try homes.transfer(), to: homes.new) == "ok")
         #expect(try homes.new.readSeed(.nextConsensus) == homes.old.readSeed(.nextConsensus))
@@ -84,7 +85,7 @@ import Testing
         let homes = try Homes()
         _ = try homes.export()
         let bytes = try #require(FileManager.default.contents(atPath: homes.file))
-        try PrivateFile.replace(homes.file, bytes: Array(bytes.dropLast()))
+        try DurableFile.replace(homes.file, with: Array(bytes.dropLast()))
         #expect(code { _ = try homes.transfer() } == "validator.transfer")
     }
 
@@ -94,7 +95,7 @@ import Testing
         let front: [UInt8] = [2] + Self.genesis.bytes + seeds
         let sealed = try SealedKey(
             sealing: front + [3, 1, 2, 3], password: Self.password, cost: .least)
-        try PrivateFile.create(homes.file, bytes: sealed.bytes)
+        try DurableFile.create(homes.file, with: sealed.bytes)
         #expect(bring(try homes.transfer(), to: homes.new) == "ok")
         #expect(try homes.new.readSeed(.consensus) == homes.old.readSeed(.consensus))
         #expect(FileManager.default.contents(atPath: homes.new.signedVotes) == Data([1, 2, 3]))
@@ -206,7 +207,7 @@ import Testing
         try FileManager.default.removeItem(atPath: homes.old.signedVotes)
         #expect(code { _ = try homes.export() } == "validator.record_missing")
         #expect(code { try homes.old.checkPresent() } == "ok")
-        try PrivateFile.create(homes.old.signedVotes, bytes: [])
+        try DurableFile.create(homes.old.signedVotes, with: [])
         _ = try homes.export()
         #expect(
             bring(try homes.transfer(), to: homes.new, genesis: .zero) == "validator.other_chain")
@@ -230,18 +231,12 @@ import Testing
 
     /// NFS locks only what is open for writing, which no directory is.
     @Test func `a home on a share is kept for one process as well`() throws {
-        func lock(_ file: Int32) -> Int32 {
-            guard fcntl(file, F_GETFL) & O_ACCMODE != O_RDONLY else {
-                errno = EBADF
-                return -1
-            }
-            return flock(file, LOCK_EX | LOCK_NB)
-        }
         let homes = try Homes()
-        let held = try NodeLock(homes.old, by: lock)
-        #expect(code { _ = try NodeLock(homes.old, by: lock) } == "node.running")
-        held.release()
-        #expect(code { try NodeLock(homes.old, by: lock).release() } == "ok")
+        try FileStep.fault.withValue({ $0 == .lock && !$1.hasSuffix("/lock") ? EBADF : nil }) {
+            let second = try homes.old.whileStopped { code { try homes.old.whileStopped {} } }
+            #expect(second == "node.running")
+            #expect(code { try homes.old.whileStopped {} } == "ok")
+        }
         #expect(code { try homes.old.whileStopped {} } == "ok")
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Ledger
 import Terminal
@@ -203,8 +204,8 @@ extension GenesisCommand {
                 throw CommandError(
                     "file.missing", "directory not found: \(folder)", exit: .notFound)
             }
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             let genesis = try options.read()
             var entries: [(file: String, entry: GenesisEntry)] = []
             var damaged: [String] = []

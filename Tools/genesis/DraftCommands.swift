@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts
@@ -160,8 +161,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             let balance = try genesis.amount(amount, "the amount")
             let found = try keystore.address(of: account, prefix: genesis.prefix)
@@ -222,8 +223,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             // Holders of only vesting tokens have no entry among the accounts.
             let owner = try? keystore.address(of: account, prefix: genesis.prefix).address
@@ -270,8 +271,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             let genesis = try options.read()
             let entry = try GenesisFile.readEntry(file)
             let changed = try genesis.adding([(file, entry)], replacing: replace)
@@ -294,8 +295,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             let word = validator.trimmingInvisible
             let address = Address(given: word, prefix: genesis.prefix)
@@ -350,8 +351,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             for change in changes { try genesis.set(change) }
             try options.write(genesis, changes.joined(separator: "\n"))

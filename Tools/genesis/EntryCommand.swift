@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts
@@ -102,8 +103,7 @@ extension GenesisCommand {
             let text = entry.json.pretty + "\n"
             if let output {
                 let directory = URL(fileURLWithPath: output).deletingLastPathComponent()
-                try? FileManager.default.createDirectory(
-                    at: directory, withIntermediateDirectories: true)
+                try? DurableFile.createDirectory(directory.path, access: .shared)
                 try GenesisFile.write(text, to: output)
                 guard newKey else { return }
                 let address = entry.operatorAddress.text(prefix: genesis.prefix)

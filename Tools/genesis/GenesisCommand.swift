@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Foundation
+import HomeDirectory
 import Terminal
 import Texts
 
@@ -90,9 +91,9 @@ public enum GenesisFile {
     /// Replaces the file as a whole: a stop in between leaves the old one.
     static func write(_ text: String, to path: String) throws {
         do {
-            try text.write(toFile: path, atomically: true, encoding: .utf8)
+            try DurableFile.replace(path, with: Array(text.utf8), access: .shared)
         } catch {
-            throw CommandError("file.write", "cannot write \(path)")
+            throw CommandError("file.write", "cannot write \(path): \(error)")
         }
     }
 

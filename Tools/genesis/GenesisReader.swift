@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Cryptography
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts
@@ -64,8 +65,8 @@ extension GenesisCommand {
         }
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             var list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
             guard list.has(.address) else {
@@ -218,8 +219,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             try genesis.requireCommunityFeatures()
             let plan = VestingPlan(

@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -18,12 +19,12 @@ public struct NodeHome: Sendable {
         /// Authenticates the node to its remote signer.
         case signerClient
 
-        var file: String {
+        var entry: HomeEntry {
             switch self {
-            case .consensus: "signer/consensus.json"
-            case .nextConsensus: "signer/next-consensus.json"
-            case .network: "network.json"
-            case .signerClient: "signer/client.json"
+            case .consensus: .consensusKey
+            case .nextConsensus: .nextConsensusKey
+            case .network: .networkKey
+            case .signerClient: .signerClientKey
             }
         }
     }
@@ -34,27 +35,27 @@ public struct NodeHome: Sendable {
         self.path = URL(fileURLWithPath: Home.expanded(path)).standardizedFileURL.path
     }
 
-    public var configuration: String { path + "/althing.toml" }
-    public var genesis: String { path + "/genesis.json" }
-    public var data: String { path + "/data" }
+    public var configuration: String { HomeEntry.configuration.path(in: path) }
+    public var genesis: String { HomeEntry.genesis.path(in: path) }
+    public var data: String { HomeEntry.data.path(in: path) }
     /// What the signer has signed. It is made with the key: a key without it may not sign.
-    public var signedVotes: String { path + "/signer/signed-votes" }
+    public var signedVotes: String { HomeEntry.signedVotes.path(in: path) }
 
     public func exists(_ file: String) -> Bool {
         FileManager.default.fileExists(atPath: file)
     }
 
-    public func file(of key: Key) -> String { "\(path)/\(key.file)" }
+    public func file(of key: Key) -> String { key.entry.path(in: path) }
 
-    public var folders: [String] { [path, path + "/signer", path + "/keys", data] }
+    public var folders: [String] {
+        [path] + [HomeEntry.signer, .keys, .data].map { $0.path(in: path) }
+    }
 
     /// Makes the folders, readable by their owner alone.
     public func makeFolders() throws {
         for folder in folders {
             do {
-                try FileManager.default.createDirectory(
-                    atPath: folder, withIntermediateDirectories: true,
-                    attributes: [.posixPermissions: 0o700])
+                try DurableFile.createDirectory(folder)
             } catch {
                 throw CommandError("file.write", "cannot create the directory \(folder)")
             }
@@ -77,11 +78,7 @@ public struct NodeHome: Sendable {
 
     /// Writes a new file that only its owner may read.
     func create(_ file: String, text: String) throws {
-        do {
-            try PrivateFile.create(file, bytes: Array(text.utf8))
-        } catch {
-            throw CommandError("file.write", "cannot write \(file): \(error)")
-        }
+        try writing(file) { try DurableFile.create(file, with: Array(text.utf8)) }
         try adopt(file)
     }
 
@@ -102,7 +99,7 @@ public struct NodeHome: Sendable {
     /// Takes a key out of use, and keeps its file under another name.
     public func archive(_ key: Key) throws {
         guard exists(file(of: key)) else { return }
-        _ = try setAside(file(of: key), of: readKey(key).publicKey)
+        try setAside(file(of: key), of: readKey(key).publicKey)
     }
 
     /// Puts the key that waits in the place of the consensus key, which is kept under its own name.
@@ -110,23 +107,59 @@ public struct NodeHome: Sendable {
     ///
     /// - Returns: the file of the old key.
     public func switchConsensusKey() throws -> String {
-        let next = try readKey(.nextConsensus).publicKey
+        _ = try readKey(.nextConsensus)
         let file = file(of: .consensus)
-        let kept = exists(file) ? try setAside(file, of: readKey(.consensus).publicKey) : file
-        // A stop here leaves no key in place, and the next try goes on.
-        guard rename(self.file(of: .nextConsensus), file) == 0 else {
-            throw CommandError("file.write", "cannot write \(file): the key \(next) is pending")
+        var kept = file
+        if exists(file) {
+            // A copy, so that the home has a consensus key wherever this is interrupted.
+            kept = retiredFile(of: try readKey(.consensus).publicKey)
+            let bytes = Array(try GivenText.read(file: file).utf8)
+            try writing(kept) {
+                try DurableFile.replace(kept, with: bytes, temporary: kept + ".part")
+            }
+            try adopt(kept)
         }
+        try writing(file) { try DurableFile.move(self.file(of: .nextConsensus), to: file) }
         return kept
     }
 
-    /// Keeps the file of a key that is replaced under the key's own name, and returns that.
-    func setAside(_ file: String, of key: PublicKey) throws -> String {
-        let kept = "\(path)/signer/old-\(key.hex.prefix(16)).json"
-        guard rename(file, kept) == 0 else {
-            throw CommandError("file.write", "cannot rename \(file)")
+    /// Keeps the file of a key that is replaced under the key's own name.
+    func setAside(_ file: String, of key: PublicKey) throws {
+        let kept = retiredFile(of: key)
+        try writing(kept) { try DurableFile.move(file, to: kept) }
+    }
+
+    private func retiredFile(of key: PublicKey) -> String {
+        "\(HomeEntry.signer.path(in: path))/old-\(key.hex.prefix(16)).json"
+    }
+
+    func writing(_ file: String, _ write: () throws -> Void) throws {
+        do {
+            try write()
+        } catch {
+            throw CommandError("file.write", "cannot write \(file): \(error)")
         }
-        return kept
+    }
+
+    /// Keeps this home's node from running.
+    ///
+    /// - Throws: if it is running.
+    func lock() throws -> FileLock {
+        do {
+            return try FileLock.node(in: path)
+        } catch  where error.isLocked {
+            throw CommandError(
+                "node.running", "a node is running in this home directory",
+                hint: "stop it first, and keep it stopped", exit: .refused)
+        } catch {
+            throw CommandError("file.read", "cannot lock \(error.path): \(error)", exit: .storage)
+        }
+    }
+
+    public func whileStopped<Result>(_ work: () throws -> Result) throws -> Result {
+        let lock = try lock()
+        defer { lock.release() }
+        return try work()
     }
 
     public func readKey(_ key: Key) throws -> SigningKey {

@@ -1,6 +1,7 @@
 import Codec
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -82,8 +83,8 @@ public struct ValidatorTransfer: Equatable, Sendable {
     ) throws {
         do {
             let sealed = try SealedKey(sealing: secret, password: password, cost: cost)
-            try PrivateFile.create(file, bytes: sealed.bytes + record)
-        } catch PrivateFile.Failure.exists {
+            try DurableFile.create(file, with: sealed.bytes + record)
+        } catch let error as FileError where error.alreadyExists {
             throw CommandError(
                 "file.exists", "\(file) already exists; nothing was changed", exit: .refused)
         } catch {
@@ -121,7 +122,7 @@ public struct ValidatorTransfer: Equatable, Sendable {
 
 extension NodeHome {
     /// Where an exported key left word that it is gone.
-    public var tombstone: String { path + "/signer/exported" }
+    public var tombstone: String { HomeEntry.exported.path(in: path) }
 
     /// Takes the key and its record out of a home whose node is stopped: from then on the home
     /// starts no more.
@@ -133,7 +134,7 @@ extension NodeHome {
         cost: SealedKey.Cost = .standard
     ) throws -> PublicKey {
         try checkPresent()
-        let lock = try NodeLock(self)
+        let lock = try lock()
         defer { lock.release() }
         let seed = try readSeed(.consensus)
         let networkSeed = try readSeed(.network)
@@ -185,7 +186,7 @@ extension NodeHome {
         isCovered: ([UInt8]) throws -> Bool
     ) throws {
         try transfer.check(genesisHash: genesisHash)
-        let lock = try NodeLock(self)
+        let lock = try lock()
         defer { lock.release() }
         let file = file(of: .consensus)
         if exists(file) {
@@ -206,11 +207,9 @@ extension NodeHome {
                     exit: .refused)
             }
         }
-        do {
-            // The record first: no key is ever without it.
-            try PrivateFile.replace(signedVotes, bytes: transfer.record)
-        } catch {
-            throw CommandError("file.write", "cannot write \(signedVotes): \(error)")
+        // The record first: no key is ever without it.
+        try writing(signedVotes) {
+            try HomeEntry.signedVotes.replace(in: path, with: transfer.record)
         }
         try adopt(signedVotes)
         try archive(.nextConsensus)
@@ -226,7 +225,7 @@ extension NodeHome {
         if exists(file) {
             let own = try readKey(key).publicKey
             if own == SigningKey(seed: seed).publicKey { return }
-            _ = try setAside(file, of: own)
+            try setAside(file, of: own)
         }
         try writeKey(key, seed: seed)
     }

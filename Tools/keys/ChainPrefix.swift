@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import HomeDirectory
 
 /// What addresses begin with on the chain of a home.
 ///
@@ -13,11 +14,11 @@ public enum ChainPrefix {
 
     /// - Parameter home: a folder, as `Home.path` gives it.
     public static func of(home: String) -> String {
-        let profile = head(of: home + "/client.toml").flatMap { text in
+        let profile = head(of: HomeEntry.profile.path(in: home)).flatMap { text in
             text.firstMatch(of: /(?m)^\s*prefix\s*=\s*["']?([a-z]{1,16})["']?\s*(#|$)/)?.1
         }
         let genesis = {
-            head(of: home + "/genesis.json").flatMap { text in
+            head(of: HomeEntry.genesis.path(in: home)).flatMap { text in
                 text.firstMatch(of: /"prefix"\s*:\s*"([a-z]{1,16})"/)?.1
             }
         }

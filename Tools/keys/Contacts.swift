@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import HomeDirectory
 import Terminal
 
 /// The file `contacts.json` of a home: what its owner calls accounts whose first key is not there.
@@ -27,7 +28,7 @@ public struct Contacts: Sendable {
     }
 
     private let home: String
-    private var file: String { home + "/contacts.json" }
+    private var file: String { HomeEntry.contacts.path(in: home) }
 
     init(home: String) {
         self.home = home
@@ -62,9 +63,9 @@ public struct Contacts: Sendable {
     }
 
     private func edit(_ change: ([Contact]) -> [Contact]) throws {
-        try? FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
-        let lock = EditLock(file)
-        defer { lock?.release() }
+        try? DurableFile.createDirectory(home)
+        let lock = FileLock.editing(file)
+        defer { lock.release() }
         let contacts = change(try all())
         let prefix = ChainPrefix.of(home: home)
         let json = JSON.object(
@@ -73,7 +74,7 @@ public struct Contacts: Sendable {
                     JSON.Member($0.name, .string($0.key?.hex ?? $0.address.text(prefix: prefix)))
                 })
         do {
-            try PrivateFile.replace(file, bytes: Array((json.pretty + "\n").utf8))
+            try DurableFile.replace(file, with: Array((json.pretty + "\n").utf8))
         } catch {
             throw CommandError("contacts.write", "cannot write \(file)")
         }

@@ -1,4 +1,5 @@
 import Foundation
+import HomeDirectory
 
 /// The devnets of this user that were started and not stopped, each a link to its folder. The
 /// newest of which a node runs is the home of commands that name none.
@@ -27,8 +28,7 @@ public struct DevnetLinks: Sendable {
     /// - Parameter number: greater than those of earlier ones.
     public func add(_ devnet: String, number: UInt64) throws {
         remove(devnet)
-        try FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true)
+        try DurableFile.createDirectory(folder, access: .shared)
         try FileManager.default.createSymbolicLink(
             atPath: "\(folder)/\(number)", withDestinationPath: devnet)
     }
@@ -41,18 +41,6 @@ public struct DevnetLinks: Sendable {
     /// user's own home counts again.
     private static func isRunning(_ devnet: String) -> Bool {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: devnet)) ?? []
-        return names.contains { isLocked("\(devnet)/\($0)/data/db/LOCK") }
-    }
-
-    /// Asks for the lock and takes none, so that a node that starts just now is not disturbed.
-    private static func isLocked(_ path: String) -> Bool {
-        let file = open(path, O_RDWR | O_CLOEXEC)
-        guard file >= 0 else { return false }
-        defer { close(file) }
-        var whole = flock()
-        whole.l_type = Int16(F_WRLCK)
-        whole.l_whence = Int16(SEEK_SET)
-        // Safe because the record lives as long as the call.
-        return unsafe fcntl(file, F_GETLK, &whole) == 0 && whole.l_type != Int16(F_UNLCK)
+        return names.contains { FileLock.databaseHolder(in: "\(devnet)/\($0)") != nil }
     }
 }

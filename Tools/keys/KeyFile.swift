@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import HomeDirectory
 import Terminal
 
 /// What is known of a key without its password.

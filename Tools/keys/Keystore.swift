@@ -1,5 +1,6 @@
 import Cryptography
 import Foundation
+import HomeDirectory
 import Terminal
 
 /// The folder `keys` of a home: one JSON file for each key, mode 0600.
@@ -14,7 +15,7 @@ public struct Keystore: Sendable {
 
     public init(home: String) {
         contacts = Contacts(home: home)
-        folder = home + "/keys"
+        folder = HomeEntry.keys.path(in: home)
     }
 
     /// The keystore of `--home`, `$ALTHING_HOME` or the default home.
@@ -94,8 +95,8 @@ public struct Keystore: Sendable {
         }
         try makeFolder()
         do {
-            try PrivateFile.create(path(name), bytes: Array((file.json.pretty + "\n").utf8))
-        } catch PrivateFile.Failure.exists {
+            try DurableFile.create(path(name), with: Array((file.json.pretty + "\n").utf8))
+        } catch  where error.alreadyExists {
             throw exists(name)
         } catch {
             throw CommandError("keys.write", "cannot write \(path(name)): \(error)")
@@ -164,9 +165,7 @@ public struct Keystore: Sendable {
 
     private func makeFolder() throws {
         do {
-            try FileManager.default.createDirectory(
-                atPath: folder, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
+            try DurableFile.createDirectory(folder)
         } catch {
             throw CommandError("keys.write", "cannot create the directory \(folder)")
         }

@@ -1,5 +1,4 @@
 import API
-import APIServer
 import AlthingClient
 import Chain
 import Codec
@@ -214,14 +213,16 @@ package final class Client: Sendable {
         }
         let proving = try request(route, names, query + [("proof", "1")])
         let (status, data) = try await reached { try await connection.reply(to: proving) }
-        let checked: StateAnswers.Answer?
+        let checked: StateRequest<Answer>.Outcome?
         do {
             // That there is nothing is proven, too.
             guard (200..<300).contains(status) || status == 404 else {
                 throw Client.error(status: status, body: data)
             }
             checked = try await check.answer(
-                in: try? JSON(parsing: Array(data)), to: plain.target, through: trusting)
+                in: try? JSON(parsing: Array(data)),
+                to: StateRequest(route, names.map(\.description), query), at: plain.target,
+                through: trusting)
         } catch let error as CommandError
             where error.exit == .notFound || error.code.hasSuffix("not_found")
         {

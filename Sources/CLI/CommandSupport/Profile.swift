@@ -1,5 +1,6 @@
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import SettingsFormat
 import Terminal
@@ -23,7 +24,9 @@ package struct Profile: Equatable {
     static let keys = ["node", "from", "prefix"]
     static let defaultNode = "http://127.0.0.1:7070"
 
-    package static func file(home: String?) -> String { Home.path(home) + "/client.toml" }
+    package static func file(home: String?) -> String {
+        HomeEntry.profile.path(in: Home.path(home))
+    }
 
     /// The profile of a home; an empty one if it has none.
     ///

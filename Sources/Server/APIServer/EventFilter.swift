@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Metering
+import StateQueries
 
 /// The events that a request asks for. An event must match every filter that is given.
 struct EventFilter: Equatable, Sendable {
@@ -10,7 +11,7 @@ struct EventFilter: Equatable, Sendable {
     private let contract: Address?
     private let chain: ChainDescription
 
-    init(_ query: Query, _ api: Handlers) throws(Problem) {
+    init(_ query: Query, _ api: some NodeReader) throws(Problem) {
         let names = query.text("type")?.split(separator: ",", omittingEmptySubsequences: false)
         types = names.map { Set($0.map(String.init)) }
         if let unknown = types?.subtracting(EventJSON.types).min() {
@@ -18,8 +19,8 @@ struct EventFilter: Equatable, Sendable {
                 "type", "`\(unknown.prefix(64))` is not an event type; /v1/openapi.json lists them."
             )
         }
-        account = try api.address("account", in: query)
-        contract = try api.address("contract", in: query)
+        account = try api.queries.address("account", in: query)
+        contract = try api.queries.address("contract", in: query)
         chain = api.node.chain
     }
 

@@ -6,6 +6,7 @@ import HTTPTypes
 import HummingbirdCore
 import Metering
 import NIOCore
+import StateQueries
 
 /// Where one stream stands: a place instead of a queue, so that a slow reader costs no memory.
 ///
@@ -75,8 +76,13 @@ private final class StreamPlace: Sendable {
     }
 }
 
-extension Handlers {
-    func addStreamRoute(to table: inout RouteTable) {
+/// Server-sent events.
+struct StreamRoute: RouteGroup {
+    let sources: RouteSources
+    let gate: Gate
+    let streamMessages = SmallCache<StreamBatch, MadeOnce<ByteBuffer>>(capacity: 16)
+
+    func addRoutes(to table: inout RouteTable) {
         table.respond(Routes.stream) { request, context in try await stream(request, context) }
     }
 
@@ -85,7 +91,7 @@ extension Handlers {
         let topics = try Subscription(query.text("topics"), EventFilter(query, self))
         let end = Cursor(endOf: await head())
         // Who names a place that is not there yet gets what comes next.
-        let cursor = min(try Handlers.lastSeen(request) ?? query.cursor() ?? end, end)
+        let cursor = min(try Self.lastSeen(request) ?? query.cursor() ?? end, end)
         let behindMax = try query.text("behind").map { _ throws(Problem) in
             UInt64(try query.number("behind", max: RequestLimits.behindMax, standard: 1))
         }
@@ -193,7 +199,7 @@ extension Handlers {
             }
             // Only a write shows that the client of a paused replay has left.
             let isOverdue = !gate.throttle.limits.exempts(client) && .now > spokenAt + .seconds(5)
-            if messages.readableBytes == 0, silentBlocks == Handlers.silentBlocksMax || isOverdue {
+            if messages.readableBytes == 0, silentBlocks == Self.silentBlocksMax || isOverdue {
                 messages = .place(position.cursor)
             }
             guard messages.readableBytes > 0 else { continue }

@@ -2,8 +2,9 @@ import API
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
+import StateQueries
 
-extension Handlers {
+extension StatusRoutes {
     /// Serves only the metrics and probes, with connection slots that API clients cannot fill.
     func serveProbes(host: String, port: Int) async throws {
         var table = RouteTable()

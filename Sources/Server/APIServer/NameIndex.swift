@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import Ledger
 import Metering
+import StateQueries
 import StateTree
 import Synchronization
 

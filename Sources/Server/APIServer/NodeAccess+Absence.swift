@@ -1,6 +1,7 @@
 import API
 import Chain
 import Ledger
+import StateQueries
 
 extension NodeAccess {
     /// Why the validator of this node is not elected; nil if it is, or if there is none.

@@ -3,6 +3,7 @@ import Chain
 import Codec
 import Cryptography
 import Ledger
+import StateQueries
 import StateTree
 
 /// What the API may see and do of a node: readers of what is final, and one way in, `submit`.
@@ -117,20 +118,6 @@ extension SimulationAnswer {
             onViolation(BrokenInvariant(error), .simulation)
             self = .refused(BrokenInvariant.refusal)
         }
-    }
-}
-
-extension BlockContext {
-    /// That of the block that would come next.
-    ///
-    /// - Parameter now: what its time would be.
-    init(after status: NodeStatus, at now: Timestamp, over reader: some StateReader) {
-        self.init(
-            height: status.height.advanced(by: 1), epoch: status.epoch, view: status.view,
-            parentView: status.finalizedView, headerTime: max(now, status.timestamp),
-            parentTimestamp: status.timestamp, proposer: 0,
-            gasLimit: Queries.parameters(over: reader).blockGasLimit)
-        self = placed(over: reader)
     }
 }
 

@@ -3,6 +3,7 @@ import HTTPTypes
 import HummingbirdCore
 import NIOCore
 import ServiceLifecycle
+import StateQueries
 import UnixSignals
 
 /// Serves the page from this program to a browser on this machine, in front of a node anywhere: the

@@ -1,7 +1,7 @@
 import Discovery
-import Foundation
 import NIOCore
 import Sockets
+import StateQueries
 
 /// What a route knows of a request besides the request: the connection it came by, if it did.
 struct APIContext: Sendable {
@@ -9,7 +9,7 @@ struct APIContext: Sendable {
     /// Who asks: the other end of the connection, or whom a trusted proxy names.
     var client: IPAddress
     /// What stands in the path for the route's parameters.
-    var parameters: PathParameters = []
+    var path = PathParameters()
     var bill: Throttle.Bill?
 
     init(_ channel: any Channel) {
@@ -18,17 +18,9 @@ struct APIContext: Sendable {
     }
 
     /// Of a question that this process asks itself.
-    init(_ parameters: PathParameters, for client: IPAddress) {
+    init(for client: IPAddress) {
         channel = nil
         self.client = client
-        self.parameters = parameters
-    }
-
-    /// Percent-decoded, because generated clients escape the colon of a key. Empty for a name that
-    /// the route's path does not have.
-    func parameter(_ name: String) -> String {
-        let text = String(parameters.first { $0.key == name }?.value ?? "")
-        return text.removingPercentEncoding ?? text
     }
 
     /// Ends the connection after the answer had time to leave.

@@ -6,6 +6,7 @@ import HTTPTypes
 import HummingbirdCore
 import Metering
 import NIOCore
+import StateQueries
 
 extension Problem {
     static func bodyTooLarge(limit: Int) -> Problem {
@@ -76,70 +77,6 @@ extension ByteBuffer {
             units.append(unit)
         }
         return String(decoding: units, as: UTF16.self)
-    }
-}
-
-/// The parameters after the question mark.
-struct Query {
-    private let values: [(name: String, value: String)]
-
-    init(_ values: [(String, String)]) {
-        self.values = values.map { (name: $0.0, value: $0.1) }
-    }
-
-    /// A parameter that is none of these.
-    func firstName(notIn names: [String]) -> String? {
-        values.first { !($0.name + $0.value).isEmpty && !names.contains($0.name) }?.name
-    }
-
-    func text(_ name: String) -> String? {
-        values.first { $0.name == name }?.value
-    }
-
-    /// A number from 1 on, or what holds without one.
-    func number(_ name: String, max: Int, standard: Int) throws(Problem) -> Int {
-        guard let text = text(name) else { return standard }
-        guard let value = Int(decimal: text), (1...max).contains(value) else {
-            throw .badParameter(
-                name,
-                "\(name) must be an integer from 1 to \(max).")
-        }
-        return value
-    }
-
-    /// How many items a page of a list has.
-    func pageSize() throws(Problem) -> Int {
-        try number(
-            "limit", max: RequestLimits.pageItemsMax, standard: RequestLimits.pageItemsStandard)
-    }
-
-    /// A cursor that is a number; nil for the first page.
-    func numberCursor() throws(Problem) -> UInt64? {
-        guard let text = text("cursor") else { return nil }
-        guard let value = UInt64(decimal: text) else { throw .badCursor }
-        return value
-    }
-}
-
-extension Digest {
-    init(parameter name: String, _ text: String) throws(Problem) {
-        guard let digest = Digest(hex: text) else {
-            throw .badParameter(name, "A hash must be 64 lower-case hexadecimal digits.")
-        }
-        self = digest
-    }
-}
-
-extension APIContext {
-    func digest(_ name: String) throws(Problem) -> Digest {
-        try Digest(parameter: name, parameter(name))
-    }
-
-    func number(_ name: String) throws(Problem) -> UInt64 {
-        guard let value = UInt64(decimal: parameter(name)) else {
-            throw .badParameter(name, "\(name) must be a non-negative integer.")
-        }
-        return value
     }
 }
 

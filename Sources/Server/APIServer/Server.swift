@@ -79,14 +79,17 @@ public struct Server: Service {
         connections = Connections(
             countMax: configuration.connectionsMax, limits: configuration.limits,
             proxies: configuration.proxies)
+        let sources = RouteSources(node, feed, bodyTime: configuration.bodyTime)
+        let gate = Gate(
+            hosts: HostRule(names: configuration.allowedHosts + [configuration.host]),
+            proxies: configuration.proxies, limits: configuration.limits,
+            origins: configuration.origins)
         api = Handlers(
-            node: node, feed: feed, connections: connections,
-            gate: Gate(
-                hosts: HostRule(names: configuration.allowedHosts + [configuration.host]),
-                proxies: configuration.proxies, limits: configuration.limits,
-                origins: configuration.origins),
-            metricsNamespace: configuration.metricsNamespace, bodyTime: configuration.bodyTime,
-            hasMetricsListener: configuration.metricsListener != nil)
+            sources: sources, gate: gate,
+            status: StatusRoutes(
+                sources: sources, connections: connections, gate: gate,
+                metricsNamespace: configuration.metricsNamespace,
+                hasMetricsListener: configuration.metricsListener != nil))
     }
 
     /// Serves until the service group stops gracefully or the task is cancelled.
@@ -100,7 +103,7 @@ public struct Server: Service {
             group.addTask { try await listen() }
             if let (host, port) = configuration.metricsListener {
                 group.addTask {
-                    try await api.serveProbes(host: host, port: port)
+                    try await api.status.serveProbes(host: host, port: port)
                     // Ending first would cut the API's last requests short.
                     try await Task.sleep(for: stopTime)
                 }
@@ -152,62 +155,5 @@ public struct Server: Service {
                 http: HTTP1Channel(responder: responder, configuration: http),
                 connections: connections, unreadTime: configuration.unreadTime)
         }
-    }
-}
-
-/// The routes with what they share.
-struct Handlers: Sendable {
-    let node: NodeAccess
-    let feed: FinalityFeed
-    let connections: Connections
-    let gate: Gate
-    let metricsNamespace: String
-    let bodyTime: TimeAmount
-    var hasMetricsListener = false
-    let validatorIndex = ValidatorIndexCache()
-    let keyIndex = KeyIndex()
-    let names = NameIndexCache()
-    let streamAccounts = NumberedAccounts(module: StreamID.moduleID)
-    let invitationAccounts = NumberedAccounts(module: InvitationID.moduleID)
-    let paidPrices = PaidPricesCache()
-    let clearingPrices = ClearingPriceCache()
-    let pagedBlocks = SmallCache<Height, FinalizedBlock>(capacity: 4)
-    let streamMessages = SmallCache<StreamBatch, MadeOnce<ByteBuffer>>(capacity: 16)
-    let process = ProcessMetrics()
-    let start = ContinuousClock.now
-
-    func makeRouter() -> Router {
-        var table = makeTable()
-        let routes = table.routes.map(\.description) + [Routes.openAPI.description]
-        // The first client that asks waits a tenth of a second for it, and no start does.
-        let document = MadeOnce { OpenAPI.document(of: routes) }
-        table.keep(Routes.openAPI) { _, _ in (document.value, .whileUnchanged) }
-        return Router(routes: table.routes, states: StateRule(node: node))
-    }
-
-    func makeTable() -> RouteTable {
-        var table = RouteTable()
-        addStatusRoutes(to: &table)
-        addTransactionRoutes(to: &table)
-        addTransactionStatusRoutes(to: &table)
-        addBuildRoute(to: &table)
-        addBlockRoutes(to: &table)
-        addAccountRoutes(to: &table)
-        addHistoryRoutes(to: &table)
-        addValidatorRoutes(to: &table)
-        addProofRoutes(to: &table)
-        addStakeRoutes(to: &table)
-        addGovernanceRoutes(to: &table)
-        addDocumentRoutes(to: &table)
-        addHoldingRoutes(to: &table)
-        addCommunityRoutes(to: &table)
-        addCommitteeRoutes(to: &table)
-        addContractRoutes(to: &table)
-        addRepresentationRoutes(to: &table)
-        addGasRoute(to: &table)
-        addLabelRoute(to: &table)
-        addSearchRoute(to: &table)
-        addStreamRoute(to: &table)
-        return table
     }
 }

@@ -48,7 +48,7 @@ struct StreamBatch: Equatable, Sendable {
     }
 }
 
-extension Handlers {
+extension StreamRoute {
     func messages(of batch: StreamBatch, in block: FinalizedBlock) -> ByteBuffer {
         // Personal filters and replays would only evict what many streams need.
         let isLive = feed.head.map { $0 <= block.height.advanced(by: 8) } ?? false

@@ -1,5 +1,6 @@
 import API
 import Chain
+import StateQueries
 
 /// The topics and filters of one event stream.
 struct Subscription: Equatable, Sendable {

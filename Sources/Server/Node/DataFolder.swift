@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import HomeDirectory
 import Host
 import Ledger
 import Storage
@@ -7,7 +8,7 @@ import Storage
 /// The data of a home, opened for this process.
 struct OpenedData: ~Copyable {
     /// Keeps the folder for this process, the logs as well as the database.
-    let lock: DirectoryLock
+    let lock: FileLock
     let blocks: BlockStore<NodeTables>
     let chain: OpenedChain<SystemFiles, NodeTables>
 
@@ -26,7 +27,7 @@ enum DataFolder {
     ) throws(NodeError) -> OpenedData {
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
-        let lock: DirectoryLock
+        let lock: FileLock
         do throws(StorageError) {
             try FileSystem.makeDirectory(home.data)
             // An earlier start may have made it and ended before the sync; and the signer's folder
@@ -34,7 +35,7 @@ enum DataFolder {
             try FileSystem.syncDirectory(home.path)
             // Before anything in it is read: opening a log cuts off what another process is about
             // to complete.
-            lock = try DirectoryLock(home.data)
+            lock = try FileSystem.lock(home.data)
         } catch {
             throw .storage(error)
         }

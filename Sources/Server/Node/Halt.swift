@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import Host
 
 extension SafetyHalt {
@@ -62,9 +63,9 @@ struct DivergenceFile {
         return Divergence(epoch: Epoch(epoch), view: View(view), block: block)
     }
 
-    func write(_ value: Divergence) {
+    func write(_ value: Divergence) throws(FileError) {
         let text = "\(value.epoch.value) \(value.view.value) \(value.block.hex)"
-        try? text.write(toFile: path, atomically: true, encoding: .utf8)
+        try DurableFile.replace(path, with: Array(text.utf8), access: HomeEntry.divergence.access)
     }
 
     func remove() {

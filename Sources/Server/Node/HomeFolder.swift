@@ -1,4 +1,5 @@
 import Foundation
+import HomeDirectory
 import Host
 import Storage
 
@@ -10,33 +11,33 @@ public struct HomeFolder: Equatable, Sendable {
         self.path = path
     }
 
-    public var configuration: String { path + "/althing.toml" }
-    public var genesis: String { path + "/genesis.json" }
+    public var configuration: String { HomeEntry.configuration.path(in: path) }
+    public var genesis: String { HomeEntry.genesis.path(in: path) }
     /// The accounts of this home's user.
-    public var keys: String { path + "/keys" }
+    public var keys: String { HomeEntry.keys.path(in: path) }
     /// The consensus key and the record of what it signed.
-    public var signer: String { path + "/signer" }
-    public var consensusKey: String { signer + "/consensus.json" }
-    public var signedVotes: String { signer + "/signed-votes" }
+    public var signer: String { HomeEntry.signer.path(in: path) }
+    public var consensusKey: String { HomeEntry.consensusKey.path(in: path) }
+    public var signedVotes: String { HomeEntry.signedVotes.path(in: path) }
     /// The key by which a remote signer knows the node.
-    var signerClientKey: String { signer + "/client.json" }
+    var signerClientKey: String { HomeEntry.signerClientKey.path(in: path) }
     /// The public consensus key of the validator that this node last served.
-    public var validator: String { path + "/validator" }
+    public var validator: String { HomeEntry.validator.path(in: path) }
     /// The key by which peers know the node.
-    public var networkKey: String { path + "/network.json" }
+    public var networkKey: String { HomeEntry.networkKey.path(in: path) }
     /// The peers that the node has reached.
-    public var peers: String { path + "/peers" }
+    public var peers: String { HomeEntry.peers.path(in: path) }
     /// The roots of the documents that the node wants nothing to do with.
-    public var refusedDocuments: String { path + "/documents.refused" }
-    public var data: String { path + "/data" }
+    public var refusedDocuments: String { HomeEntry.refusedDocuments.path(in: path) }
+    public var data: String { HomeEntry.data.path(in: path) }
     /// How often the node has started without getting on.
-    public var starts: String { data + "/starts" }
+    public var starts: String { HomeEntry.starts.path(in: path) }
     /// The divergence that ended the last run.
-    public var divergence: String { data + "/divergence" }
-    public var documents: String { data + "/documents" }
-    public var database: String { data + "/db" }
-    public var voteLog: String { data + "/log" }
+    public var divergence: String { HomeEntry.divergence.path(in: path) }
+    public var documents: String { HomeEntry.documents.path(in: path) }
+    public var database: String { HomeEntry.database.path(in: path) }
+    public var voteLog: String { HomeEntry.voteLog.path(in: path) }
     public var snapshots: SnapshotShelf<SystemFiles> {
-        SnapshotShelf(root: data + "/snapshots", on: SystemFiles())
+        SnapshotShelf(root: HomeEntry.snapshots.path(in: path), on: SystemFiles())
     }
 }

@@ -5,6 +5,7 @@ import Codec
 import Consensus
 import Cryptography
 import Foundation
+import HomeDirectory
 import Host
 import Ledger
 import Logging
@@ -48,8 +49,8 @@ public final class Node: Service {
     private let starts: StartCount
     private let peersFile: PeersFile
     private let divergence: DivergenceFile
-    private let dataLock: DirectoryLock
-    private let signerLock: DirectoryLock?
+    private let dataLock: FileLock
+    private let signerLock: FileLock?
 
     /// Opens everything; nothing runs yet.
     ///
@@ -291,7 +292,15 @@ public final class Node: Service {
                 failure = RoleChange.fenced
             }
             if failure is RoleChange, Task.isShuttingDownGracefully { failure = nil }
-            if case .divergence(let value)? = failure as? NodeFailure { divergence.write(value) }
+            if case .divergence(let value)? = failure as? NodeFailure {
+                do {
+                    try divergence.write(value)
+                } catch {
+                    logger.error(
+                        "Cannot record the divergence; the next start will not report it.",
+                        metadata: ["path": "\(divergence.path)", "error": "\(error)"])
+                }
+            }
             // A port that is taken says nothing of what this node does at its height.
             if !(failure is NodeFailure) { starts.end() }
             // A role change reopens the database, and a failover must not wait for its recovery.

@@ -5,6 +5,7 @@ import Codec
 import Cryptography
 import Host
 import Ledger
+import StateQueries
 import Storage
 
 extension NodeAccess {

@@ -1,6 +1,7 @@
 import Codec
 import Discovery
 import Foundation
+import HomeDirectory
 import Networking
 import ServiceLifecycle
 
@@ -19,7 +20,7 @@ struct PeersFile {
     /// A node that has lost all its peers keeps those of better times.
     func write(_ peers: ReachedPeers) {
         guard !peers.entries.isEmpty else { return }
-        try? Data(peers.encoded()).write(to: URL(fileURLWithPath: path), options: .atomic)
+        try? DurableFile.replace(path, with: peers.encoded(), access: HomeEntry.peers.access)
     }
 
     /// Writes every ten minutes, and when the node stops.

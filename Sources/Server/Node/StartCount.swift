@@ -1,5 +1,6 @@
 import Chain
 import Foundation
+import HomeDirectory
 import Logging
 
 /// How often in a row the node has started at one height without being stopped in order.
@@ -22,7 +23,8 @@ struct StartCount {
         {
             count = before + 1
         }
-        try? "\(height.value) \(count)".write(toFile: path, atomically: true, encoding: .utf8)
+        try? DurableFile.replace(
+            path, with: Array("\(height.value) \(count)".utf8), access: HomeEntry.starts.access)
         return count
     }
 

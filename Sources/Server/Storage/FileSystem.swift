@@ -1,3 +1,4 @@
+import HomeDirectory
 import Host
 
 #if canImport(Glibc)
@@ -14,13 +15,9 @@ public enum FileSystem {
     /// are on the disk when this returns: a file that was synced is lost with the name of a
     /// directory above it.
     public static func makeDirectory(_ path: String) throws(StorageError) {
-        if exists(path) { return }
-        let parent = parent(of: path)
-        try makeDirectory(parent)
-        guard mkdir(path, 0o755) == 0 || errno == EEXIST else {
-            throw .io(path: path, detail: systemError())
+        do { try DurableFile.createDirectory(path, access: .shared) } catch {
+            throw StorageError(error)
         }
-        try syncDirectory(parent)
     }
 
     /// Of the disk that has a path; nil where the system does not say it.
@@ -66,10 +63,7 @@ public enum FileSystem {
 
     /// Makes the names in a directory durable.
     public static func syncDirectory(_ path: String) throws(StorageError) {
-        let descriptor = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard descriptor >= 0 else { throw .io(path: path, detail: systemError()) }
-        defer { close(descriptor) }
-        guard fsync(descriptor) == 0 else { throw .io(path: path, detail: systemError()) }
+        do { try DurableFile.sync(path) } catch { throw StorageError(error) }
     }
 
     /// Opens a path; a file that the flags make is for its owner alone.
@@ -128,8 +122,24 @@ public enum FileSystem {
         }
     }
 
-    /// Puts `from` in the place of `to` at once.
+    /// Puts `from` in the place of `to` at once, durably.
     public static func replace(_ to: String, by from: String) throws(StorageError) {
-        guard rename(from, to) == 0 else { throw .io(path: to, detail: systemError()) }
+        do { try DurableFile.move(from, to: to) } catch { throw StorageError(error) }
+    }
+
+    /// - Throws: `.locked` if another process has the directory, or this one already.
+    public static func lock(_ path: String) throws(StorageError) -> FileLock {
+        do {
+            return try FileLock.directory(path)
+        } catch {
+            if error.isMissing { throw .missing(path: path) }
+            throw error.isLocked ? .locked(path: path) : StorageError(error)
+        }
+    }
+}
+
+extension StorageError {
+    init(_ error: FileError) {
+        self = .io(path: error.path, detail: error.description)
     }
 }

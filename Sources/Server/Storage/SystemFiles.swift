@@ -1,3 +1,4 @@
+import HomeDirectory
 import Host
 
 #if canImport(Glibc)
@@ -32,28 +33,17 @@ public struct SystemFiles: Files, Sendable {
     }
 
     public func replace(_ path: String, by bytes: [UInt8]) throws(StorageError) -> AppendFile {
-        let temporary = path + ".new"
-        try FileSystem.remove(temporary)
-        let replacement = try AppendFile(path: temporary, failure: failure)
-        replacement.append(bytes)
-        replacement.sync()
-        try FileSystem.replace(path, by: temporary)
-        try FileSystem.syncDirectory(FileSystem.parent(of: path))
-        // The descriptor follows the file through its new name.
-        return replacement
+        try store(bytes, at: path)
+        return try AppendFile(path: path, failure: failure)
     }
 
     public func store(_ bytes: [UInt8], at path: String) throws(StorageError) {
-        let temporary = path + ".new"
-        let descriptor = try FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_TRUNC)
-        defer { close(descriptor) }
-        guard FileSystem.write(bytes, to: descriptor), fdatasync(descriptor) == 0 else {
-            let detail = systemError()
-            try? FileSystem.remove(temporary)
-            throw .io(path: path, detail: detail)
+        do {
+            try DurableFile.replace(path, with: bytes, temporary: path + ".new")
+        } catch {
+            throw error.isMissing
+                ? .missing(path: path) : .io(path: path, detail: error.description)
         }
-        try FileSystem.replace(path, by: temporary)
-        try FileSystem.syncDirectory(FileSystem.parent(of: path))
     }
 
     public func remove(_ path: String) throws(StorageError) {

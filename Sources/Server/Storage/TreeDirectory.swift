@@ -1,4 +1,5 @@
 import Glibc
+import HomeDirectory
 import Host
 import Metering
 
@@ -22,20 +23,15 @@ struct TreeDirectory: TreeFiles, Sendable {
     func open(_ name: String) -> (any TreeFile)? { OpenTreeFile("\(path)/\(name)", failure) }
 
     func write(_ bytes: [UInt8], as name: String) -> Bool {
-        let temporary = "\(path)/new"
         try? FileSystem.makeDirectory(path)
-        // Truncating a leftover could change another hard link to it.
-        unlink(temporary)
-        if let file = try? FileSystem.descriptor(of: temporary, O_WRONLY | O_CREAT | O_EXCL) {
-            let isWritten = FileSystem.write(bytes, to: file)
-            if close(file) == 0, isWritten, rename(temporary, "\(path)/\(name)") == 0 {
-                return true
-            }
+        do {
+            try DurableFile.replace(
+                "\(path)/\(name)", with: bytes, sync: false, temporary: "\(path)/new")
+            return true
+        } catch {
+            report.update("Cannot write to \(path): \(error). Memory use grows until you fix this.")
+            return false
         }
-        let cause = systemError()
-        report.update("Cannot write to \(path): \(cause). Memory use grows until you fix this.")
-        unlink(temporary)
-        return false
     }
 
     func remove(_ name: String) { unlink("\(path)/\(name)") }

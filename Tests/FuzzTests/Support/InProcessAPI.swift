@@ -9,6 +9,7 @@ import HummingbirdCore
 import Ledger
 import Logging
 import NIOCore
+import StateQueries
 import Storage
 
 @testable import APIServer
@@ -59,7 +60,7 @@ struct InProcessAPI: Sendable {
                     headerFields: call.headers),
                 body: RequestBody(buffer: ByteBuffer(bytes: call.body)))
             let response = try await gate.pass(
-                request, APIContext([], for: IPAddress([127, 0, 0, 1])), to: router)
+                request, APIContext(for: IPAddress([127, 0, 0, 1])), to: router)
             let collector = Collector()
             try await response.body.write(collector)
             return (response.status.code, collector.bytes)
@@ -71,12 +72,14 @@ struct InProcessAPI: Sendable {
         guard let header = history.chain.log?.last?.block.header else {
             preconditionFailure("the history has blocks")
         }
-        let bare = NodeAccess(over: state, after: header)
+        let bare = StateSource(over: state, after: header)
         var node = NodeAccess(
             chain: ChainDescription(history.chain.genesis), status: bare.status, state: bare.state,
             submit: { transactions in transactions.map { refusal(of: $0, after: head, over: state) }
             },
-            simulate: bare.simulate)
+            simulate: {
+                SimulationAnswer($0, after: await bare.status(), at: header.timestamp, over: state)
+            })
         node.connect(history.blocks.forOthers()) { state }
         return node
     }

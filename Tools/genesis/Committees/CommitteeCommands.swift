@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Cryptography
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -40,8 +41,8 @@ extension GenesisCommand {
         @OptionGroup var keystore: KeystoreOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             let old = genesis.committees.first { $0.name == name }
             guard replace || old == nil else {
@@ -87,8 +88,8 @@ extension GenesisCommand {
         @OptionGroup var options: GenesisOptions
 
         func run() throws {
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             var genesis = try options.read()
             guard let entry = genesis.committees.first(where: { $0.name == name }) else {
                 throw CommandError(

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Cryptography
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -35,8 +36,8 @@ extension GenesisCommand {
                 throw ValidationError(
                     "--checkpoint must be EPOCH:HASH, as in `althing node status`")
             }
-            let lock = EditLock(options.genesis)
-            defer { lock?.release() }
+            let lock = FileLock.editing(options.genesis)
+            defer { lock.release() }
             let genesis = try GenesisFile.readChecked(options.genesis)
             guard !genesis.invitations.isEmpty else {
                 throw CommandError(

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -139,7 +140,7 @@ package struct LinksFile {
         entries[index].cells[column] = cell
     }
 
-    /// Call this while holding an `EditLock`.
+    /// Call this while holding `FileLock.editing`.
     ///
     /// - Parameter isOnlyRecord: whether nothing but this file says who has been invited.
     package func save(isOnlyRecord: Bool = false) throws {
@@ -154,11 +155,11 @@ package struct LinksFile {
         }
         if isOnlyRecord || hasNewColumns { try checkPeople(in: table) }
         do {
-            try PrivateFile.replace(path, bytes: bytes)
+            try DurableFile.replace(path, with: bytes)
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }
-        PrivateFile.removeLeftovers(beside: path)
+        DurableFile.removeLeftovers(beside: path)
     }
 
     /// Someone who is not recognised when the file is read again would be funded twice.

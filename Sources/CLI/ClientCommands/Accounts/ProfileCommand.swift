@@ -1,6 +1,7 @@
 import ArgumentParser
 import CommandSupport
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -75,10 +76,9 @@ package struct ProfileCommand: ParsableCommand {
 
         func run() async throws {
             // If this fails, so does the write, which reports it.
-            try? FileManager.default.createDirectory(
-                atPath: Home.path(home), withIntermediateDirectories: true)
-            let lock = EditLock(Profile.file(home: home))
-            defer { lock?.release() }
+            try? DurableFile.createDirectory(Home.path(home))
+            let lock = FileLock.editing(Profile.file(home: home))
+            defer { lock.release() }
             var profile = try Profile.read(home: home)
             if let node {
                 let client = node.isEmpty ? nil : try Client(base: node, patience: 5)

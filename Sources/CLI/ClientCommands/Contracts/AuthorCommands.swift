@@ -78,7 +78,7 @@ extension ContractCommand {
                 let report = ContractScenario(text: text).run(
                     own: (folder, image), anyToolchain: build.anyToolchain)
                 if update, report.updatedText != text {
-                    try report.updatedText.write(toFile: path, atomically: true, encoding: .utf8)
+                    try report.updatedText.save(as: path)
                 }
                 show(report, of: path, isUpdated: update && report.updatedText != text)
                 failed += report.mismatches.filter { !update || $0.isUnreadable }

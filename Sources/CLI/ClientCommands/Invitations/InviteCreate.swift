@@ -5,6 +5,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Ledger
 import Terminal
@@ -64,8 +65,8 @@ extension InviteCommand {
                 ?? GuestList(count: count ?? 1, amount: each ?? .zero)
             let funder = try builder.address(of: builder.onlySender(orElse: "bulk.one_account"))
             var people = InvitedPeople(of: funder, builder)
-            let lock = EditLock(people.path)
-            defer { lock?.release() }
+            let lock = FileLock.editing(people.path)
+            defer { lock.release() }
             try await people.load()
             var file = try linksFile(for: list, of: funder, chain)
             let saved = Set(file.entries.map(\.key))

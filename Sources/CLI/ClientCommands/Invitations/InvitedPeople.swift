@@ -3,6 +3,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -80,7 +81,7 @@ struct InvitedPeople {
         }
         guard !added.isEmpty else { return }
         do {
-            try PrivateFile.replace(path, bytes: Array(JSONEncoder().encode(invitations + added)))
+            try DurableFile.replace(path, with: Array(JSONEncoder().encode(invitations + added)))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

@@ -3,6 +3,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -28,19 +29,20 @@ struct NotifyProgress {
     init(for destination: some NoticeDestination, _ chain: ChainInfo, home: String?, start: Height)
         throws
     {
-        let directory = Home.path(home) + "/notify"
-        try? FileManager.default.createDirectory(
-            atPath: directory, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        let directory = HomeEntry.notify.path(in: Home.path(home))
+        try? HomeEntry.notify.createDirectory(in: Home.path(home))
         let scope = Digest(
             .message, chain.genesisHash.bytes + Array(destination.identity.utf8))
         path = "\(directory)/\(scope.hex.prefix(32)).json"
         state = State(cursor: Cursor(endOf: start))
-        let lock = open(path + ".lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        if flock(lock, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+        do {
+            try FileLock.holdUntilExit(path + ".lock")
+        } catch  where error.isLocked {
             throw CommandError(
                 "notify.running", "another process is already notifying \(destination.name)",
                 hint: "stop it, and pass every --watch to one process", exit: .refused)
+        } catch {
+            // A file system without locks still works, and the write reports any other problem.
         }
         guard FileManager.default.fileExists(atPath: path) else {
             try update { _ in }
@@ -58,7 +60,7 @@ struct NotifyProgress {
     mutating func update(_ change: (inout State) -> Void) throws {
         change(&state)
         do {
-            try PrivateFile.replace(path, bytes: json(state))
+            try DurableFile.replace(path, with: json(state))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

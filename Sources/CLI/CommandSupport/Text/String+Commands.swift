@@ -1,4 +1,5 @@
 import Foundation
+import HomeDirectory
 import Terminal
 
 extension String {
@@ -23,10 +24,10 @@ extension String {
     /// Replaces a file at one moment.
     package func save(as file: String) throws {
         do {
-            try write(toFile: file, atomically: true, encoding: .utf8)
+            try DurableFile.replace(file, with: Array(utf8), access: .shared)
         } catch {
             throw CommandError(
-                "file.write", "cannot write \(file)",
+                "file.write", "cannot write \(file): \(error)",
                 hint: "use a file name in an existing, writable directory with free space")
         }
     }

@@ -1,6 +1,7 @@
 import API
 import Chain
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -47,7 +48,7 @@ package struct LastTransaction: Codable {
     }
 
     private static func file(_ home: String?) -> String {
-        Home.path(home) + "/last-transaction.json"
+        HomeEntry.lastTransaction.path(in: Home.path(home))
     }
 
     /// Remembers one that is final.
@@ -64,8 +65,8 @@ package struct LastTransaction: Codable {
             node: node, timeMs: .now, sender: result.sender, sequence: result.sequence,
             height: height, chain: chain, askedMs: asked, recipients: recipients)
         // Without it the next one asks more.
-        try? Data(json(last)).write(
-            to: URL(fileURLWithPath: file(options.home)), options: .atomic)
+        try? HomeEntry.lastTransaction.replace(
+            in: Home.path(options.home), with: json(last), sync: false)
     }
 
     static func forget(home: String?) {

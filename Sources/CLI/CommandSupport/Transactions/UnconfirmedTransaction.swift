@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -15,7 +16,7 @@ package struct UnconfirmedTransaction {
     private var path: String { "\(directory)/\(hash.hex)" }
 
     package init(_ hash: Digest, home: String?) {
-        (directory, self.hash) = (Home.path(home) + "/unconfirmed", hash)
+        (directory, self.hash) = (HomeEntry.unconfirmed.path(in: Home.path(home)), hash)
     }
 
     /// Keeps the transaction during `step`, and afterwards if an error leaves its outcome open.
@@ -24,11 +25,9 @@ package struct UnconfirmedTransaction {
     ) async throws -> Value {
         let kept = Self(signed.id, home: builder.options.client.home)
         // If this fails, the user still has the hash.
-        try? FileManager.default.createDirectory(
-            atPath: kept.directory, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
-        try? Data(builder.chain.genesisHash.bytes + signed.encoded()).write(
-            to: URL(fileURLWithPath: kept.path))
+        try? HomeEntry.unconfirmed.createDirectory(in: Home.path(builder.options.client.home))
+        try? DurableFile.replace(
+            kept.path, with: builder.chain.genesisHash.bytes + signed.encoded())
         var isOpen = false
         defer { if !isOpen { kept.remove() } }
         do {

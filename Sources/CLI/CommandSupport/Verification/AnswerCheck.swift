@@ -1,10 +1,9 @@
 import API
-import APIServer
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
 import Foundation
-import Ledger
 import LightClient
 import StateTree
 import Terminal
@@ -31,32 +30,26 @@ package actor AnswerCheck {
     ///
     /// - Parameters:
     ///   - body: the node's answer, with its proof.
-    ///   - target: path and query of the question.
+    ///   - target: path and query of the request, for messages.
     ///   - node: without checks of its own.
     /// - Returns: nil if the node gives no proof that this program understands, and nobody asked
     ///   for one.
-    func answer(
-        in body: JSON?, to target: String, through node: Client
-    ) async throws -> StateAnswers.Answer? {
+    func answer<Answer>(
+        in body: JSON?, to request: StateRequest<Answer>, at target: String, through node: Client
+    ) async throws -> StateRequest<Answer>.Outcome? {
         guard let proof = body?["proof"], !proof.isNull else {
             return try giveUp("it returned no proof for \(target)")
         }
-        let reader: ProvenReader
+        let state: ProvenState
         let block: CheckedBlock
-        let archived: [ArchivedProposal]
+        let given: ProofJSON
         do {
-            let given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
-            // An unreadable record leaves a verified receipt, and must not skip verification.
-            archived = (given.archived ?? []).compactMap {
-                try? ArchivedProposal(decoding: $0.bytes)
-            }
+            given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
             var chain = try await opened(through: node)
             let trusted = chain
             block = try await chain.check(try given.block(), through: node)
             try await witness?.confirm(block, from: trusted, home: home)
-            reader = ProvenReader(try chain.state(of: try given.stateRecords(), after: block)) {
-                Console.end(AnswerCheck.missing("its proof for \(target) is incomplete"))
-            }
+            state = try chain.state(of: try given.stateRecords(), after: block)
             self.chain = chain
         } catch let error as LightClientError {
             throw CommandError(
@@ -66,15 +59,14 @@ package actor AnswerCheck {
         } catch  where !(error is CommandError) {
             return try giveUp("its proof for \(target) has an unsupported format")
         }
-        let answers = StateAnswers(over: reader, after: block.header, archived: archived)
-        guard let answer = try await answers.answer(to: target) else {
-            return try giveUp("this binary cannot derive \(target) from the state")
-        }
-        report(block, hasLists: reader.hasLists)
-        if !archived.isEmpty {
+        let derived = await request.derive(
+            from: state, after: block.header, archived: given.archived)
+        guard let derived else { throw Self.missing("its proof for \(target) is incomplete") }
+        report(block, hasLists: derived.hasLists)
+        if derived.usesArchive {
             say("not verified: the timeline, effects and ballots of archived proposals")
         }
-        return answer
+        return derived.outcome
     }
 
     /// Says of an answer that follows from no state that the node's word is all there is.
@@ -92,7 +84,7 @@ package actor AnswerCheck {
         return new
     }
 
-    private func giveUp(_ reason: String) throws -> StateAnswers.Answer? {
+    private func giveUp<Value>(_ reason: String) throws -> Value? {
         guard !isDemanded else { throw AnswerCheck.missing(reason) }
         say("warning: not verified: \(reason)")
         return nil

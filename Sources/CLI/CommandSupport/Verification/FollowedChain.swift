@@ -5,6 +5,7 @@ import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import LightClient
 import StateTree
 import Terminal
@@ -29,7 +30,7 @@ struct FollowedChain {
             throw CommandError(
                 "node.answer", "the node returned an invalid chain ID", exit: .notReached)
         }
-        let folder = NodeHome(home).path + "/light"
+        let folder = HomeEntry.lightClients.path(in: NodeHome(home).path)
         let file = "\(folder)/\(chainID)"
         if let checkpoint {
             let proof = try await proofs(from: checkpoint.epoch, limit: 1, through: node).first
@@ -113,9 +114,9 @@ struct FollowedChain {
 
     /// A home that cannot be written follows the chain anew the next time.
     private func keep() {
-        let folder = (file as NSString).deletingLastPathComponent
-        try? FileManager.default.createDirectory(
-            atPath: folder, withIntermediateDirectories: true)
-        try? Data(client.encoded()).write(to: URL(fileURLWithPath: file), options: .atomic)
+        let bytes = client.encoded()
+        guard FileManager.default.contents(atPath: file) != Data(bytes) else { return }
+        try? HomeEntry.lightClients.createDirectory(in: NodeHome(home).path)
+        try? DurableFile.replace(file, with: bytes, access: HomeEntry.lightClients.access)
     }
 }

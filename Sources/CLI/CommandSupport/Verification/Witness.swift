@@ -3,6 +3,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import HomeDirectory
 import LightClient
 import Terminal
 
@@ -58,7 +59,7 @@ struct Witness {
             "second": .string(fork.second.encoded().hex),
             "evidence": .array(fork.evidence.map { .string($0.encoded().hex) }),
         ])
-        try? FileManager.default.createDirectory(atPath: home, withIntermediateDirectories: true)
+        try? DurableFile.createDirectory(home)
         let isSaved = (try? evidence.compact.save(as: file)) != nil
         // Seat numbers only identify the same validators within one validator set.
         let seats = first.setHash == second.setHash ? fork.signers.map { "\($0)" } : []

@@ -5,6 +5,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import Node
 import Storage
@@ -22,39 +23,16 @@ package struct BackupCommand: ParsableCommand {
 
     package init() {}
 
-    private static let database = "data/db"
+    private static let database = HomeEntry.database.name
     private static let sumsFile = "SHA256SUMS"
-
-    /// The files of a home that a backup has, from the home's folder on.
-    private static func files(in home: NodeHome) -> [String] {
-        let inner = ["keys", "signer"].flatMap { folder in
-            let names = try? FileManager.default.contentsOfDirectory(
-                atPath: "\(home.path)/\(folder)")
-            return (names ?? []).filter { $0.hasSuffix(".json") }.sorted().map { "\(folder)/\($0)" }
-        }
-        return ["althing.toml", "genesis.json", "network.json", "client.toml", "documents.refused"]
-            .filter { home.exists("\(home.path)/\($0)") } + inner
-    }
 
     /// The list of those files as `sha256sum` writes it, by which a restore finds one that is
     /// missing or changed. The database has checks of its own, and its files change when it opens.
     private static func sums(of home: NodeHome) -> String {
-        files(in: home).map { name in
+        HomeEntry.backedUpFiles(in: home.path).map { name in
             let bytes = FileManager.default.contents(atPath: "\(home.path)/\(name)") ?? Data()
             return "\(sha256(Array(bytes)).hex)  \(name)\n"
         }.joined()
-    }
-
-    /// Gives a file or a folder another name, once all of it is on the disk.
-    private static func publish(_ part: String, as path: String) throws {
-        let inner = FileManager.default.enumerator(atPath: part)?.compactMap { $0 as? String }
-        for file in (inner ?? []).map({ "\(part)/\($0)" }) + [part] {
-            let descriptor = open(file, O_RDONLY | O_CLOEXEC)
-            defer { close(descriptor) }
-            guard fsync(descriptor) == 0 else { throw CocoaError(.fileWriteUnknown) }
-        }
-        try FileSystem.replace(path, by: part)
-        try FileSystem.syncDirectory((path as NSString).deletingLastPathComponent)
     }
 
     private static func writing(to path: String, _ work: () throws -> Void) throws {
@@ -104,7 +82,7 @@ package struct BackupCommand: ParsableCommand {
             defer { try? FileManager.default.removeItem(atPath: part.path) }
             try part.makeFolders()
             let height = try save(home, to: part)
-            try writing(to: target.path) { try publish(part.path, as: target.path) }
+            try writing(to: target.path) { try DurableFile.publish(part.path, as: target.path) }
             let size = bytes(below: target.path)
             let json = JSON.object([
                 "folder": .string(target.path), "height": height.map { .string("\($0)") } ?? .null,
@@ -146,7 +124,7 @@ package struct BackupCommand: ParsableCommand {
         /// - Returns: the height of the database, if there is one.
         private func save(_ home: StoredHome, to part: NodeHome) throws -> Height? {
             try writing(to: folder) {
-                for name in files(in: home.files) {
+                for name in HomeEntry.backedUpFiles(in: home.files.path) {
                     try FileManager.default.copyItem(
                         atPath: "\(home.files.path)/\(name)", toPath: "\(part.path)/\(name)")
                 }
@@ -183,7 +161,7 @@ package struct BackupCommand: ParsableCommand {
             if home.exists(home.path) { try home.checkOwner() }
             if !backup.usesRemoteSigner { try home.checkPresent() }
             try home.makeFolders()
-            var missing = (files(in: backup) + [database]).filter {
+            var missing = (HomeEntry.backedUpFiles(in: backup.path) + [database]).filter {
                 backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
                     && !isReplaced($0, backup, home)
             }
@@ -195,13 +173,13 @@ package struct BackupCommand: ParsableCommand {
                         try FileManager.default.copyItem(
                             atPath: "\(backup.path)/\(name)", toPath: path + ".part")
                         if name == database { try check(path + ".part", of: backup) }
-                        try publish(path + ".part", as: path)
+                        try DurableFile.publish(path + ".part", as: path)
                     }
                 }
                 try writing(to: home.path) {
                     let documents = DocumentFiles(HomeFolder(path: backup.path))
                     if try documents.copy(to: HomeFolder(path: home.path)) {
-                        missing.append("data/documents")
+                        missing.append(HomeEntry.documents.name)
                     }
                 }
             }
@@ -286,7 +264,7 @@ package struct BackupCommand: ParsableCommand {
                     ]
                     : ["Restored: " + restored.joined(separator: ", ")]
             }
-            if restored.contains("signer/client.json") {
+            if restored.contains(HomeEntry.signerClientKey.name) {
                 Console.note(
                     "warning: this home has the original node's identity at the remote signer. "
                         + "If that node still exists, delete \(home.file(of: .signerClient)) "

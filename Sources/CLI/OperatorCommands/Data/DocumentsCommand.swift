@@ -3,6 +3,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Node
 import Terminal
@@ -45,8 +46,8 @@ package struct DocumentsCommand: ParsableCommand {
             // In a folder that is no node's, the file would keep nothing out.
             _ = try NodeSettings.text(folder.configuration)
             let file = folder.refusedDocuments
-            let lock = EditLock(file)
-            defer { lock?.release() }
+            let lock = FileLock.editing(file)
+            defer { lock.release() }
             let old =
                 FileManager.default.fileExists(atPath: file)
                 ? try GivenText.read(file: file, atMost: GivenText.largeBytesMax) : ""

@@ -289,7 +289,7 @@ package struct SnapshotCommand: ParsableCommand {
                 try toml.save(as: home.files.configuration)
             }
             try GenesisFile.write(chain, to: home.files.genesis)
-            try FileSystem.syncDirectory(home.files.path)
+
             options.output.note(["The old chain's data is kept in \(kept)."])
         }
     }

@@ -3,6 +3,7 @@ import Codec
 import CommandSupport
 import Cryptography
 import Foundation
+import HomeDirectory
 import Host
 import Ledger
 import LightClient
@@ -45,9 +46,11 @@ struct SnapshotFile {
             }
             try add(.snapshots([manifest]))
             try messages(add)
-            try file.synchronize()
             try file.close()
-            try FileManager.default.moveItem(atPath: part, toPath: path)
+            guard access(path, F_OK) != 0 else { throw CocoaError(.fileWriteFileExists) }
+            try DurableFile.publish(part, as: path)
+        } catch let error as FileError {
+            throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         } catch let error as CocoaError {
             throw CommandError(
                 "file.write", "cannot write \(path): \(error.localizedDescription)",

@@ -1,5 +1,6 @@
 import Chain
 import Foundation
+import HomeDirectory
 import KeyTool
 import Storage
 import Terminal
@@ -13,7 +14,7 @@ extension Devnet {
     static func begin(_ founder: DevnetFounder) async throws -> (Devnet, Lifeline) {
         let isNew = !exists(founder.path)
         let turn = DevnetLinks().folder
-        try FileManager.default.createDirectory(atPath: turn, withIntermediateDirectories: true)
+        try DurableFile.createDirectory(turn, access: .shared)
         let lifeline = try Lifeline(devnet: founder.path, erases: isNew)
         do {
             // Who founds one at the same moment would find the same ports free.
@@ -48,7 +49,7 @@ extension Devnet {
     ) async throws -> Result {
         let end = ContinuousClock.now.advanced(by: .seconds(seconds))
         while true {
-            guard let lock = try? DirectoryLock(folder) else {
+            guard let lock = try? FileLock.directory(folder) else {
                 guard ContinuousClock.now < end else {
                     throw CommandError(
                         "devnet.busy", "another command is using \(folder)",
@@ -81,12 +82,14 @@ extension Devnet {
         DevnetLinks().remove(path)
     }
 
-    private static let files = [
-        "keys", "logs", "saved", DevnetFounder.faucet, "genesis.json", "conditions.json",
-        recordName,
-        "client.toml", "contacts.json", "last-transaction.json", "light", "lanes", "payments",
-        "notify", "unconfirmed",
+    private static let entries: [HomeEntry] = [
+        .keys, .genesis, .profile, .contacts, .lastTransaction, .lightClients, .lanes, .payments,
+        .notify, .unconfirmed,
     ]
+    private static let files: [String] =
+        entries.map(\.name) + [
+            "logs", "saved", DevnetFounder.faucet, "conditions.json", recordName,
+        ]
 
     private static func isOwn(_ name: String) -> Bool {
         files.contains(name) || name.hasPrefix("validator")

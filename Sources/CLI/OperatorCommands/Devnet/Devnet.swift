@@ -4,6 +4,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Node
 import Terminal
@@ -56,7 +57,7 @@ struct Devnet: Sendable {
 
     func record() throws -> Record { try Devnet.read(path + "/" + Devnet.recordName) }
 
-    func genesis() throws -> Genesis { try GenesisFile.read(path + "/genesis.json") }
+    func genesis() throws -> Genesis { try GenesisFile.read(HomeEntry.genesis.path(in: path)) }
 
     func conditions() throws -> DevelopmentConditions { try Devnet.read(conditionsFile) }
 
@@ -88,7 +89,7 @@ struct Devnet: Sendable {
 
     static func write(_ value: some Encodable, to file: String) throws {
         do {
-            try JSONEncoder().encode(value).write(to: URL(fileURLWithPath: file), options: .atomic)
+            try DurableFile.replace(file, with: Array(JSONEncoder().encode(value)), access: .shared)
         } catch {
             throw CommandError("file.write", "cannot write \(file): \(reason(error))")
         }
@@ -123,8 +124,7 @@ struct Devnet: Sendable {
     }
 
     func start(_ nodes: [DevnetNode]) throws {
-        try FileManager.default.createDirectory(
-            atPath: path + "/logs", withIntermediateDirectories: true)
+        try DurableFile.createDirectory(path + "/logs", access: .shared)
         for node in nodes { try node.checkPorts() }
         for node in nodes { try node.start(following: conditionsFile) }
     }

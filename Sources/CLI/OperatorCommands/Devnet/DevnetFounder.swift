@@ -3,6 +3,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Node
 import Terminal
@@ -57,9 +58,7 @@ struct DevnetFounder {
         let manager = FileManager.default
         let isThere = manager.fileExists(atPath: path)
         do {
-            try manager.createDirectory(
-                atPath: path, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
+            try DurableFile.createDirectory(path)
             try make()
         } catch {
             for name in (try? manager.contentsOfDirectory(atPath: path)) ?? [] {
@@ -119,15 +118,16 @@ struct DevnetFounder {
                     endpoint: "127.0.0.1:\(peers)", moniker: name, commission: 500,
                     selfBond: max(Amount(100_000 * token), genesis.parameters.minSelfBond)))
         }
-        try GenesisFile.write(genesis.sorted, to: path + "/genesis.json")
+        try GenesisFile.write(genesis.sorted, to: HomeEntry.genesis.path(in: path))
         // What a parameter has to do with others shows in the whole alone.
-        _ = try GenesisFile.readChecked(path + "/genesis.json")
+        _ = try GenesisFile.readChecked(HomeEntry.genesis.path(in: path))
         for number in 1...validators {
-            try GenesisFile.write(genesis.sorted, to: "\(path)/validator\(number)/genesis.json")
+            try GenesisFile.write(
+                genesis.sorted, to: HomeEntry.genesis.path(in: "\(path)/validator\(number)"))
         }
         let first = try DevnetNode(number: 1, in: path)
         try Profile(node: first.api).written(into: "")
-            .write(toFile: path + "/client.toml", atomically: true, encoding: .utf8)
+            .save(as: Profile.file(home: path))
         try Devnet.write(
             DevelopmentConditions(since: now, places: places), to: path + "/conditions.json")
         try Devnet.write(

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -75,7 +76,7 @@ extension Devnet {
         record.stopped = record.stopped ?? now
         try Devnet.write(record, to: "\(folder).new/\(Devnet.recordName)")
         try? FileManager.default.removeItem(atPath: folder)
-        rename(folder + ".new", folder)
+        try DurableFile.move(folder + ".new", to: folder)
     }
 
     /// Puts the saved files in the place of the present ones, and starts all validators.
@@ -95,13 +96,12 @@ extension Devnet {
         try stop(within: 0)
         for file in chainFiles {
             try? manager.removeItem(atPath: "\(path)/\(file)")
-            rename("\(path)/restored/\(file)", "\(path)/\(file)")
+            try DurableFile.move("\(path)/restored/\(file)", to: "\(path)/\(file)")
         }
         rmdir(path + "/restored")
-        // It knows a transaction that the chain has forgotten.
-        unlink(path + "/last-transaction.json")
-        for directory in ["payments", "notify", "unconfirmed"] {
-            try? FileManager.default.removeItem(atPath: "\(path)/\(directory)")
+        // These know transactions that the chain has forgotten.
+        for entry in [HomeEntry.lastTransaction, .payments, .notify, .unconfirmed] {
+            try? manager.removeItem(atPath: entry.path(in: path))
         }
         try start()
         try noteChange()
@@ -112,7 +112,7 @@ extension Devnet {
         let manager = FileManager.default
         try? manager.removeItem(atPath: other)
         do {
-            try manager.createDirectory(atPath: other, withIntermediateDirectories: true)
+            try DurableFile.createDirectory(other, access: .shared)
             for file in files {
                 try manager.copyItem(atPath: "\(folder)/\(file)", toPath: "\(other)/\(file)")
             }

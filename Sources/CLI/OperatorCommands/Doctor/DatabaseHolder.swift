@@ -1,5 +1,6 @@
 import Foundation
 import GenesisTool
+import HomeDirectory
 
 /// The process that has a home's database: the node that runs in it.
 struct DatabaseHolder {
@@ -7,14 +8,7 @@ struct DatabaseHolder {
 
     /// nil if none runs. It only asks who has the database's lock, and takes nothing.
     static func find(in home: NodeHome) -> DatabaseHolder? {
-        let file = open(home.data + "/db/LOCK", O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return nil }
-        defer { close(file) }
-        var whole = flock()
-        whole.l_type = Int16(F_WRLCK)
-        whole.l_whence = Int16(SEEK_SET)
-        guard fcntl(file, F_GETLK, &whole) == 0, whole.l_type != Int16(F_UNLCK) else { return nil }
-        return DatabaseHolder(id: whole.l_pid)
+        FileLock.databaseHolder(in: home.path).map(DatabaseHolder.init)
     }
 
     /// How many files it may have open, and has; nil where the system does not say it.

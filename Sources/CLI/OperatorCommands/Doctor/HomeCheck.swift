@@ -2,6 +2,7 @@ import Chain
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import Node
 import Terminal
@@ -175,8 +176,8 @@ struct HomeCheck {
     /// twice.
     private func checkPermissions(_ checkup: inout Checkup) {
         let secrets =
-            [home.path + "/signer", home.path + "/keys"] + NodeHome.Key.allCases.map(home.file)
-            + [home.signedVotes] + keyFiles(in: "keys")
+            HomeEntry.allCases.filter { $0.access == .secret }.map { $0.path(in: home.path) }
+            + keyFiles(in: "keys")
         let open = secrets.filter { file in
             let target = URL(fileURLWithPath: file).resolvingSymlinksInPath().path
             let facts = try? FileManager.default.attributesOfItem(atPath: target)

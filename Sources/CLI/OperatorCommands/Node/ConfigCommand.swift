@@ -3,6 +3,7 @@ import Chain
 import CommandSupport
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Node
 import SettingsFormat
@@ -148,8 +149,8 @@ enum NodeSettings {
 
     static func change(_ key: String, to value: String, in home: NodeHome) throws {
         let file = home.configuration
-        let lock = EditLock(file)
-        defer { lock?.release() }
+        let lock = FileLock.editing(file)
+        defer { lock.release() }
         let old = try text(file)
         let new: String
         do {

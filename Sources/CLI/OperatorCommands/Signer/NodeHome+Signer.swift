@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import GenesisTool
+import HomeDirectory
 import Host
 import Node
 import Terminal
@@ -13,7 +14,7 @@ extension NodeHome {
     var localPublicKeys: [PublicKey] { consensusKeys.compactMap { try? readKey($0).publicKey } }
 
     func checkIsNoSignerHome() throws {
-        guard exists(path + "/keys.sealed") else { return }
+        guard exists(HomeEntry.sealedKeys.path(in: path)) else { return }
         throw CommandError(
             "home.signer", "\(path) is a remote signer's home directory, not a node's",
             hint: Shell.command(["signer", "status", "--home", path]), exit: .usage)

@@ -5,6 +5,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import KeyTool
 import Node
@@ -99,9 +100,7 @@ package struct SignerCommand: ParsableCommand {
         private func create(
             _ settings: SignerSettings, _ keys: SignerKeys, password: [UInt8], record: [UInt8]
         ) throws {
-            try? FileManager.default.createDirectory(
-                atPath: home.path, withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700])
+            try? DurableFile.createDirectory(home.path)
             try home.whileLocked {
                 try checkUnused()
                 do {

@@ -4,6 +4,7 @@ import Codec
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import KeyTool
 import Node
@@ -16,22 +17,22 @@ struct SignerHome: ParsableArguments {
     var home: String
 
     var path: String { NodeHome(home).path }
-    var settingsFile: String { path + "/signer.json" }
-    var keysFile: String { path + "/keys.sealed" }
-    var record: String { path + "/signed-votes" }
-    var session: String { path + "/session" }
+    var settingsFile: String { HomeEntry.signerSettings.path(in: path) }
+    var keysFile: String { HomeEntry.sealedKeys.path(in: path) }
+    var record: String { HomeEntry.signerVotes.path(in: path) }
+    var session: String { HomeEntry.signerSession.path(in: path) }
 
     func command(_ words: String...) -> String {
         Shell.command(["signer"] + words + ["--home", path])
     }
 
     /// Keeps other processes from signing or changing the keys.
-    func lock() throws -> DirectoryLock {
+    func lock() throws -> FileLock {
         try NodeHome(path).checkOwner()
         // `signer status` takes the lock for an instant.
-        do { return try DirectoryLock(path) } catch { usleep(50_000) }
+        do { return try FileSystem.lock(path) } catch { usleep(50_000) }
         do {
-            return try DirectoryLock(path)
+            return try FileSystem.lock(path)
         } catch .locked {
             throw CommandError(
                 "signer.running", "a signer is running in \(path)", hint: "stop it first",
@@ -43,7 +44,7 @@ struct SignerHome: ParsableArguments {
 
     var isLocked: Bool {
         do {
-            _ = try DirectoryLock(path)
+            _ = try FileSystem.lock(path)
             return false
         } catch {
             return error == .locked(path: path)
@@ -59,7 +60,7 @@ struct SignerHome: ParsableArguments {
 
     func write(_ bytes: [UInt8], to file: String) throws {
         do {
-            try PrivateFile.replace(file, bytes: bytes)
+            try DurableFile.replace(file, with: bytes)
         } catch {
             throw CommandError("file.write", "cannot write \(file): \(error)", exit: .storage)
         }
@@ -94,8 +95,8 @@ struct SignerHome: ParsableArguments {
     }
 
     func edit<Result>(_ change: (inout SignerSettings) throws -> Result) throws -> Result {
-        let lock = EditLock(settingsFile)
-        defer { lock?.release() }
+        let lock = FileLock.editing(settingsFile)
+        defer { lock.release() }
         var settings = try settings()
         let result = try change(&settings)
         try save(settings)

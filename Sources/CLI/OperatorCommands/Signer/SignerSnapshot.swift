@@ -1,6 +1,7 @@
 import API
 import Chain
 import Foundation
+import HomeDirectory
 import Terminal
 
 /// The content of `status.json`, through which a running signer informs the other commands.
@@ -31,7 +32,7 @@ struct SignerSnapshot: Codable, Sendable {
 }
 
 extension SignerHome {
-    private var snapshotFile: URL { URL(fileURLWithPath: path + "/status.json") }
+    private var snapshotFile: URL { URL(fileURLWithPath: HomeEntry.signerStatus.path(in: path)) }
 
     /// Nil unless a signer is running and keeps the file current.
     var snapshot: SignerSnapshot? {
@@ -44,8 +45,9 @@ extension SignerHome {
     /// Never synced, so that it does not delay the signing record.
     func publish(_ snapshot: SignerSnapshot?) {
         guard let snapshot else { return _ = unlink(snapshotFile.path) }
-        let draft = snapshotFile.appendingPathExtension("part")
-        guard (try? JSONEncoder().encode(snapshot).write(to: draft)) != nil else { return }
-        rename(draft.path, snapshotFile.path)
+        try? DurableFile.replace(
+            snapshotFile.path, with: Array(JSONEncoder().encode(snapshot)),
+            access: HomeEntry.signerStatus.access, sync: false,
+            temporary: snapshotFile.path + ".part")
     }
 }

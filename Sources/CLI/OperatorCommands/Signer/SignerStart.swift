@@ -4,6 +4,7 @@ import Chain
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import Host
 import KeyTool
 import Logging
@@ -26,12 +27,12 @@ extension SignerCommand {
         @OptionGroup var password: PasswordOptions
 
         private final class Running: Sendable {
-            let lock: DirectoryLock
+            let lock: FileLock
             let service: Mutex<SignerService>
             /// Apart from the service, so that the probes respond while a disk write hangs.
             let monitor = Mutex(SignerMonitor())
 
-            init(_ lock: consuming DirectoryLock, _ service: consuming sending SignerService) {
+            init(_ lock: consuming FileLock, _ service: consuming sending SignerService) {
                 self.lock = lock
                 self.service = Mutex(service)
             }

@@ -6,6 +6,7 @@ import HummingbirdCore
 import Ledger
 import Metering
 import NIOCore
+import StateQueries
 import StateTree
 
 /// What the feed and the calendar are made from.
@@ -29,8 +30,11 @@ struct FeedSource {
     }
 }
 
-extension Handlers {
-    func addFeedRoutes(to table: inout RouteTable) {
+/// The governance feed and calendar.
+struct FeedRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
         table.respond(Routes.feed) { request, _ in
             let feed = AtomFeed(source: try await source(ProposalStatus.allCases, request))
             return request.answer(feed.text, as: "application/atom+xml")
@@ -46,12 +50,14 @@ extension Handlers {
     private func source(_ statuses: [ProposalStatus], _ request: Request)
         async throws -> FeedSource
     {
-        let (state, dates) = (await node.state(), await dates())
+        let (state, dates) = (await node.state(), await queries.dates())
         let views = statuses.flatMap {
             let isUrgent = $0 == .voting || $0 == .queued
             return GovernanceQueries.proposals(status: $0, limit: isUrgent ? 100 : 25, over: state)
         }
-        let (status, account) = (await node.status(), try address("account", in: request.query))
+        let (status, account) = (
+            await node.status(), try queries.address("account", in: request.query)
+        )
         let elected = CommitteeQueries.committees(.elected, limit: .max, over: state)
         WorkMeter.charge(views.count + elected.count, .request)
         let name = Queries.profile(of: ModuleAccounts.treasury, over: state).name

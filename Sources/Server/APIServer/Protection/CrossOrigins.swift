@@ -1,6 +1,7 @@
 import API
 import HTTPTypes
 import HummingbirdCore
+import StateQueries
 
 /// The web origins that may use the API (CORS). Credentials are never allowed.
 public struct CrossOrigins: Sendable {

@@ -5,6 +5,7 @@ import HummingbirdCore
 import Metering
 import NIOCore
 import Sockets
+import StateQueries
 import Synchronization
 
 /// What the API counts about itself.

@@ -1,6 +1,7 @@
 import API
 import Discovery
 import Metering
+import StateQueries
 import Synchronization
 
 /// Runs each client's work in turn, meters it and charges it to the client's allowance.

@@ -4,25 +4,18 @@ import Cryptography
 import HummingbirdCore
 import Ledger
 import Metering
+import StateQueries
 
-extension Handlers {
-    func addBlockRoutes(to table: inout RouteTable) {
+/// Finalized blocks and their events.
+struct BlockRoutes: RouteGroup {
+    let sources: RouteSources
+    private let pagedBlocks = SmallCache<Height, FinalizedBlock>(capacity: 4)
+
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.blocks) { request, _ in try await blocks(request) }
         table.keep(Routes.block) { _, context in try await block(context) }
         table.answer(Routes.events) { request, _ in try await events(request) }
         table.answer(Routes.blockRange) { request, _ in try await range(request) }
-    }
-
-    /// A block from memory or from the store.
-    func finalizedBlock(_ height: Height) async -> FinalizedBlock? {
-        if let recent = feed.recent(height) { return recent }
-        return await node.block(height)
-    }
-
-    /// The highest final height.
-    func head() async -> Height {
-        let status = await node.status().height
-        return max(feed.head ?? status, status)
     }
 
     private func blocks(_ request: Request) async throws -> Page<BlockHeadJSON> {
@@ -69,7 +62,7 @@ extension Handlers {
     }
 
     private func block(_ context: APIContext) async throws -> (BlockJSON, Keeping) {
-        let id = context.parameter("id")
+        let id = context.path.parameter("id")
         let height = try await height(of: id)
         guard let block = await finalizedBlock(height) else {
             let oldest = await node.oldestHeight()
@@ -129,7 +122,7 @@ extension Handlers {
         let filter = try EventFilter(query, self)
         var (seen, work) = (since, 0)
         var height = max(since.height, oldest)
-        let last = min(head, height.advanced(by: Handlers.blocksPerPage - 1))
+        let last = min(head, height.advanced(by: Self.blocksPerPage - 1))
         while height <= last, items.count < size, work < Self.workPerPage,
             let block = await pagedBlock(height)
         {
@@ -179,13 +172,6 @@ extension FinalizedBlock {
 }
 
 extension Query {
-    func integer(_ name: String) throws(Problem) -> UInt64? {
-        guard let text = text(name) else { return nil }
-        guard let number = UInt64(decimal: text) else {
-            throw .badParameter(name, "`\(name)` must be a whole number.")
-        }
-        return number
-    }
 
     /// Where a reader of events stands.
     func cursor() throws(Problem) -> Cursor? {

@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import StateQueries
 
 /// The node's journal. The defaults are those of a node that has recorded nothing.
 public struct BookAccess: Sendable {
@@ -23,9 +24,14 @@ public struct BookAccess: Sendable {
     }
 }
 
-extension Handlers {
-    func addBookRoutes(to table: inout RouteTable) {
-        table.answer(Routes.statement) { try await statement(of: address(in: $1), $0.query) }
+/// Statements and past balances.
+struct BookRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
+        table.answer(Routes.statement) {
+            try await statement(of: queries.address(in: $1.path), $0.query)
+        }
         table.answer(Routes.treasuryStatement) { request, _ in
             try await statement(of: ModuleAccounts.treasury, request.query, isConsolidated: true)
         }
@@ -33,16 +39,9 @@ extension Handlers {
         table.answer(Routes.treasuryDays) { request, _ in
             let query = request.query
             let (days, next) = node.books.treasuryDays(
-                try await asset(in: query), try query.numberCursor().map { Timestamp($0) },
+                try await queries.asset(in: query), try query.numberCursor().map { Timestamp($0) },
                 try query.pageSize())
             return Page(items: days.map { TreasuryDayJSON($0) }, next: next?.description)
-        }
-        table.answer(Routes.treasuryLimits) { request, _ in
-            let (status, state) = (await node.status(), await node.state())
-            let limits = Queries.outflowLimits(
-                of: try await asset(in: request.query),
-                in: BlockContext(after: status, at: status.timestamp, over: state), over: state)
-            return try page(of: limits.map { OutflowLimitJSON($0) }, request.query)
         }
     }
 
@@ -52,7 +51,7 @@ extension Handlers {
         let since = Timestamp(try query.integer("sinceMs") ?? 0)
         let until = Timestamp(try query.integer("untilMs") ?? .max)
         var request = AccountStatement.Request(
-            account: account, asset: try await asset(in: query),
+            account: account, asset: try await queries.asset(in: query),
             period: since..<max(since, until),
             cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
             limit: try query.pageSize())
@@ -110,10 +109,6 @@ extension Handlers {
         }
     }
 
-    private func asset(in query: Query) async throws(Problem) -> AssetID {
-        guard let text = query.text("asset") else { return .native }
-        return try asset(text, over: await node.state()).id
-    }
 }
 
 extension AccountStatement.Cursor {

@@ -5,10 +5,11 @@ import HummingbirdCore
 import Ledger
 import Metering
 import NIOCore
+import StateQueries
 import StateTree
 import Texts
 
-extension Handlers {
+extension TransactionRoutes {
     func addBuildRoute(to table: inout RouteTable) {
         table.answer(Routes.build) { request, context in
             await build(try await readIntent(request, context, TransactionIntent.init))
@@ -20,7 +21,7 @@ extension Handlers {
         _ read: ([UInt8], ChainDescription) throws(IntentProblem) -> Intent
     ) async throws -> Intent {
         let body = try await request.collectBody(
-            limit: TransactionIntent.bytesMax, within: bodyTime, context)
+            limit: TransactionIntent.bytesMax, within: sources.bodyTime, context)
         WorkMeter.charge(body.readableBytes, .parsedJSONByte)
         do throws(IntentProblem) {
             return try read(Array(buffer: body), node.chain)
@@ -48,7 +49,7 @@ extension Handlers {
             chainID: node.chain.chainID, sender: intent.sender,
             sequence: intent.sequence ?? max(stored, pending), lane: intent.lane,
             validUntil: intent.validUntil
-                ?? status.height.advanced(by: .random(in: Handlers.validityHeights)),
+                ?? status.height.advanced(by: .random(in: Self.validityHeights)),
             maxFee: .zero, gasLimit: 0, feePayer: intent.feePayer, actions: intent.actions,
             memo: intent.memo)
         (transaction.expiresAt, transaction.rightsVersion) = (
@@ -63,7 +64,7 @@ extension Handlers {
         let parameters = Queries.parameters(over: state)
         transaction.gasLimit = min(
             await gasLimit(of: transaction, parameters), parameters.blockGasLimit)
-        let rivals = [status.offerToExceed, await congestionPrice()].compactMap(\.self)
+        let rivals = [status.offerToExceed, await gas.congestionPrice()].compactMap(\.self)
         transaction.maxFee =
             intent.maxFee
             ?? leastFee(
@@ -73,7 +74,7 @@ extension Handlers {
         var simulation = SimulationJSON(
             answer, isSigned: false, objection: await objection(to: signed, answer), node.chain,
             DeadlineDates(after: status))
-        simulation.warnings = await warnings(about: transaction, answer)
+        simulation.warnings = await Warnings(sources: sources).warnings(about: transaction, answer)
         let sentences = await sentences(for: transaction, over: state)
         return BuildJSON(transaction, simulation, sentences, node.chain)
     }
@@ -108,9 +109,9 @@ extension Handlers {
         var new: [Digest: [UInt8]] = [:]
         for case .storeCode(let image) in actions { new[Digest(.code, image.bytes)] = image.bytes }
         let codes = Set(actions.compactMap { $0.run?.code } + sentences.presentCode.values)
-        for code in codes.sorted().prefix(Handlers.descriptionsMax) {
+        for code in codes.sorted().prefix(Self.descriptionsMax) {
             guard let image = new[code] ?? Queries.image(code, over: state) else { continue }
-            (sentences.interfaces[code], _) = await inTurn { Queries.describe(image) }
+            (sentences.interfaces[code], _) = await queries.inTurn { Queries.describe(image) }
         }
         return sentences
     }

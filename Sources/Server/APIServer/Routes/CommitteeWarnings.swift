@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import StateQueries
 import StateTree
 
 extension ReviewedMotion {
@@ -27,7 +28,7 @@ extension ReviewedMotion {
     }
 }
 
-extension Handlers {
+extension Warnings {
     func unanimousCommittees(in actions: [Action]) -> [String] {
         var rosters: [Roster] = []
         for case .committee(.create(_, let roster)) in actions { rosters.append(roster) }

@@ -20,7 +20,7 @@ final class ClearingPriceCache: Sendable {
     }
 }
 
-extension Handlers {
+extension GasRoute {
     /// What a transaction must outbid while blocks are full; nil otherwise.
     func congestionPrice() async -> GasOffer? {
         let status = await node.status()

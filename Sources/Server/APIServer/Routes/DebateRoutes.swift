@@ -2,12 +2,16 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import StateQueries
 
-extension Handlers {
-    func addDebateRoutes(to table: inout RouteTable) {
+/// A proposal's comments and revisions.
+struct DebateRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.comments) { request, context in
             let state = await node.state()
-            let proposal = try proposal(context, over: state).proposal
+            let proposal = try queries.proposal(context.path, over: state).proposal
             let hidden = node.archive.hiddenTexts()
             return try page(of: proposal.comments, request.query) { number in
                 node.archive.comment(proposal.id, number).map {
@@ -18,7 +22,7 @@ extension Handlers {
             }
         }
         table.answer(Routes.revisions) { request, context in
-            let proposal = try proposal(context, over: await node.state()).proposal
+            let proposal = try queries.proposal(context.path, over: await node.state()).proposal
             return try page(of: proposal.revisions, request.query) { number in
                 node.archive.revision(proposal.id, number).map { RevisionJSON($0, node.chain) }
             }

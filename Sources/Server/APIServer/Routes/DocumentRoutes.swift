@@ -6,15 +6,16 @@ import HTTPTypes
 import HummingbirdCore
 import Ledger
 import NIOCore
+import StateQueries
 
-extension Handlers {
-    func addDocumentRoutes(to table: inout RouteTable) {
-        table.answer(Routes.documentBytes) { _, _ in
-            DocumentBytesJSON(bytes: DocumentQueries.bytes(over: await node.state()))
-        }
+/// Uploads and downloads of proposal documents.
+struct DocumentRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.documents) { request, context in
             var items: [HeldDocumentJSON] = []
-            for document in try proposal(context, over: await node.state()).documents {
+            for document in try queries.proposal(context.path, over: await node.state()).documents {
                 items.append(HeldDocumentJSON(document, await node.documents.holding(document)))
             }
             return try page(of: items, request.query)
@@ -26,9 +27,9 @@ extension Handlers {
             return download(document)
         }
         table.respond(Routes.documentChunk) { request, context in
-            let index = UInt32(clamping: try context.number("index"))
+            let index = UInt32(clamping: try context.path.number("index"))
             let body = try await request.collectBody(
-                limit: DocumentChunk.encodedBytesMax, within: bodyTime, context)
+                limit: DocumentChunk.encodedBytesMax, within: sources.bodyTime, context)
             guard let chunk = try? DocumentChunk(decoding: Array(body.readableBytesView)) else {
                 throw Problem(
                     .malformedChunk, "The body is not a document chunk.",
@@ -43,7 +44,7 @@ extension Handlers {
     }
 
     private func document(_ context: APIContext) async throws -> Document {
-        let (root, length) = (try context.digest("root"), try context.number("length"))
+        let (root, length) = (try context.path.digest("root"), try context.path.number("length"))
         switch await node.documents.named(root, UInt32(clamping: length)) {
         case .success(let document): return document
         case .failure(let fault): throw await problem(fault)

@@ -39,8 +39,13 @@ final class PaidPricesCache: Sendable {
     }
 }
 
-extension Handlers {
-    func addGasRoute(to table: inout RouteTable) {
+/// Estimates fees from recent blocks.
+struct GasRoute: RouteGroup {
+    let sources: RouteSources
+    private let paidPrices = PaidPricesCache()
+    let clearingPrices = ClearingPriceCache()
+
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.gas) { _, _ in
             let blocks = await paidPrices.blocks(upTo: await head()) { await finalizedBlock($0) }
             var json = GasJSON(

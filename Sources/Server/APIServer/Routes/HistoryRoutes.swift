@@ -4,6 +4,7 @@ import Cryptography
 import HummingbirdCore
 import Ledger
 import Metering
+import StateQueries
 
 /// Which places of an account's history are asked for.
 public struct HistoryQuestion: Sendable {
@@ -30,19 +31,21 @@ public struct HistoryPlaces: Sendable {
     }
 }
 
-extension Handlers {
-    func addHistoryRoutes(to table: inout RouteTable) {
+/// An account's past transactions and votes.
+struct HistoryRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.history) { request, context in
             try await history(request, context)
         }
-        addBookRoutes(to: &table)
         table.answer(Routes.accountVotes) { request, context in
             try await votes(request, context)
         }
     }
 
     private func history(_ request: Request, _ context: APIContext) async throws -> HistoryJSON {
-        let account = try address(in: context)
+        let account = try queries.address(in: context.path)
         let query = request.query
         let name = query.text("kind") ?? HistoryKind.all.rawValue
         guard let kind = HistoryKind(rawValue: name) else {
@@ -78,7 +81,7 @@ extension Handlers {
     private func votes(
         _ request: Request, _ context: APIContext
     ) async throws -> Page<AccountBallotJSON> {
-        let account = try address(in: context)
+        let account = try queries.address(in: context.path)
         let query = request.query
         let size = try query.pageSize()
         let before = try query.numberCursor().map { ProposalID($0) }

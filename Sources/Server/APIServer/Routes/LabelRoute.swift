@@ -4,9 +4,15 @@ import Cryptography
 import HummingbirdCore
 import Ledger
 import Metering
+import StateQueries
 import StateTree
 
-extension Handlers {
+/// Display names of accounts.
+struct LabelRoute: RouteGroup {
+    let sources: RouteSources
+    private let streamAccounts = NumberedAccounts(module: StreamID.moduleID)
+    private let invitationAccounts = NumberedAccounts(module: InvitationID.moduleID)
+
     private static let moduleNames = [
         ModuleAccounts.treasury: "Treasury", ModuleAccounts.bondedPool: "Staking pool",
         ModuleAccounts.depositEscrow: "Proposal deposits",
@@ -14,7 +20,7 @@ extension Handlers {
         ModuleAccounts.feeCollector: "Collected fees", ModuleAccounts.deposits: "Storage deposits",
     ]
 
-    func addLabelRoute(to table: inout RouteTable) {
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.labels) { request, _ in
             let (accounts, state) = (try accounts(in: request.query), await node.state())
             WorkMeter.charge(accounts.count, .item)
@@ -36,7 +42,7 @@ extension Handlers {
         guard numbers.count == streams.count else {
             throw Problem.badParameter("streams", "A stream ID must be a non-negative integer.")
         }
-        return try addresses.map { try address("accounts", $0) }
+        return try addresses.map { try queries.address("accounts", $0) }
             + numbers.map { StreamID($0).account }
     }
 

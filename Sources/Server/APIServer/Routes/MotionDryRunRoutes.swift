@@ -6,14 +6,15 @@ import HTTPTypes
 import HummingbirdCore
 import Ledger
 import NIOCore
+import StateQueries
 import StateTree
 
-extension Handlers {
+extension TransactionRoutes {
     func addMotionDryRunRoutes(to table: inout RouteTable) {
         table.answer(Routes.motionDryRun) { request, context in
-            let executor = try address("executor", in: request.query)
+            let executor = try queries.address("executor", in: request.query)
             let (status, state) = (await node.status(), await node.state())
-            let record = try motion(context, after: status, over: state).motion
+            let record = try queries.motion(context.path, after: status, over: state).motion
             let reviewed = CommitteeQueries.content(of: record.id, over: state).map {
                 ReviewedMotion(id: record.id, content: $0)
             }
@@ -46,7 +47,7 @@ extension Handlers {
     private func readDraft(_ request: Request, _ context: APIContext) async throws -> (
         content: MotionContent, executor: Address
     ) {
-        let executor = try address("executor", in: request.query)
+        let executor = try queries.address("executor", in: request.query)
         let isBinary = request.headers[.contentType]?.lowercased() == "application/octet-stream"
         guard isBinary == (executor != nil) else {
             throw Problem.badParameter(
@@ -56,7 +57,7 @@ extension Handlers {
             return try await readIntent(request, context, MotionDraftJSON.read)
         }
         let body = try await request.collectBody(
-            limit: Limits.transactionBytesMax, within: bodyTime, context)
+            limit: Limits.transactionBytesMax, within: sources.bodyTime, context)
         do {
             return (try MotionContent(decoding: Array(buffer: body)), executor)
         } catch {
@@ -71,7 +72,7 @@ extension Handlers {
         _ motion: ReviewedMotion?,
         _ run: (BlockContext, any StateReader & Sendable) throws -> MotionDryRun
     ) async -> SimulationJSON {
-        let (outcome, _) = await inTurn {
+        let (outcome, _) = await queries.inTurn {
             () -> ((run: MotionDryRun?, failure: Reason?), gas: UInt64) in
             if let refusal = node.refusal() { return ((nil, refusal.reason), 0) }
             let (status, state) = (await node.status(), await node.state())
@@ -85,8 +86,9 @@ extension Handlers {
                 return ((nil, BrokenInvariant.refusal.reason), block.gasLimit)
             }
         }
-        var json = SimulationJSON(outcome.run, failure: outcome.failure, node.chain, await dates())
-        let all = await warnings(
+        var json = SimulationJSON(
+            outcome.run, failure: outcome.failure, node.chain, await queries.dates())
+        let all = await Warnings(sources: sources).warnings(
             about: [], motions: motion.map { [$0] } ?? [], proposals: outcome.run?.proposals ?? [])
         json.warnings = all.isEmpty ? nil : all
         return json

@@ -1,4 +1,5 @@
-typealias PathParameters = [(key: Substring, value: Substring)]
+import Foundation
+import StateQueries
 
 /// The path of a route, like `/v1/blocks/:id`, in which a colon begins the name of a parameter.
 struct PathPattern: Sendable {
@@ -23,14 +24,15 @@ struct PathPattern: Sendable {
     /// What stands for the parameters in the parts of a request's path; nil for another path.
     func parameters(in asked: [Substring]) -> PathParameters? {
         guard parts.count == asked.count else { return nil }
-        var parameters: PathParameters = []
+        var parameters: [(key: Substring, value: Substring)] = []
         for (own, part) in zip(parts, asked) {
             if own.hasPrefix(":") {
-                parameters.append((own.dropFirst(), part))
+                // Generated clients escape the colon of a key.
+                parameters.append((own.dropFirst(), part.removingPercentEncoding?[...] ?? part))
             } else if own != part {
                 return nil
             }
         }
-        return parameters
+        return PathParameters(parameters)
     }
 }

@@ -4,13 +4,16 @@ import Codec
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
+import StateQueries
 
 // What a client follows a chain by (<doc:Proofs#Track-validator-sets>).
-extension Handlers {
-    func addProofRoutes(to table: inout RouteTable) {
+struct ProofRoutes: RouteGroup {
+    let sources: RouteSources
+
+    func addRoutes(to table: inout RouteTable) {
         table.respond(Routes.genesis) { _, _ in bytesResponse(await node.genesis()) }
         table.respond(Routes.epochProof) { request, context in
-            let epoch = Epoch(try context.number("id"))
+            let epoch = Epoch(try context.path.number("id"))
             let limit = try request.query.number(
                 "limit", max: EpochProofs.countMax, standard: EpochProofs.countMax)
             do throws(EpochProofAbsence) {

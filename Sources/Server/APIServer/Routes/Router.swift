@@ -1,6 +1,7 @@
 import API
 import HTTPTypes
 import HummingbirdCore
+import StateQueries
 
 /// Finds the route that answers a request.
 struct Router: Sendable {
@@ -19,7 +20,7 @@ struct Router: Sendable {
             route.path.parameters(in: parts).map { (route: route, parameters: $0) }
         }
         // What stands for a parameter elsewhere may be the name of a path of its own.
-        let named = found.filter(\.parameters.isEmpty)
+        let named = found.filter(\.parameters.values.isEmpty)
         let offered = named.isEmpty ? found : named
         guard !offered.isEmpty else { throw Problem.unknownRoute }
         guard let match = offered.first(where: { $0.route.methods.contains(request.method) }) else {
@@ -29,9 +30,10 @@ struct Router: Sendable {
             return response
         }
         var context = context
-        context.parameters = match.parameters
+        context.path = match.parameters
         if match.route.description.isOfState,
-            let response = try await states.respond(to: request)
+            let response = try await states.respond(
+                to: request, match.route.description, context.path)
         {
             return response
         }

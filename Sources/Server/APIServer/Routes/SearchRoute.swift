@@ -3,12 +3,17 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import StateQueries
 
-extension Handlers {
+/// Searches by name, number, hash or address.
+struct SearchRoute: RouteGroup {
+    let sources: RouteSources
+    private let names = NameIndexCache()
+
     /// What one search finds at most.
     private static let foundMax = 20
 
-    func addSearchRoute(to table: inout RouteTable) {
+    func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.search) { request, _ in
             let given = request.query.text("q") ?? ""
             let text = given.trimmingPrefix { $0.isWhitespace }
@@ -22,10 +27,10 @@ extension Handlers {
             guard !text.isEmpty else { return SearchJSON([]) }
             let state = await node.state()
             let named = names.of(state, node.chain, node.archive).find(
-                String(text), limit: Handlers.foundMax)
+                String(text), limit: Self.foundMax)
             let exact = await identified(String(text))
             let found = exact + named.filter { !exact.contains($0) }
-            return SearchJSON(Array(found.prefix(Handlers.foundMax)))
+            return SearchJSON(Array(found.prefix(Self.foundMax)))
         }
     }
 

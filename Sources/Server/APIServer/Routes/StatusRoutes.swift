@@ -6,8 +6,18 @@ import HummingbirdCore
 import Ledger
 import NIOCore
 import Sockets
+import StateQueries
 
-extension Handlers {
+/// The node's status, probes and metrics.
+struct StatusRoutes: RouteGroup {
+    let sources: RouteSources
+    let connections: Connections
+    let gate: Gate
+    let metricsNamespace: String
+    let hasMetricsListener: Bool
+    private let process = ProcessMetrics()
+    private let start = ContinuousClock.now
+
     /// - Parameter isPrivate: whether these are the routes of the metrics listener.
     func addProbes(to table: inout RouteTable, isPrivate: Bool) {
         table.respond(Routes.live) { _, _ in textResponse("ok\n") }
@@ -39,18 +49,14 @@ extension Handlers {
         if hasMetricsListener, !isLocal || isProxied { throw .unknownRoute }
     }
 
-    func addStatusRoutes(to table: inout RouteTable) {
+    func addRoutes(to table: inout RouteTable) {
         addProbes(to: &table, isPrivate: false)
         table.answer(Routes.status) { _, _ in
             let status = await node.status()
             return StatusJSON(
-                status, absence: await node.absence(after: status, validatorIndex), node.chain,
+                status, absence: await node.absence(after: status, queries.validatorIndex),
+                node.chain,
                 uptimeSeconds: UInt64(start.duration(to: .now).components.seconds))
-        }
-        table.answer(Routes.chain) { _, _ in
-            let state = await node.state()
-            return ChainJSON(
-                node.chain, Queries.parameters(over: state), supply: supplyForBounds(over: state))
         }
         table.answer(Routes.mempool) { _, _ in MempoolJSON(await node.status()) }
         table.answer(Routes.peers) { request, context in

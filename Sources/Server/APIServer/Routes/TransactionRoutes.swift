@@ -7,9 +7,18 @@ import HummingbirdCore
 import Ledger
 import Metering
 import NIOCore
+import StateQueries
 
-extension Handlers {
-    func addTransactionRoutes(to table: inout RouteTable) {
+/// Builds, simulates, submits and tracks transactions.
+struct TransactionRoutes: RouteGroup {
+    let sources: RouteSources
+    let gate: Gate
+    let gas: GasRoute
+
+    func addRoutes(to table: inout RouteTable) {
+        addTransactionStatusRoutes(to: &table)
+        addBuildRoute(to: &table)
+        addMotionDryRunRoutes(to: &table)
         table.respond(Routes.submit) { request, context in
             try await submit(request, context)
         }
@@ -21,9 +30,11 @@ extension Handlers {
             let answer = await simulate(transaction)
             var json = SimulationJSON(
                 answer, isSigned: !transaction.signatures.isEmpty,
-                objection: await objection(to: transaction, answer), node.chain, await dates())
-            json.warnings = await warnings(about: transaction.transaction, answer)
-            json.congestion = await congestionPrice().map { GasPriceJSON($0) }
+                objection: await objection(to: transaction, answer), node.chain,
+                await queries.dates())
+            json.warnings = await Warnings(sources: sources).warnings(
+                about: transaction.transaction, answer)
+            json.congestion = await gas.congestionPrice().map { GasPriceJSON($0) }
             return json
         }
         table.respond(Routes.transaction) { request, context in
@@ -34,19 +45,20 @@ extension Handlers {
     // MARK: Reading
 
     private func transaction(_ request: Request, _ context: APIContext) async throws -> Response {
-        let hash = try context.digest("hash")
+        let hash = try context.path.digest("hash")
         if let found = await finalTransaction(hash) {
             return request.answer(found, keeping: await keeping(of: hash))
         }
         if let pending = await node.pending(hash) {
-            return jsonResponse(TransactionJSON(pending, nil, at: nil, node.chain, await dates()))
+            return jsonResponse(
+                TransactionJSON(pending, nil, at: nil, node.chain, await queries.dates()))
         }
         let departure = await node.departure(hash)
         // Its block may have been written between the first question and the second.
         if let found = await finalTransaction(hash) {
             return request.answer(found, keeping: await keeping(of: hash))
         }
-        if let departure { throw Problem(departure: departure, node.chain, await dates()) }
+        if let departure { throw Problem(departure: departure, node.chain, await queries.dates()) }
         let oldest = await node.oldestHeight()
         let isPruned = oldest > Height(1)
         let older = "It may be in a pruned block before \(oldest); try an archive node. Or it"
@@ -136,7 +148,7 @@ extension Handlers {
 
     private func admit(_ transaction: SignedTransaction) async throws(Problem) {
         guard case let refusal?? = await refusals(of: [transaction]).first else { return }
-        var problem = Problem(refusal, node.chain, await dates())
+        var problem = Problem(refusal, node.chain, await queries.dates())
         // The pool names the fee that would get in only to one who asks for it.
         if refusal.code == "pool.replacement_underpriced",
             let least = await node.objection(transaction)?.leastFee
@@ -166,7 +178,7 @@ extension Handlers {
         let isText = type.lowercased().hasPrefix("text/plain")
         let limit = Limits.transactionBytesMax
         let body = try await request.collectBody(
-            limit: isText ? 2 * limit + 2 : limit, within: bodyTime, context)
+            limit: isText ? 2 * limit + 2 : limit, within: sources.bodyTime, context)
         do {
             guard isText else { return try decode(body) }
             let text = body.text.trimmingPrefix { $0.isWhitespace }
@@ -220,7 +232,7 @@ extension Handlers {
         _ request: Request, _ context: APIContext
     ) async throws -> Response {
         let body = try await request.collectBody(
-            limit: Handlers.batchBytesMax, within: bodyTime, context)
+            limit: Self.batchBytesMax, within: sources.bodyTime, context)
         let transactions = try decodeBatch(body)
         gate.countSubmitted(transactions.count)
         let refusals = await refusals(of: transactions)
@@ -228,7 +240,7 @@ extension Handlers {
             let text = BatchJSON.text(accepting: transactions.map(\.id))
             return jsonResponse(ByteBuffer(string: text))
         }
-        let dates = await dates()
+        let dates = await queries.dates()
         let results = zip(transactions, refusals).map { transaction, refusal in
             BatchJSON.Entry(
                 hash: transaction.id,
@@ -244,7 +256,7 @@ extension Handlers {
         do {
             // The smallest transaction has more than 100 bytes.
             count = try reader.readLength(
-                limit: Handlers.batchBytesMax / 100, minimumElementSize: 100)
+                limit: Self.batchBytesMax / 100, minimumElementSize: 100)
             transactions.reserveCapacity(count)
             for _ in 0..<count { transactions.append(try SignedTransaction(from: &reader)) }
             try reader.finish()

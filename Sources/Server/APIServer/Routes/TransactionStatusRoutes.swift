@@ -3,11 +3,12 @@ import Chain
 import Cryptography
 import Ledger
 import Metering
+import StateQueries
 import StateTree
 
 // A transaction is reported as not executed only if the node's data rules execution out, because a
 // user who reads that will pay again.
-extension Handlers {
+extension TransactionRoutes {
     private typealias Answer = TransactionStatusJSON
 
     /// History entries that one request searches.
@@ -15,7 +16,7 @@ extension Handlers {
 
     func addTransactionStatusRoutes(to table: inout RouteTable) {
         table.answer(Routes.transactionStatus) { _, context in
-            await status(ofHash: try context.digest("hash"))
+            await status(ofHash: try context.path.digest("hash"))
         }
         table.answer(Routes.statusOfCopies) { request, context in
             let signed = try await readTransaction(request, context)
@@ -36,7 +37,7 @@ extension Handlers {
         if let answer = await result(of: hash) { return answer }
         guard pending == nil else { return Answer(.pending) }
         guard let departure else { return Answer(.unknown) }
-        let reason = ReasonJSON(departure.reason, node.chain, await dates())
+        let reason = ReasonJSON(departure.reason, node.chain, await queries.dates())
         guard departure.code == ProblemKind.transactionSuperseded.code else {
             // After a key change, a copy with other signatures may still have been executed.
             let isExpired = departure.code == ProblemKind.transactionExpired.code

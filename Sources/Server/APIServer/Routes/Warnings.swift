@@ -2,12 +2,16 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import StateQueries
 import StateTree
 import Texts
 
 // What a signer should know of a transaction that the ledger would take. The node says it, so that
 // every wallet does.
-extension Handlers {
+/// What a user should know before signing a transaction.
+struct Warnings: NodeReader {
+    let sources: RouteSources
+
     /// Nil where there is nothing.
     func warnings(about transaction: Transaction, _ answer: SimulationAnswer) async -> [String]? {
         let state = await node.state()
@@ -16,7 +20,7 @@ extension Handlers {
             motions: ReviewedMotion.all(in: transaction.actions, over: state),
             proposals: answer.simulation?.proposals ?? [])
         let all =
-            changes(passedOverBy: transaction, await dates(), over: state)
+            changes(passedOverBy: transaction, await queries.dates(), over: state)
             + committees(frozenBy: transaction, over: state) + ofActions
         return all.isEmpty ? nil : all
     }
@@ -59,9 +63,9 @@ extension Handlers {
         -> [String]
     {
         guard !proposals.isEmpty else { return [] }
-        let point = await point(of: await node.status())
+        let point = await queries.point(of: await node.status())
         for proposal in proposals {
-            if let early = earlyVote(on: proposal, at: point, over: state) {
+            if let early = queries.earlyVote(on: proposal, at: point, over: state) {
                 return [early.message]
             }
         }

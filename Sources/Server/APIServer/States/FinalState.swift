@@ -1,6 +1,7 @@
 import API
 import Chain
 import Ledger
+import StateQueries
 import StateTree
 
 /// The state after one block, with what shows that the block is final.
@@ -35,30 +36,5 @@ extension Problem {
                 .blockNotFound, "This node has not finalized that block; its latest is \(newest).",
                 details: ["newestHeight": newest.description])
         }
-    }
-}
-
-extension NodeAccess {
-    /// A node that knows nothing but one state and the header of its block: what it answers can be
-    /// proven, and a client that has both answers the same.
-    init(over state: any StateReader & Sendable, after header: Header) {
-        let status = { @Sendable in NodeStatus(after: header, over: state) }
-        self.init(
-            chain: ChainDescription(over: state), status: { status() }, state: { state },
-            submit: { _ in [] },
-            simulate: { SimulationAnswer($0, after: status(), at: header.timestamp, over: state) })
-        oldestHeight = { header.height }
-    }
-}
-
-extension NodeStatus {
-    /// What a state and the header of its block say.
-    fileprivate init(after header: Header, over state: some StateReader) {
-        self.init(
-            version: "", nodeID: "", isStarted: true, isSyncing: false,
-            networkHeight: header.height, height: header.height, hash: header.hash,
-            timestamp: header.timestamp, view: header.view, epoch: Queries.epoch(over: state),
-            finalizedView: header.view, peerCount: 0, mempoolCount: 0, mempoolByteCount: 0,
-            stood: ChainTime.stood(over: state))
     }
 }

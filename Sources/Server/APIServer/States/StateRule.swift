@@ -5,6 +5,7 @@ import HTTPTypes
 import HummingbirdCore
 import Ledger
 import Metering
+import StateQueries
 import StateTree
 import Synchronization
 
@@ -14,7 +15,9 @@ struct StateRule: Sendable {
     let node: NodeAccess
 
     /// Nil for a question about the newest state without a proof, which its route answers.
-    func respond(to request: Request) async throws -> Response? {
+    func respond(to request: Request, _ route: RouteDescription, _ path: PathParameters)
+        async throws -> Response?
+    {
         let query = request.query
         guard [.get, .head].contains(request.method),
             query.text("at") != nil || query.text("proof") != nil
@@ -30,14 +33,15 @@ struct StateRule: Sendable {
         // For the second route table.
         WorkMeter.charge(2, .request)
         let recorder = StateRecorder(state.reader)
-        let answers = StateAnswers(
-            over: recorder, after: state.block.header, onViolation: node.onViolation
-        ) { id in
+        var source = StateSource(over: recorder, after: state.block.header)
+        source.onViolation = node.onViolation
+        source.contractTurns = .shared
+        source.archive.proposal = { id in
             let record = node.archive.proposal(id)
             if let record { recorder.archived.withLock { $0.append(record) } }
             return record
         }
-        guard let answer = try await answers.answer(to: request.head.path ?? "") else { return nil }
+        let answer = try await StateRoutes(source).answer(route, path, query)
         if hasProof, Rules(over: state.reader).revision >= .four {
             // A CLI that does not know the version in force reads the earlier ones instead.
             _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
@@ -50,12 +54,13 @@ struct StateRule: Sendable {
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
         switch answer {
-        case .value(let value): return jsonResponse(WithProof(answer: value, proof: proof))
-        case .problem(let problem):
+        case .success(let value): return jsonResponse(WithProof(answer: value, proof: proof))
+        case .failure(let problem):
             // That there is nothing is proven, too.
             return problemResponse(
-                WithProof(answer: problem, proof: problem.status == 404 ? proof : nil),
-                status: problem.status)
+                WithProof(
+                    answer: problem.document, proof: problem.kind.status == 404 ? proof : nil),
+                status: problem.kind.status)
         }
     }
 }
@@ -92,14 +97,6 @@ private struct WithProof: Encodable {
 }
 
 extension Query {
-    /// Whether a parameter is 1; it is 0 where it does not stand.
-    func flag(_ name: String) throws(Problem) -> Bool {
-        switch text(name) {
-        case nil, "0": false
-        case "1": true
-        case .some: throw .badParameter(name, "\(name) is 0 or 1.")
-        }
-    }
 
     fileprivate func height(_ name: String) throws(Problem) -> Height? {
         guard let text = text(name) else { return nil }

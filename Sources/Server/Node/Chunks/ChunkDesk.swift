@@ -9,6 +9,7 @@ import Logging
 import Metering
 import Networking
 import Replica
+import StateQueries
 import Storage
 import Synchronization
 

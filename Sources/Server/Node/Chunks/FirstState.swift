@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import HomeDirectory
 import Host
 import Logging
 import Networking
@@ -11,7 +12,7 @@ import Storage
 public final class FirstState: Service {
     private let network: Network
     private let desk: ChunkDesk
-    private let lock: DirectoryLock
+    private let lock: FileLock
 
     public let fetching = FetchProgress()
 
@@ -21,7 +22,7 @@ public final class FirstState: Service {
     ) throws(NodeError) {
         let clock = try Surroundings(configuration, genesis, logger).clock
         do {
-            lock = try DirectoryLock(home.data)
+            lock = try FileSystem.lock(home.data)
         } catch {
             throw .storage(error)
         }

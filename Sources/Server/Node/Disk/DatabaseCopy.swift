@@ -1,4 +1,5 @@
 import Foundation
+import HomeDirectory
 import Host
 import Storage
 
@@ -13,7 +14,7 @@ public final class DatabaseCopy {
 
     private let folder: String
     /// Tells the node that somebody still uses the folder.
-    private let lock: DirectoryLock
+    private let lock: FileLock
 
     /// The copy's own directory.
     public var path: String { folder + "/db" }
@@ -22,12 +23,12 @@ public final class DatabaseCopy {
         guard FileSystem.exists(home.database) else { throw .missing(path: home.database) }
         folder = "\(home.data)/\(Self.prefix)\(UUID().uuidString.prefix(8))"
         try FileSystem.makeDirectory(folder)
-        lock = try DirectoryLock(folder)
+        lock = try FileSystem.lock(folder)
         try SystemFiles().store([], at: folder + "/wanted")
         let deadline = ContinuousClock.now + Self.patience
         while FileSystem.exists(folder + "/wanted") {
             do throws(StorageError) {
-                let stopped = try DirectoryLock(home.data)
+                let stopped = try FileSystem.lock(home.data)
                 let database = try Database(path: home.database, createIfMissing: false)
                 Self.copy(database, into: folder)
                 withExtendedLifetime(stopped) {}
@@ -61,7 +62,7 @@ public final class DatabaseCopy {
     private static func isAbandoned(_ folder: String) -> Bool {
         guard (try? SystemFiles().names(in: folder))?.isEmpty == false else { return false }
         do {
-            _ = try DirectoryLock(folder)
+            _ = try FileSystem.lock(folder)
             return true
         } catch {
             return false

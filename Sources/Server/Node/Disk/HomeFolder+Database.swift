@@ -31,7 +31,6 @@ extension HomeFolder {
         let suffix = isCopied ? ".old" : ".damaged-\(time(nil))"
         if FileSystem.exists(database) { try FileSystem.replace(database + suffix, by: database) }
         try FileSystem.replace(database, by: database + ".new")
-        try FileSystem.syncDirectory(data)
         return true
     }
 

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Consensus
 import Cryptography
+import HomeDirectory
 import Host
 import Ledger
 import Logging
@@ -32,7 +33,7 @@ struct HistoryTrust: Sendable {
         checkpoint = signing.discardsLaterBlocks ? settings.checkpoint : settings.trustedCheckpoint
         anchor = Anchor(checkpoint, on: genesis)
         trustingPeriod = genesis.trustingMilliseconds
-        markerPath = home.data + "/unverified"
+        markerPath = HomeEntry.unverified.path(in: home.path)
         guard let oldest = trustingPeriod.map(clock.now().lowered) else { return }
         guard view.head.timestamp < oldest else {
             cutoff = try? SystemFiles().read(markerPath).map { try Timestamp(decoding: $0) }

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import HomeDirectory
 import Host
 import Storage
 
@@ -8,11 +9,12 @@ import Storage
 /// under, so an operator overrides it by changing that setting.
 public struct SavedCheckpoint: Sendable {
     private let directory: String
-    private var path: String { directory + "/checkpoint" }
+    private let path: String
     private let prefix: [UInt8]
 
     public init(_ home: HomeFolder, _ genesis: Genesis, _ settings: DiskSettings) {
         directory = home.signer
+        path = HomeEntry.checkpoint.path(in: home.path)
         prefix = Array("\(genesis.hash.hex) \(settings.checkpoint?.description ?? "-") ".utf8)
     }
 

@@ -3,6 +3,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import HomeDirectory
 import Host
 import Ledger
 import Storage
@@ -34,7 +35,7 @@ final class ValidatorIdentity: Sendable {
     /// Retried with the next call if the write fails.
     func remember(_ key: PublicKey) {
         guard remembered.withLock({ $0 != key }),
-            (try? "\(key.hex)\n".write(toFile: home.validator, atomically: true, encoding: .utf8))
+            (try? HomeEntry.validator.replace(in: home.path, with: Array("\(key.hex)\n".utf8)))
                 != nil
         else { return }
         remembered.withLock { $0 = key }

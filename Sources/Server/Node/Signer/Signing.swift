@@ -2,6 +2,7 @@ import Chain
 import Consensus
 import Cryptography
 import Glibc
+import HomeDirectory
 import Host
 import Ledger
 import Logging
@@ -33,10 +34,10 @@ struct OpenedSigning: Sendable {
 
     /// Locks the signer directory apart from the data: with an empty directory in place of the data
     /// in use, two processes would each know half of what the key has signed.
-    static func lock(_ signing: Signing, in home: HomeFolder) throws(NodeError) -> DirectoryLock? {
+    static func lock(_ signing: Signing, in home: HomeFolder) throws(NodeError) -> FileLock? {
         if case .none = signing { return nil }
         do {
-            return try DirectoryLock(home.signer)
+            return try FileSystem.lock(home.signer)
         } catch {
             throw .storage(error)
         }

@@ -4,6 +4,7 @@ import Codec
 import CommandSupport
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -63,10 +64,8 @@ struct BulkJournal {
     var batches: [Batch] = []
 
     init(memo: String, of sender: String, _ chain: ChainInfo, home: String?) {
-        let directory = Home.path(home) + "/payments"
-        try? FileManager.default.createDirectory(
-            atPath: directory, withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
+        let directory = HomeEntry.payments.path(in: Home.path(home))
+        try? HomeEntry.payments.createDirectory(in: Home.path(home))
         let scope = Digest(.message, chain.genesisHash.bytes + Array(memo.utf8))
         path = "\(directory)/\(sender)-\(scope.hex.prefix(32)).json"
     }
@@ -95,7 +94,7 @@ struct BulkJournal {
 
     func save() throws {
         do {
-            try PrivateFile.replace(path, bytes: json(File(batches)))
+            try DurableFile.replace(path, with: json(File(batches)))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

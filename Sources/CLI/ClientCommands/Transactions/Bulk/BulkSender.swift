@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import HomeDirectory
 import KeyTool
 import Ledger
 import Terminal
@@ -40,8 +41,8 @@ struct BulkSender {
         var journal = BulkJournal(
             memo: links == nil ? memo : "", of: try builder.address(of: sender),
             builder.chain, home: options.client.home)
-        let lock = EditLock(journal.path)
-        defer { lock?.release() }
+        let lock = FileLock.editing(journal.path)
+        defer { lock.release() }
         try journal.load()
         let earlier = try await resume(&journal)
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)

@@ -5,6 +5,7 @@ import CommandSupport
 import Cryptography
 import Foundation
 import GenesisTool
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts
@@ -55,7 +56,7 @@ struct SignerView {
     private static func chain(
         of shared: SharedTransaction, _ options: ReadingOptions
     ) throws -> ChainInfo {
-        let file = options.genesis ?? Home.path(options.client.home) + "/genesis.json"
+        let file = options.genesis ?? HomeEntry.genesis.path(in: Home.path(options.client.home))
         let read = {
             try Genesis(parsing: try GivenText.read(file: file, atMost: GivenText.largeBytesMax))
         }

@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 
@@ -25,14 +26,14 @@ struct SavedLanes {
         path = "\(directory)/\(chain.genesisHash.hex.prefix(16))-\(chain.text(account)).json"
     }
 
-    private static func directory(_ home: String?) -> String { Home.path(home) + "/lanes" }
+    private static func directory(_ home: String?) -> String {
+        HomeEntry.lanes.path(in: Home.path(home))
+    }
 
     /// Held from choosing a slot until it is recorded.
-    static func lock(home: String?) -> EditLock? {
-        try? FileManager.default.createDirectory(
-            atPath: Home.path(home), withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700])
-        return EditLock(directory(home))
+    static func lock(home: String?) -> FileLock {
+        try? HomeEntry.lanes.createDirectory(in: Home.path(home))
+        return FileLock.editing(directory(home))
     }
 
     /// The slots of files that are neither used nor expired.
@@ -53,9 +54,8 @@ struct SavedLanes {
     /// A read-only home can still save transactions, so a failure is only a warning.
     func record(_ slots: [Slot]) {
         do {
-            try FileManager.default.createDirectory(
-                atPath: directory, withIntermediateDirectories: true)
-            try Data(json(slots)).write(to: URL(fileURLWithPath: path), options: .atomic)
+            try DurableFile.createDirectory(directory, access: HomeEntry.lanes.access)
+            try DurableFile.replace(path, with: json(slots), access: HomeEntry.lanes.access)
         } catch {
             Console.note("warning: cannot write \(path); later files may collide with this one")
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CommandSupport
 import Foundation
+import HomeDirectory
 import KeyTool
 import Terminal
 import Texts
@@ -114,7 +115,7 @@ extension DevnetCommand {
                 return try await play(steps, ProcessStage(devnet: devnet))
             } catch let error as CommandError {
                 let logs = path + "-logs"
-                try? FileManager.default.moveItem(atPath: path + "/logs", toPath: logs)
+                try? DurableFile.move(path + "/logs", to: logs)
                 throw CommandError(
                     error.code, error.message, hint: "the validator logs are in \(logs)",
                     exit: error.exit)

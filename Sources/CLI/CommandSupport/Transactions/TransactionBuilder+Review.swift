@@ -1,0 +1,134 @@
+import API
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import Terminal
+import Texts
+
+// What the user sees and confirms before anything is signed.
+extension TransactionBuilder {
+    /// - Returns: the sender's earlier recipients, if they were looked up.
+    @discardableResult
+    package func warn(about plans: [TransactionPlan]) async throws -> [Address]? {
+        let known = try planner.last?.recipients?.map(chain.address)
+        var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
+        if let motion = plans[0].transaction.openedMotion {
+            warn(await lookAlikes.warnings(about: motion.actions, of: motion.committee))
+        } else {
+            warn(await lookAlikes.warnings(about: plans[0].transaction))
+        }
+        for simulation in plans.flatMap({ [$0.outcome, $0.simulation] }) {
+            warn((simulation.warnings ?? []).map(printable))
+        }
+        return lookAlikes.recipients
+    }
+
+    /// Shows each warning once, with `--quiet` too.
+    package func warn(_ warnings: [String]) {
+        for warning in warnings where shownWarnings.insert(warning).inserted {
+            Console.note("warning: " + warning)
+        }
+    }
+
+    func show(
+        _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
+    ) async throws {
+        options.note([summary] + effects.map { "  " + $0 })
+        if options.client.showsNames {
+            options.note(await names.legend(for: [summary] + effects, client, chain))
+        }
+        for plan in plans {
+            let transaction = plan.transaction
+            options.note(try await details(plan.outcome.value))
+            options.note(await motionLines(of: plan))
+            options.note([
+                "  from         \(plan.sender)  \(chain.text(transaction.sender))"
+                    + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
+                    + "  sequence \(transaction.sequence)",
+                "  maximum fee  \(chain.text(transaction.maxFee))"
+                    + (transaction.acceptedInvitation.map { ", paid by invitation \($0)" }
+                        ?? transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
+                        ?? ""),
+            ])
+            if plan.simulation.congestion != nil {
+                options.note(["  congestion   blocks are full, so the minimum fee is not enough"])
+            }
+            options.note(storageCosts(of: plan))
+            if let end = transaction.expiresAt {
+                options.note(["  expires      \(WhenText.print(at: end))"])
+            }
+            if plan.replaces {
+                options.note(["  replaces     the pending transaction with this sequence"])
+            }
+        }
+    }
+
+    /// What the ledger takes besides the fee. Contract and token commands list every movement.
+    private func storageCosts(of plan: TransactionPlan) -> [String] {
+        let actions = plan.transaction.actions
+        for case .contract in actions { return [] }
+        for case .token in actions { return [] }
+        // The motion's review covers its deposits, whose refund goes to the author.
+        for case .committee(.execute) in actions { return [] }
+        for case .committee(.reject) in actions { return [] }
+        // A candidate's deposit is in the same account, but its commands explain it.
+        for case .claimDeposit in actions { return [] }
+        for case .committee(.withdrawCandidacy) in actions { return [] }
+        var events = plan.simulation.events[...]
+        if case .committee(.stand) = actions.last {
+            let profile = events.firstIndex { if case .profileChanged = $0 { true } else { false } }
+            events = events.prefix(profile ?? 0)
+        }
+        let deposits = chain.text(ModuleAccounts.deposits)
+        var lines: [String] = []
+        for case .transferred(let from, let to, _, let amount) in events {
+            if to.text == deposits {
+                lines.append("  deposit      \(chain.text(amount)) for storage")
+            } else if from.text == deposits {
+                lines.append("  refund       \(chain.text(amount)) of storage deposit")
+            } else if !plan.transaction.newSigners.isEmpty {
+                lines.append("  storage fee  \(chain.text(amount)), paid to the treasury")
+            }
+        }
+        return lines
+    }
+
+    func showDryRun(_ plan: TransactionPlan) {
+        var json = JSON.object([
+            "sender": .string(chain.text(plan.transaction.sender)),
+            "sequence": .string(String(plan.transaction.sequence)),
+            "gasLimit": .string(String(plan.transaction.gasLimit)),
+            "maxFee": .string(String(plan.transaction.maxFee.value)),
+            "unsigned": .string(plan.transaction.encoded().hex),
+            "simulation": plan.simulation.json,
+        ])
+        if let motion = plan.motionSimulation, case .object(let members) = json {
+            json = .object(members + [JSON.Member("motionSimulation", motion.json)])
+        }
+        options.client.output.show(json) {
+            ["  dry run      \(plan.simulation.gasUsed.value) gas; nothing was sent"]
+        }
+    }
+
+    func confirm() throws {
+        if !options.yes { try chain.confirm("Send it?") }
+    }
+
+    func checkLimit(of transaction: Transaction) throws {
+        guard let limit = options.feeLimit else { return }
+        let most = try chain.amount(limit, "--fee-limit")
+        guard transaction.maxFee <= most else {
+            throw CommandError(
+                "fee.above_limit",
+                "the fee may reach \(chain.text(transaction.maxFee)),"
+                    + " above the limit of \(chain.text(most))",
+                hint: "nothing was sent", exit: .refused)
+        }
+    }
+
+    func missing(_ shared: SharedTransaction, _ plan: TransactionPlan) -> String {
+        plan.parties.missing(beside: shared.keys, for: shared.transaction, names)
+            .joined(separator: "; ")
+    }
+}
