@@ -38,7 +38,7 @@ import Testing
 
     @Test func `the web app is tested with the same actions`() throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../EndToEnd/Page/review-vectors.txt")
+            .appendingPathComponent("../EndToEnd/Page/vectors/review-vectors.txt")
         let vectors = ActionSamples.all.map { "\($0.name) \($0.encoded().hex)\n" }.joined()
         if ProcessInfo.processInfo.environment["ALTHING_REGENERATE"] == "1" {
             try vectors.write(to: file, atomically: true, encoding: .utf8)

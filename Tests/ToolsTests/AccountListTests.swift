@@ -30,7 +30,7 @@ import Testing
     @Test(arguments: ["\n", "\r\n", "\r"])
     func `lists give the same results as in the web app`(newline: String) throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("../EndToEnd/Page/list-vectors.txt")
+            .appendingPathComponent("../EndToEnd/Page/vectors/list-vectors.txt")
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
         #expect(lines.count > 30)
         for line in lines where !line.hasPrefix("#") {

@@ -2,7 +2,7 @@
 // Usage: node web-app.mjs lists|links|statement
 
 import { json } from 'node:stream/consumers';
-import { module } from '../Page/app.mjs';
+import { module } from '../Page/support/app.mjs';
 
 const { AccountList } = await module('client/lists/account-list');
 const { ListError, listFileText, writeCSV } = await module('client/lists/csv');

@@ -1,0 +1,134 @@
+"""An election from its proposal to the archive, with an audit of each screen.
+
+With $RECORD_VECTORS set, the test rewrites election-vectors.json for the unit tests.
+"""
+
+import json
+import os
+from pathlib import Path
+
+from audit import Audit
+from debate import Debate
+from harness.browser import Browser
+from harness.devnet import Devnet
+from harness.expect import equal, wait_for
+from harness.steps import play, step
+from story import visit
+
+SETTINGS = "gov.peoplePeriod=1d", "gov.peopleConfirm=1h", "gov.peopleDelay=1h"
+RIVALS = {"bob": "Bob", "carol": "Carol", "dave": "Dave", "erin": "B0b"}
+
+
+class Election(Debate):
+    def __init__(self, browser: Browser, net: Devnet) -> None:
+        super().__init__(browser, net)
+        self.audit = Audit(browser)
+
+    def see(self, name: str, text: str) -> None:
+        self.audit.inspect(name, text)
+
+    def skip_to(self, status: str, days: float = 1) -> None:
+        self.browser.leave()
+        self.net.skip(days)
+        wait_for(status, lambda: self.get("gov/proposals/1")["status"] == status)
+        self.browser.open(f"{self.net.page}/#/proposals/1", "Candidates: 5")
+
+    def call_the_election(self) -> None:
+        self.cli("stake delegate validator1 200000alt --from alice")
+        self.restore(self.net.page, "alice")
+        self.browser.go("#/propose/election", "Nomination period")
+        self.put({"0.name": "board", "0.seats": "3", "0.threshold": "1", "0.term": "365d"})
+        self.put({"title": "Board election", "discuss": "1d"})
+        self.see("election-form", "deposit of at least")
+        self.click("Review proposal")
+        self.browser.wait_for_mistake("from 2 to 3")
+        self.browser.replace("Required approvals", "2")
+        self.click("Review proposal")
+        self.confirm("election-review", "“people” track", "Proposal submitted")
+
+    def nominate(self) -> None:
+        browser = self.browser
+        for account, name in RIVALS.items():
+            self.cli(f"gov stand 1 --name {name} --statement 'I publish minutes.' --from {account}")
+        browser.go("#/", "4 standing")
+        self.see("nomination-task", "Nominations open")
+        browser.tap("Stand")
+        self.see("nominations", "Another candidate has a similar name")
+        self.put({"stand.name": "Alice", "stand.statement": "Open books."})
+        self.click("Review candidacy")
+        self.confirm("candidacy-review", "Open books.", "You are a candidate")
+        browser.go("#/proposals/1", "You are standing")
+        self.see("own-candidacy", "Candidates: 5")
+        browser.press("Raise your deposit")
+        browser.fill("Total deposit", "250")
+        self.click("Review deposit")
+        self.confirm("raise-review", "250 ALT", "Deposit raised")
+        browser.go("#/proposals/1", "Your deposit is 250 ALT")
+        self.click("Withdraw candidacy")
+        self.confirm("withdrawal-review", "250 ALT", "Candidacy withdrawn")
+        self.cli("gov stand 1 --from alice")
+
+    def vote(self) -> None:
+        browser = self.browser
+        self.skip_to("voting")
+        self.cli("gov vote 1 --for bob=40%,carol=30%,dave=30% --from validator1")
+        browser.wait("Projected winner")
+        browser.tap("Review vote")
+        browser.wait_for_mistake("at least one")
+        browser.tap("“Alice”", "input")
+        for text in ("You back fewer than 2", "Would gain a seat", "Would lose a seat"):
+            browser.wait(text, ".preview")
+        browser.fill("“Bob”", " ")
+        browser.wait("50% of your votes")
+        browser.press("Split unevenly")
+        browser.replace("Points for “Alice”", "3")
+        self.see("ballot", "75% of your votes")
+        browser.press("Review vote")
+        self.confirm("ballot-review", "Confirm your candidates", "Vote recorded")
+        browser.go("#/proposals/1", "You voted 25% for")
+        self.see("projection", "Tie for the last seat")
+        self.record("election", "1?proof=1")
+        self.record("allocations", "1/votes?proof=1")
+        self.click("All ballots")
+        self.see("election-ballots", "Of which delegated")
+        self.compare_export("gov votes 1", "ballots-1.csv")
+
+    def seat_the_winners(self) -> None:
+        self.skip_to("queued")
+        self.skip_to("executed")
+        equal(self.browser.text(".candidates").count("Seated"), 3)
+        self.click("Claim candidate deposit")
+        self.confirm("candidate-refund", "Claim your deposit", "Claimed")
+        self.skip_to("executed", days=91)
+        self.see("archived-election", "Archived proposal")
+        self.record("archivedElection", "1?proof=1")
+
+    def reappoint(self) -> None:
+        self.browser.go("#/propose/appoint?name=board", "Required approvals")
+        self.see("appointment-form", "Members")
+        self.put({"title": "Another term"})
+        self.click("Review proposal")
+        self.confirm("appointment-review", "Carol", "Proposal submitted")
+
+
+def tell() -> None:
+    with visit(*SETTINGS, rules="dev") as (browser, net):
+        story = Election(browser, net)
+        play(
+            (
+                story.call_the_election,
+                story.nominate,
+                story.vote,
+                story.seat_the_winners,
+                story.reappoint,
+            )
+        )
+        equal(story.audit.faults, [])
+    if os.environ.get("RECORD_VECTORS"):
+        path = Path(__file__).parents[1] / "vectors/election-vectors.json"
+        path.write_text(json.dumps(story.vectors, indent=1, sort_keys=True) + "\n")
+    step("done")
+
+
+if __name__ == "__main__":
+    tell()

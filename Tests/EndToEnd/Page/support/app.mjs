@@ -1,0 +1,83 @@
+// Loads the web app's modules without a browser, against canned API responses.
+
+import { disk } from './indexeddb.mjs';
+
+/** Responses, or functions of the query, by path below `/v1/`. Other paths return 404. */
+export const responses = {
+  chain: {
+    chainID: 'test',
+    genesisHash: '00',
+    asset: { symbol: 'alt', decimals: 6 },
+    parameters: [],
+  },
+  treasury: { address: 'alth1treasury' },
+  validators: { items: [] },
+};
+
+export const storage = new Map();
+
+Object.defineProperty(globalThis, 'localStorage', {
+  value: {
+    getItem: (key) => storage.get(key) ?? null,
+    setItem: (key, text) => storage.set(key, text),
+    removeItem: (key) => storage.delete(key),
+    key: (index) => [...storage.keys()][index],
+    get length() {
+      return storage.size;
+    },
+  },
+});
+let lock = Promise.resolve();
+Object.defineProperty(globalThis, 'navigator', {
+  value: {
+    locks: {
+      request(_, task) {
+        const result = lock.then(task);
+        lock = result.catch(() => {});
+        return result;
+      },
+    },
+  },
+  configurable: true,
+});
+globalThis.location = new URL('http://node.test/');
+(await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(
+  'http://node.test/',
+);
+globalThis.fetch = async ({ pathname, searchParams }) => {
+  const entry = responses[pathname.slice('/v1/'.length)];
+  const body = typeof entry === 'function' ? entry(Object.fromEntries(searchParams)) : entry;
+  return Response.json(body ?? { code: 'not_found' }, { status: body ? 200 : 404 });
+};
+
+/** @param {string} name */
+export const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
+
+await (await module('client/session')).begin();
+const { loadRecords } = await module('client/storage');
+const { printable } = await module('components/dom');
+
+/** Empties the browser's storage. */
+export function clearSiteData() {
+  storage.clear();
+  disk.reset();
+  return loadRecords();
+}
+
+/** @returns {string} the HTML of a template */
+export function markup(value) {
+  if (Array.isArray(value)) return value.map(markup).join('');
+  if (value?.strings) return String.raw({ raw: value.strings }, ...value.values.map(markup));
+  if (value == null || ['boolean', 'function'].includes(typeof value)) return '';
+  return printable(String(value)).replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+}
+
+/** @param {string} source */
+const withoutTags = (source) => source.replace(/<[^>]*>/g, '').replace(/\s+/g, ' ');
+
+/** @returns {string} what a user reads with every section expanded */
+export const fullText = (template) => withoutTags(markup(template));
+
+/** @returns {string} what a user reads without expanding anything */
+export const mainText = (template) =>
+  withoutTags(markup(template).replace(/<details.*?<\/details>/gs, ''));

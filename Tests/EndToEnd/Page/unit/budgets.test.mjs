@@ -1,0 +1,114 @@
+// A budget's title and payments, and the review of a payroll.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, module, responses } from '../support/app.mjs';
+
+const { addressText, numberedAccount } = await module('client/address');
+const { newRun } = await module('client/bulk/journal');
+const { AccountList } = await module('client/lists/account-list');
+const { listNames, listSummary } = await module('client/lists/entries');
+const { chain, short } = await module('client/session');
+const { largestPayments } = await module('components/list-review');
+const { loadOne, viewOne } = await module('screens/streams');
+
+const account = addressText(await numberedAccount(6, 4), 'alth');
+const payee = addressText(new Uint8Array(32).fill(1), 'alth');
+responses.labels = {
+  items: [{ address: account, kind: 'budget', name: 'Budget: Payroll', stream: 4, proposal: 2 }],
+};
+
+/** A budget of 9 units that has paid 2 and returned the rest. Without `claimed`, it has ended. */
+async function screen({ claimed, asset = 0, hasStatements = true, extra = [] } = {}) {
+  const empty = { height: 1, balance: '0', stake: '0' };
+  const items = [
+    ['9', '9', chain.treasury],
+    ...extra,
+    ['-2', '7', payee],
+    ['-7', '0', chain.treasury],
+  ].map(([amount, balance, counterparty]) => ({
+    ...empty,
+    kind: 'stream',
+    timeMs: 0,
+    amount,
+    balance,
+    counterparty,
+  }));
+  responses[`accounts/${account}/statement`] = (query) =>
+    hasStatements
+      ? {
+          assets: [asset],
+          missing: [],
+          opening: empty,
+          closing: empty,
+          items: Number(query.asset) === asset ? items : [],
+        }
+      : null;
+  responses['streams/4'] = claimed && {
+    id: 4,
+    account,
+    asset,
+    claimed,
+    total: '20',
+    recipient: payee,
+    schedule: { tranches: [] },
+    managed: { manager: payee, milestones: [], available: '0', expiresMs: 0 },
+  };
+  return mainText(viewOne({ id: '4', state: {}, data: await loadOne({ id: '4' }) }));
+}
+
+test('an ended budget keeps its title and payments, in any asset', async () => {
+  const text = await screen();
+  assert.match(text, /Budget 4: Payroll.*has ended.*1 payment, totalling 0.000002 ALT.*Returned/);
+  assert.ok(text.includes(short(payee)));
+  assert.match(await screen({ asset: 3 }), /totalling 2 units of asset 3/);
+  await assert.rejects(loadOne({ id: '5' }), { status: 404 });
+});
+
+test('stake that returns to a vesting stream is not counted as paid', async () => {
+  const extra = [
+    ['-9', '0', payee],
+    ['9', '9', payee],
+  ];
+  assert.match(await screen({ extra }), /totalling 0.000002 ALT after returned stake.*−0.000009/);
+});
+
+test('a statement that omits payments is reported, and an older node shows the rest', async () => {
+  assert.doesNotMatch(await screen({ claimed: '9' }), /does not list/);
+  assert.match(await screen({ claimed: '10' }), /does not list payments of 0.000001 ALT/);
+  assert.match(
+    await screen({ claimed: '9', hasStatements: false }),
+    /Available now.*does not serve statements/,
+  );
+});
+
+const rows = (amounts, asset = 0) =>
+  amounts.map((amount, at) => ({
+    label: `Line ${at + 2}`,
+    action: { to: payee, asset, amount: String(amount * 1e6) },
+  }));
+
+test('a payroll keeps its names, which do not make it another list', async () => {
+  const list = new AccountList(`First name;Last name;Address;Amount\nJörg;Berg;${payee};5\n`);
+  assert.deepEqual([...listNames(list)], [[2, 'Jörg Berg']]);
+  assert.doesNotMatch(listSummary(list, [], [], list.table.nameColumns).join(), /Ignored/);
+  const id = async (name) => (await newRun({ rows: [{ ...rows([5])[0], name }] })).id;
+  assert.equal(await id('Jörg Berg'), await id());
+});
+
+test('a review points out the largest payments of each asset, and every outlier', () => {
+  const text = (list) => mainText(largestPayments(list));
+  const wages = Array(39).fill(310.5);
+  assert.match(
+    text(rows([...wages, 4_000])),
+    /Line 41.*12 times the median.*310.5 ALT.*4,000 ALT$/,
+  );
+  assert.equal(
+    text(rows([...wages, 400, 402, 401, 399]))
+      .match(/Line \d+|times/g)
+      .join(),
+    'Line 42,Line 43,Line 41',
+  );
+  assert.equal(text(rows([...wages, ...Array(5).fill(3_105)])).match(/10 times/g).length, 5);
+  assert.equal(text([...rows(wages), ...rows([4_000], 3)]), '');
+});

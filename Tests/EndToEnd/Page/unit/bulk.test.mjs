@@ -1,0 +1,183 @@
+// No sequence of interruptions and retries pays a row twice.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { clearSiteData, module, responses, storage } from '../support/app.mjs';
+import { disk } from '../support/indexeddb.mjs';
+import { account, address, sender } from '../support/payer.mjs';
+
+const { rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
+const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
+const { migrateRecords } = await module('client/storage');
+
+const rows = Array.from({ length: 70 }, (_, at) => ({
+  label: `Line ${at + 2}`,
+  action: { type: 'transfer', to: address(at), asset: 0, amount: '5' },
+}));
+const open = (list = rows, memo = '') => openRun({ sender, memo, notes: [], rows: list });
+
+const committed = () => disk.stores.get('records').get('runs.00').value;
+const corrected = rows.map((row) => ({ ...row, action: { ...row.action, amount: '5000' } }));
+const stagesOf = async (id) => (await runStatus(id)).statuses.map(({ stage }) => stage);
+
+async function pay(id, index) {
+  responses.txs = { status: 'ok', hash: 'bb' };
+  await sendBatch(id, index, await planBatch(savedRun(id), savedRun(id).batches[index]));
+}
+
+/** Moves the journal to where release 0.3 kept it. */
+async function asRelease03(runs = savedRuns()) {
+  await clearSiteData();
+  storage.set('runs.00', JSON.stringify(runs.map(({ createdAtMs: _, ...run }) => run)));
+}
+
+/** Signs the first batch and loses the response. `sent` is the journal entry at each submission. */
+async function interrupted() {
+  await clearSiteData();
+  const id = await open();
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
+  const sent = [];
+  responses.txs = () =>
+    sent.push(committed()[0].batches[0].file) > 1 ? { status: 'ok', hash: 'aa' } : null;
+  await assert.rejects(sendBatch(id, 0, reviewed));
+  assert.ok(sent[0], 'recorded before it is sent');
+  account.pendingSequence += 1;
+  return { id, reviewed, sent };
+}
+
+for (const [status, submissions, transactions, stage] of [
+  [{ status: 'succeeded', hash: 'aa' }, 1, 1, 'paid'],
+  [{ status: 'unknown' }, 1, 1, 'blocked'],
+  [{ status: 'unknown', unused: true }, 2, 1, 'paid'],
+  [{ status: 'pending' }, 2, 1, 'paid'],
+  [{ status: 'failed' }, 2, 2, 'paid'],
+  [{ status: 'expired' }, 2, 2, 'paid'],
+  [{ status: 'replaced' }, 2, 2, 'paid'],
+]) {
+  test(`retrying a batch that is ${JSON.stringify(status)}`, async () => {
+    const { id, reviewed, sent } = await interrupted();
+    responses['txs/status'] = status;
+    await sendBatch(id, 0, reviewed);
+    await sendBatch(id, 0, reviewed);
+    assert.deepEqual([sent.length, new Set(sent).size], [submissions, transactions]);
+    assert.deepEqual(
+      (await runStatus(id)).statuses.map((each) => each.stage),
+      [stage, 'unsigned'],
+    );
+  });
+}
+
+test('a reordered list resumes, and an edited one needs another note', async () => {
+  const { id } = await interrupted();
+  responses['txs/status'] = { status: 'pending' };
+  assert.equal(await open(rows.toReversed()), id);
+  await assert.rejects(open(rows.slice(1)), { code: 'page.already_paid' });
+  assert.notEqual(await open(rows, 'April'), id);
+});
+
+test('a corrected list replaces its unsigned version', async () => {
+  await clearSiteData();
+  const id = await open();
+  await open(rows.slice(1));
+  await assert.rejects(sendBatch(id, 0), { code: 'page.no_list' });
+});
+
+test('nothing is sent unless it can be recorded', async () => {
+  const { id, sent } = await interrupted();
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[1]);
+  disk.writesLeft = 0;
+  await assert.rejects(sendBatch(id, 1, reviewed), { code: 'page.storage' });
+  assert.equal(sent.length, 1);
+});
+
+test('a payment whose result cannot be recorded still counts as paid', async () => {
+  await clearSiteData();
+  const id = await open();
+  disk.writesLeft = 1;
+  await pay(id, 0);
+  responses['txs/status'] = { status: 'succeeded', hash: 'bb' };
+  assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
+});
+
+test('two tabs that send the same batch submit it once', async () => {
+  await clearSiteData();
+  const id = await open();
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
+  let submissions = 0;
+  responses.txs = () => ({ status: 'ok', hash: `a${++submissions}` });
+  await Promise.all([sendBatch(id, 0, reviewed), sendBatch(id, 0, reviewed)]);
+  assert.equal(submissions, 1);
+});
+
+for (const status of ['succeeded', 'pending', 'unknown']) {
+  test(`a list of release 0.3 whose first batch is ${status} refuses other amounts`, async () => {
+    const { id } = await interrupted();
+    await asRelease03();
+    responses['txs/status'] = { status, hash: 'aa' };
+    const problem = await open(corrected.slice(62)).catch((error) => error);
+    assert.equal(problem.code, 'page.already_paid');
+    assert.deepEqual(
+      problem.rows.map((name) => name.slice(0, 7)),
+      ['Line 64', 'Line 65'],
+    );
+    assert.deepEqual(problem.runs, [id]);
+    assert.doesNotMatch(problem.hint, /note|CLI/);
+    assert.equal(await open(), id);
+  });
+}
+
+test('rows whose transaction can never execute may be corrected', async () => {
+  const { id } = await interrupted();
+  responses['txs/status'] = { status: 'expired' };
+  await pay(await open(corrected), 0);
+  await assert.rejects(runStatus(id), { code: 'page.no_list' });
+});
+
+test('another asset for the same recipient is another payment', async () => {
+  await interrupted();
+  responses['txs/status'] = { status: 'pending' };
+  await pay(await open([{ label: '', action: { ...rows[0].action, asset: 1 } }]), 0);
+});
+
+test('a list of the remaining rows takes them from the earlier list', async () => {
+  const { id } = await interrupted();
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  const stale = await planBatch(savedRun(id), savedRun(id).batches[1]);
+  await pay(await open(corrected.slice(66)), 0);
+  await assert.rejects(sendBatch(id, 1, stale), { code: 'page.changed' });
+  assert.deepEqual(rowsOf(savedRun(id).batches), rows.slice(0, 66));
+  await pay(id, 1);
+  // Both lists are finished now, and the corrected file still pays nobody again.
+  await assert.rejects(open(corrected), ({ rows: named }) => named.length === 70);
+});
+
+test('resuming the earlier list withdraws an unsigned list of its remaining rows', async () => {
+  const { id } = await interrupted();
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  const rest = await open(corrected.slice(64));
+  await pay(id, 1);
+  await assert.rejects(sendBatch(rest, 0), { code: 'page.no_list' });
+});
+
+test('a corrected list that release 0.3 accepted cannot repeat an unfinished one', async () => {
+  await clearSiteData();
+  const unsigned = savedRun(await open(corrected));
+  await interrupted();
+  await asRelease03([...savedRuns(), unsigned]);
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await assert.rejects(open(corrected), { code: 'page.already_paid' });
+  await assert.rejects(pay(unsigned.id, 0), { code: 'page.already_paid' });
+});
+
+test('a list of release 0.3 resumes beside a finished one with other amounts', async () => {
+  await clearSiteData();
+  const earlier = await open(corrected.slice(64));
+  await pay(earlier, 0);
+  const finished = savedRun(earlier);
+  const { id } = await interrupted();
+  await asRelease03([finished, savedRun(id)]);
+  await migrateRecords();
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await pay(await open(), 1);
+  assert.deepEqual(await stagesOf(id), ['paid', 'paid']);
+});

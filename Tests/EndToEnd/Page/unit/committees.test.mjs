@@ -1,0 +1,304 @@
+// Acting as a committee, its names, and the review of its motions. committees.py covers proofs.
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
+import { address, sender } from '../support/payer.mjs';
+
+const { addressText, createdCommittee, electedAddress } = await module('client/address');
+const { savedRun } = await module('client/bulk/journal');
+const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
+const { concat, fromHex } = await module('client/bytes');
+const { address: addressType, encoded, text, u64 } = await module('client/codec');
+const { loadLabels } = await module('client/text/labels');
+const { follow, fromGenesis } = await module('client/light/chain');
+const { startFrom } = await module('client/light/seal');
+const { ProvenState } = await module('client/light/blocks');
+const session = await module('client/session');
+const { executeAtOnce, plan } = await module('client/transactions/transaction');
+const { motionHash } = await module('client/wire');
+const { motionsIn, reviewMotion } = await module('components/motions');
+const { receipt } = await module('components/outcome');
+const { terms } = await module('components/parts');
+const { eventText } = await module('components/say');
+const { stepsFor } = await module('screens/motion');
+
+const [crew, impostor, other] = [201, 202, 203].map(address);
+const board = await electedAddress('board', 'alth');
+const pay = (to, amount = 1e6) => ({ type: 'transfer', to: address(to), asset: 0, amount });
+const dryRun = { code: 'ok', events: [], proposals: [], duplicates: [], deposit: '5' };
+const opened = { status: 'ok', hash: 'aa', events: [{ type: 'motionOpened', motion: 7 }] };
+const members = [{ account: sender, active: true }];
+
+session.accounts.push({ id: 'own', address: sender });
+session.chain.protocolVersion = 4;
+test.beforeEach(() => {
+  Object.assign(responses, {
+    committees: ({ elected }) => ({
+      items: [
+        elected ? { name: 'board', address: impostor } : { name: 'crew', address: crew, members },
+      ],
+    }),
+    [`committees/${crew}`]: { threshold: 2 },
+    'motions/dry-run': dryRun,
+    'motions/7/dry-run': dryRun,
+    txs: opened,
+  });
+  return session.learnCommittees(0);
+});
+
+test('only an elected committee’s name is a recipient, and the node cannot redirect it', () => {
+  assert.deepEqual(['board', 'crew', 'council'].map(session.addressNamed), [
+    board,
+    'crew',
+    'council',
+  ]);
+});
+
+test('a label must match an elected committee’s address, and a namesake is flagged', async () => {
+  const kinds = [
+    [board, 'electedCommittee'],
+    [other, 'electedCommittee'],
+    [impostor, 'committee'],
+  ];
+  responses.labels = { items: kinds.map(([address, kind]) => ({ address, kind, name: 'board' })) };
+  await loadLabels([board, other, impostor]);
+  assert.equal(session.whoText(board), 'Committee: board');
+  assert.equal(session.whoText(other), session.short(other));
+  assert.match(session.whoText(impostor), /^“board” alth1.*Not the elected committee/);
+});
+
+test('a chain before version 4 is not asked for committees', async (context) => {
+  responses.committees = context.mock.fn();
+  session.chain.protocolVersion = 3;
+  await session.learnCommittees(0);
+  session.chain.protocolVersion = 4;
+  assert.equal(responses.committees.mock.callCount(), 0);
+});
+
+test('a committee’s plan is a member’s motion, unless its dry run fails', async () => {
+  const { transaction } = await plan(crew, [pay(1)], { memo: 'March' });
+  assert.equal(transaction.sender, sender);
+  assert.deepEqual(transaction.actions, [
+    {
+      type: 'openMotion',
+      committee: crew,
+      title: 'March',
+      actions: [pay(1)],
+      expires: 1_209_600_000,
+    },
+  ]);
+  responses['motions/dry-run'] = { code: 'motion.action_not_allowed' };
+  await assert.rejects(plan(crew, [{ type: 'unjail' }]), { code: 'motion.action_not_allowed' });
+});
+
+test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
+  const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, opened);
+  assert.equal(await execute(), undefined);
+  responses[`committees/${crew}`] = { threshold: 1 };
+  assert.equal((await execute()).status, 'ok');
+  responses.txs = null;
+  assert.equal(await execute(), undefined);
+});
+
+async function reviewedList() {
+  await clearSiteData();
+  const id = await openRun({
+    sender: crew,
+    memo: 'March',
+    notes: [],
+    rows: [{ label: 'Line 2', action: pay(1) }],
+  });
+  return [id, 0, await planBatch(savedRun(id), savedRun(id).batches[0])];
+}
+
+/** An ended motion in a finalized block. light.test.mjs covers the Merkle proofs. */
+async function provenMotion(context, status) {
+  const vectors = JSON.parse(
+    readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
+  );
+  const genesis = await fromGenesis(fromHex(vectors.genesis));
+  startFrom((await follow(genesis, fromHex(vectors.epochs))).known);
+  const zeros = (count) => new Uint8Array(count);
+  const record = concat(
+    encoded(u64, 7),
+    encoded(addressType, crew),
+    encoded(addressType, sender),
+    encoded(text, 'March'),
+    zeros(62), // From the content hash to the votes.
+    [1, { rejected: 2, voided: 5 }[status]],
+    zeros(16),
+  );
+  context.mock.method(ProvenState.prototype, 'bytes', async (key) =>
+    key.startsWith('050084') ? record : null,
+  );
+  return {
+    id: 7,
+    committee: crew,
+    author: sender,
+    title: 'March',
+    status,
+    contentHash: '00'.repeat(32),
+    committeeName: '',
+    elected: false,
+    executable: false,
+    approvals: [],
+    rejections: [],
+    awaiting: [],
+    deposit: '0',
+    openedHeight: 0,
+    expiresMs: 0,
+    endedHeight: 0,
+    endedAtMs: 0,
+    proof: vectors.valid[0],
+  };
+}
+
+for (const [status, stage, shown = status] of [
+  ['open', 'paid'],
+  ['executed', 'paid'],
+  [null, 'paid', 'unknown'],
+  ['rejected', 'paid', 'unverified'],
+  ['rejected', 'unsigned'],
+  ['voided', 'unsigned'],
+]) {
+  test(`an interrupted list whose motion is ${shown} is ${stage}`, async (context) => {
+    const batch = await reviewedList();
+    responses.txs = null;
+    await assert.rejects(sendBatch(...batch));
+    Object.assign(responses, {
+      'txs/status': { status: 'succeeded', hash: 'aa' },
+      'txs/aa': opened,
+      'motions/7':
+        stage === 'unsigned' ? await provenMotion(context, status) : status && { status },
+    });
+    assert.deepEqual((await runStatus(batch[0])).statuses, [{ stage, motionStatus: shown }]);
+  });
+}
+
+test('a receipt links to the committee that the signed transaction creates', async () => {
+  const actions = [pay(1), { type: 'createCommittee' }];
+  const created = await createdCommittee({ sender, lane: 2, sequence: 3, actions }, 'alth');
+  const hash = createHash('sha256')
+    .update('alt.address.v1\0\0')
+    .update(`${'c8'.repeat(32)}020003000000000000000100`, 'hex');
+  assert.equal(created, addressText(hash.digest(), 'alth'));
+  const events = [{ type: 'membersChanged', committee: impostor }];
+  const shown = markup(
+    receipt({ ...opened, height: 1, fee: '1', events, createdCommittee: created }, {}),
+  );
+  assert.deepEqual([shown.includes(created), shown.includes(impostor)], [true, false]);
+});
+
+test('a list needs another review if a colleague has opened the same payments', async () => {
+  const batch = await reviewedList();
+  responses['motions/dry-run'] = { ...dryRun, duplicates: [6] };
+  await assert.rejects(sendBatch(...batch), { code: 'page.changed' });
+});
+
+test('a dry run shows only the effects of the actions, as simulated', async () => {
+  const moved = (amount) => ({ type: 'transferred', from: crew, to: other, asset: 0, amount });
+  const ended = { type: 'motionEnded', motion: 7, committee: crew, status: 'executed' };
+  responses['motions/7/dry-run'] = {
+    ...dryRun,
+    events: [moved('9000000'), ended, moved('1000000')],
+  };
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'May', actions: [pay(1)] });
+  const text = mainText(rows.at(-1)[1]);
+  assert.match(text, /Simulated result.*1 ALT/);
+  assert.doesNotMatch(text, /9 ALT|executed/);
+});
+
+test('a payroll cannot hide another action or a large payment, and its hash is computed', async () => {
+  const actions = Array.from({ length: 40 }, (_, at) => pay(at, at === 30 ? 500e6 : 0));
+  actions[20] = { type: 'setMembers', members: [impostor], threshold: 1 };
+  const motion = { id: 7, committee: crew, title: 'March', actions, contentHash: '00'.repeat(32) };
+  const { rows, largest, details, contentHash } = await reviewMotion(motion);
+  assert.match(mainText(terms(rows)), new RegExp(`500 ALT in 39 payments.*Replaces.*${impostor}`));
+  assert.match(mainText(largest), new RegExp(`Action 31.*${address(30)}`));
+  for (const { to = '' } of actions) assert.ok(mainText(details).includes(to));
+  assert.equal(contentHash, await motionHash(motion));
+});
+
+test('a review flags a split payment, and a lookalike of the committee’s earlier payee', async () => {
+  const known = `${address(9).slice(0, -1)}x`;
+  const events = [{ type: 'streamPaid', manager: crew, recipient: known }];
+  responses[`accounts/${crew}/history`] = {
+    items: [{ sender, actions: ['executeMotion'], events }],
+  };
+  const actions = [1, 2, 1, 1, 9].map((to) => pay(to));
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'April', actions });
+  assert.match(
+    mainText(terms(rows)),
+    new RegExp(`3 ALT in 3 payments to ${address(1)}.*Similar address.*${known}`),
+  );
+});
+
+test('a file cannot approve or execute a motion without a proof', async () => {
+  const motion = { id: 7, status: 'open', committee: crew, title: 'March', actions: [pay(1)] };
+  responses['motions/7'] = motion;
+  for (const type of ['approveMotion', 'executeMotion']) {
+    const actions = [{ type, motion: 7, contentHash: await motionHash(motion) }];
+    const [{ problem }] = await motionsIn({ sender, actions });
+    assert.equal(problem.code, 'page.unverified_motion');
+  }
+});
+
+test('the last approval executes only if the dry run succeeds', () => {
+  const motion = {
+    status: 'open',
+    author: 'a',
+    threshold: 2,
+    approvals: ['a'],
+    rejections: [],
+    awaiting: ['b', 'c'],
+  };
+  const ready = { ...motion, approvals: ['a', 'b'], awaiting: ['c'], executable: true };
+  for (const [given, expected] of [
+    [[motion, 'b', true], 'complete,reject'],
+    [[motion, 'b', false], 'approve,reject'],
+    [[{ ...motion, threshold: 3 }, 'b', true], 'approve,reject'],
+    [[motion, 'a', true], 'reject,withdraw'],
+    [[motion, 'outsider', true], ''],
+    [[ready, 'b', true], 'execute,reject'],
+    [[ready, 'b', false], 'reject'],
+    [[{ ...motion, status: 'voided' }, 'a', false], 'withdraw'],
+  ])
+    assert.equal(
+      stepsFor(...given)
+        .filter(Boolean)
+        .join(),
+      expected,
+    );
+});
+
+test('every committee event has a sentence', () => {
+  const fields = {
+    committee: crew,
+    author: other,
+    member: other,
+    candidate: other,
+    members: [other],
+    threshold: 1,
+    voided: [6],
+    motion: 7,
+    title: 'March',
+    approves: false,
+    status: 'expired',
+    proposal: 3,
+    deposit: '1000000',
+    displaced: true,
+  };
+  for (const [type, expected] of Object.entries({
+    membersChanged: /threshold of 1, which voided motion 6$/,
+    committeeDissolved: /was dissolved$/,
+    motionOpened: /opened motion 7 of .*“March”$/,
+    motionVoted: /rejected motion 7/,
+    motionEnded: /ended as expired$/,
+    nominated: /proposal 3, with a deposit of 1 ALT$/,
+    candidacyEnded: /was displaced/,
+  }))
+    assert.match(mainText(eventText({ ...fields, type })), expected);
+});

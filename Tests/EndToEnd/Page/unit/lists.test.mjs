@@ -1,0 +1,95 @@
+// The list reader, against the vectors that it shares with the CLI.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+import { module, storage } from '../support/app.mjs';
+
+const { addressText } = await module('client/address');
+const { AccountList } = await module('client/lists/account-list');
+const { ListError, listFileText, parseCSV, writeCSV } = await module('client/lists/csv');
+const { listGuests, listPayments, listSummary, nativeAsset } = await module('client/lists/entries');
+const { monikers } = await module('client/session');
+
+const [A, B] = [1, 2].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
+const expand = (text, newline = '\n') =>
+  text.replace(/@[AB]|[|>]/g, (mark) => ({ '@A': A, '@B': B, '|': newline, '>': '\t' })[mark]);
+const amounts = (text, options) =>
+  listPayments(new AccountList(expand(text), options), [nativeAsset()])
+    .map(({ amount }) => amount)
+    .join(' ');
+
+const vectors = readFileSync(new URL('../vectors/list-vectors.txt', import.meta.url), 'utf8');
+for (const vector of vectors.split('\n').filter((line) => /^[^#]/.test(line))) {
+  test(vector, () => {
+    const [file, expected] = vector.split(' => ');
+    for (const text of [file, `\ufeff${expand(file, '\r\n')}`, expand(file, '\r')]) {
+      if (/^[\d ]+$/.test(expected)) assert.equal(amounts(text), expected);
+      else
+        assert.throws(
+          () => amounts(text),
+          (error) =>
+            error instanceof ListError &&
+            expected.split(': ').every((part) => error.message.includes(part)),
+        );
+    }
+  });
+}
+
+test('options round, add up and ignore', () => {
+  assert.equal(amounts('@A,1.0000019', { round: true }), '1000001');
+  assert.equal(amounts('@A,1|@A,2', { sumDuplicates: true }), '3000000');
+  assert.equal(amounts('to,amount,Cliff|@A,1,3d', { ignored: ['cliff'] }), '1000000');
+  assert.throws(() => amounts('to,amount,note,id|@A,1,250', { ignored: ['id'] }), /one amount/);
+});
+
+test('the decimal mark settles ambiguous amounts, but overrides no other', () => {
+  assert.equal(amounts('@A,1.250', { decimalMark: '.' }), '1250000');
+  assert.equal(amounts('@A,1.250', { decimalMark: ',' }), '1250000000');
+  assert.throws(() => amounts('@A,1.250|@B,0.5', { decimalMark: ',' }), /line 2: .*contradicts/);
+});
+
+test('the summary accounts for every row and column', () => {
+  const list = new AccountList(expand('March|name,to,amount|a,@A,1|# late|b,@B,20|Total,,21'));
+  assert.deepEqual(listSummary(list, listPayments(list, [nativeAsset()])), [
+    'Rows read: 5, skipped: 3.',
+    'Skipped line 1: title.',
+    'Skipped line 4: comment.',
+    'Skipped line 6: total.',
+    'Ignored columns: name.',
+    'Smallest: 1 ALT, largest: 20 ALT.',
+  ]);
+});
+
+test('every bad row is reported, and only the address book resolves names', () => {
+  monikers.set(A, 'olga');
+  storage.set('names', JSON.stringify({ [B]: 'bo' }));
+  assert.throws(() => amounts('to,amount|olga,1|bo,2|@A,x'), /line 2: .*\nline 4: /);
+});
+
+test('guests are the rows without an address', () => {
+  const guests = (rows) =>
+    listGuests(new AccountList(expand(`email,address,amount|${rows}`)), '7').guests;
+  assert.deepEqual(guests('A@x.org,,2|b@x.org,@A,3|c@x.org,,'), [
+    { cells: ['A@x.org'], amount: '2000000', label: 'A@x.org', person: 'a@x.org' },
+    { cells: ['c@x.org'], amount: '7', label: 'c@x.org', person: 'c@x.org' },
+  ]);
+  assert.throws(() => guests('a@x.org,,2|a@X.org,,3'), /line 3: .*already on line 2/);
+  assert.throws(() => guests('a@x.org,@A,2|a@x.org,,3'), /line 3: .*already on line 2/);
+  assert.throws(() => guests('a@x.org,,2|b@x,,3'), /line 3: .*not an e-mail address/);
+  assert.throws(() => guests('a@x.org,,2|b@x.org,TBD,3'), /line 3: .*not an account/);
+});
+
+test('written cells cannot become formulas', () => {
+  const [{ cells }] = parseCSV(writeCSV([['=1', '+1', '-1', '@a', '\t=1', 'a;=1', 'b",=1']]), ',');
+  assert.deepEqual(cells, ["'=1", "'+1", "'-1", "'@a", "'=1", "a;'=1", `b",'=1`]);
+});
+
+test('UTF-16 and Windows-1252 are read, but workbooks are refused', async () => {
+  const read = (text, encoding, name = 'a.csv') =>
+    listFileText(new File([Buffer.from(text, encoding)], name));
+  assert.equal(await read('\ufeffZoë', 'utf16le'), 'Zoë');
+  assert.equal(await read('Zoë,\x80', 'latin1'), 'Zoë,€');
+  await assert.rejects(read('Zoe', 'utf16le'), /export/);
+  await assert.rejects(read('a', 'utf8', 'a.XLSX'), /export/);
+});

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, module, responses } from '../support/app.mjs';
+
+const { learnValidators } = await module('client/session');
+const { inFull } = await module('components/parts');
+
+async function warnings(...names) {
+  const items = names.map((moniker, index) => ({ moniker, operator: `operator${index}` }));
+  responses.validators = { items };
+  await learnValidators();
+  return items.map(({ operator }) => mainText(inFull(operator)).includes('similar name'));
+}
+
+test('reviews flag both validators of a lookalike pair', async () => {
+  for (const pair of [
+    ['v1', 'v1\u200b'],
+    ['v1', 'v\u200d1 '],
+    ['v1', 'ｖl'],
+    ['Polo', '\u0420\u03bfI0'],
+    ['café', 'cafe\u0301'],
+    ['a-m', 'a\u2010rn'],
+  ]) {
+    assert.deepEqual(await warnings(...pair, 'other'), [true, true, false], `${pair}`);
+  }
+});
+
+test('distinct names are not flagged', async () => {
+  assert.ok(
+    !(await warnings('v1', 'v2', 'v11', 'Москва', '東京', '京都', 'कि', 'का')).includes(true),
+  );
+});

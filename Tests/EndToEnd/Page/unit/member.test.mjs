@@ -1,0 +1,205 @@
+// What a member sees first: the to-do list, the wallet's figures and the cost of a form.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import { mainText, module, responses } from '../support/app.mjs';
+
+const { invitationStake } = await module('client/accounts/joining');
+const { renameKey } = await module('client/keys');
+const { dueMilestones } = await module('client/transactions/pending');
+const session = await module('client/session');
+const { costNotice, explainShortfall } = await module('components/costs');
+const { loadTasks, taskList } = await module('components/tasks');
+const { possessions } = await module('screens/account');
+const review = await module('screens/confirm');
+
+const units = (tokens) => String(Math.round(tokens * 1e6));
+const holding = (tokens) => ({ balances: [{ asset: 0, amount: units(tokens) }] });
+
+function useParameters(changes) {
+  session.chain.parameters = Object.entries({
+    'contracts.byteDeposit': '100',
+    'fees.priceFloor': { numerator: 1, denominator: 1_000 },
+    'gov.depositBase': units(100),
+    'gov.textDeposit': '1',
+    'staking.minDelegation': units(1),
+    'staking.unbonding': 21 * 864e5,
+    'staking.warmUp': 7 * 864e5,
+    ...changes,
+  }).map(([name, value]) => ({ name, value }));
+}
+
+await renameKey({ id: '01'.repeat(32) }, 'Erin');
+await renameKey({ id: '02'.repeat(32) }, 'Board');
+await session.actAs('02'.repeat(32));
+const [erin, board] = session.accounts;
+test.beforeEach(() => useParameters());
+
+test('joining keeps enough for a poll, up to a quarter of the amount', () => {
+  const expensive = { 'fees.priceFloor': { numerator: 1, denominator: 10 } };
+  for (const [amount, staked, changes] of [
+    [3_000, 2_898.9],
+    [404.4, 303.3],
+    [100, 75],
+    [10.000003, 7.500003],
+    [1.2, 1],
+    [1_000, 989.8, { 'gov.depositBase': units(10) }],
+    [3_000, 2_698.9, { 'gov.textDeposit': '3' }],
+    [20, 10, expensive],
+    [5, 1, expensive],
+  ]) {
+    useParameters(changes);
+    assert.equal(String(invitationStake({ amount: units(amount) })), units(staked));
+  }
+});
+
+const stake = { items: [], claimable: '0', bonded: '1', unbonding: '0' };
+const unstaked = { ...stake, bonded: '0' };
+const agenda = (wallet, votes = [], owner = erin) => ({
+  owner,
+  votes,
+  wallet: wallet && {
+    account: holding(0),
+    wards: [],
+    milestones: [],
+    claims: [],
+    stake,
+    ...wallet,
+  },
+});
+const tasks = (...agendas) => mainText(taskList(agendas));
+
+test('the to-do list counts only votes that the visitor can still cast', () => {
+  const votes = [{ power: '0' }, { power: '1', ballot: {} }, { power: '1' }, { power: '1' }].map(
+    (mine, id) => ({ id, mine, endsAtMs: 9 - id }),
+  );
+  assert.equal(tasks(agenda({}, votes.slice(0, 2))), '');
+  assert.match(tasks(agenda({}, votes)), /2 votes to cast.*Proposal 3/);
+  assert.match(tasks(agenda(null, votes)), /2 votes to cast.*Could not check/);
+  assert.match(tasks(agenda({}, null)), /Could not check all tasks for.*Erin/);
+});
+
+test('an active multisig does not hide its signer’s vote, whose title stays verified', async () => {
+  responses['gov/proposals'] = ({ voter }) => ({
+    items: [{ id: 1, title: 'Forged', mine: { power: voter === erin.address ? '5' : '0' } }],
+  });
+  const voting = { items: [{ id: 1, title: 'Roof', mine: { power: '0' } }] };
+  const text = tasks(...(await loadTasks((_, ask) => ask(), voting)));
+  assert.match(text, /1 vote to cast.*Roof.*Vote as Erin/);
+  assert.doesNotMatch(text, /Forged|Vote as Board/);
+});
+
+test('the key changes of every account come first, then every kind of claim', () => {
+  const items = [{ type: 'bucket', value: 2e6, free: { isFree: true } }];
+  const claims = [{ text: 'Stream 1', amount: 9e6 }, { text: 'Proposal 2' }];
+  const wards = [{ address: 'ward', recovery: { votes: [{}] } }];
+  assert.match(
+    tasks(
+      agenda({ claims, stake: { ...stake, items, claimable: 3e6 } }),
+      agenda({ account: { address: 'own', change: {} }, wards }, [], board),
+    ),
+    /key change.*recovery.*9 ALT.*Deposit refund.*Unbonded stake2 ALT.*rewards3 ALT/,
+  );
+});
+
+test('only the reviewer is asked to approve a milestone, once it is payable', () => {
+  const milestones = [
+    { label: 'design', amount: 2 },
+    { label: 'launch', amount: 8 },
+  ];
+  const due = (address, claimed, available) =>
+    dueMilestones(address, [
+      {},
+      { claimed, managed: { manager: 'reviewer', available, milestones: [] } },
+      { claimed, recipient: 'payee', managed: { manager: 'reviewer', available, milestones } },
+    ]).map(({ label, unpaid }) => `${label} ${unpaid}`);
+  assert.deepEqual(due('reviewer', 0, 10), ['design 2']);
+  assert.deepEqual(due('reviewer', 3, 7), ['launch 7']);
+  assert.deepEqual(due('reviewer', 2, 0), []);
+  assert.deepEqual(due('payee', 0, 10), []);
+});
+
+test('a person without any stake is told once to get tokens, then to stake', () => {
+  const beside = (wallet) => tasks(agenda(wallet), agenda({ stake: unstaked }, [], board));
+  assert.deepEqual(beside({ stake: unstaked }).match(/\w+ as \w+/g), ['Receive as Board']);
+  assert.deepEqual(beside({ stake: unstaked, account: holding(1) }).match(/\w+ as \w+/g), [
+    'Stake as Erin',
+  ]);
+  assert.equal(beside({}), '');
+});
+
+test('the wallet mentions the warm-up only for new stake', () => {
+  const figures = (power) =>
+    mainText(
+      possessions({
+        account: holding(5),
+        stake: { ...stake, bonded: units(3_000), votingPower: units(power) },
+        representation: { topics: [] },
+      }),
+    );
+  assert.match(figures(1_000), /^Available5 ALT.*Staked3,000 ALT.*Voting power1,000 ALT/);
+  assert.match(figures(1_000), /2,000 ALT of new stake votes after a warm-up of 7 days/);
+  assert.doesNotMatch(figures(2_990), /warm-up|Unbonding/);
+});
+
+async function notice(account, cost) {
+  responses[`accounts/${cost?.payer ?? board.address}`] = account;
+  let request;
+  const page = {
+    state: {},
+    recall: (_, ask) => (request ??= ask()),
+    set: (change) => Object.assign(page.state, change),
+  };
+  costNotice(page, cost);
+  await Promise.allSettled([request]);
+  await setImmediate();
+  return mainText(costNotice(page, cost));
+}
+
+test('a form states its cost, and what its payer lacks', async () => {
+  const cost = { amount: 20_000_000n, text: '20 ALT' };
+  assert.match(await notice(holding(21), cost), /^Cost: 20 ALT, plus.*21 ALT available\.$/);
+  assert.match(await notice(holding(20), cost), /about 0.0041 ALT more.*at least 21 days/);
+  assert.match(await notice(holding(0), { payer: erin.address }), /Erin.* has 0 ALT.*You need/);
+  assert.doesNotMatch(await notice(holding(0.0001)), /You need/);
+  assert.equal(await notice(null), 'Cost: a network fee, usually under 0.001 ALT.');
+  useParameters({ 'contracts.byteDeposit': undefined });
+  assert.doesNotMatch(await notice(holding(20.001), cost), /You need/);
+});
+
+const shortfall = (address, asset = 0) => ({
+  code: 'bank.insufficient_funds',
+  facts: {
+    account: { value: address },
+    balance: { value: units(0.1), asset },
+    needed: { value: units(20), asset },
+  },
+});
+
+test('a shortfall of another account or asset keeps the node’s explanation', () => {
+  for (const problem of [
+    shortfall('treasury'),
+    shortfall(erin.address, 1),
+    { code: 'fee.cannot_pay' },
+  ])
+    assert.equal(explainShortfall(problem, [erin.address, undefined]), problem);
+});
+
+test('an unaffordable proposal gets a review that explains why, and cannot be signed', async () => {
+  const draft = { kind: 'text', title: 'Roof', body: '', actions: [], conditions: [] };
+  globalThis.sessionStorage = { getItem: () => JSON.stringify(draft) };
+  responses.chain.parameters = [...session.chain.parameters];
+  responses.status = { height: 1, timeMs: Date.now() };
+  responses[`accounts/${board.address}`] = {
+    address: board.address,
+    pendingSequence: 0,
+    authority: { publicKey: erin.id },
+  };
+  session.keyring.push({ kind: 'ed25519', publicKey: erin.id });
+  responses['txs/simulate'] = shortfall(board.address);
+  const page = { id: 'propose', query: new URLSearchParams(), state: {} };
+  const text = mainText(review.view({ ...page, data: await review.load(page) }));
+  assert.match(text, /Deposit.*19.9 ALT short.*needs 20 ALT.*21 days.*Back to the form/);
+  assert.doesNotMatch(text, /Sign and/);
+});

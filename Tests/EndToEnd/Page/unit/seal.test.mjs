@@ -1,0 +1,117 @@
+// The page's seal: a balance that the validators have signed, and a node that shows another one.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+
+import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { Reader, fromHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+
+const vectors = JSON.parse(readFileSync(
+  new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));
+const alice = addressText(fromHex(
+  '74ead01e90a4f60738b0915c0ab216b6b3debc1340cb9c6c9f63d7178d1ccc7b'), 'alth');
+
+const balance = (amount) => ({ address: alice, proof: vectors.valid[0],
+  balances: [{ asset: 0, amount, symbol: 'alt', decimals: 6 }] });
+
+/** What the node answers, by path. */
+const node = {
+  'v1/chain': { chainID: vectors.chainID, genesisHash: vectors.genesisHash, kind: 'test',
+    asset: { symbol: 'alt', decimals: 6 }, parameters: [] },
+  'v1/treasury': { address: addressText(new Uint8Array(32), 'alth'), balances: [] },
+  'v1/validators': { items: [{ operator: 'one', moniker: 'olga' },
+    { operator: 'thief', moniker: alice }] },
+  'v1/genesis': fromHex(vectors.genesis),
+  'v1/epochs/0/proof': fromHex(vectors.epochs),
+  'v1/accounts/right': balance('999922999321'),
+  'v1/accounts/wrong': balance('999922999322'),
+  'v1/accounts/silent': { ...balance('999922999321'), proof: undefined },
+};
+
+const kept = new Map();
+Object.defineProperty(globalThis, 'localStorage', { value: {
+  getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
+} });
+(await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode('http://node.test/');
+globalThis.fetch = async ({ pathname }) => {
+  const answer = node[pathname.slice(1)];
+  return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
+};
+
+const { addressNamed, begin, representativeNamed } =
+  await import('../../../../Sources/Client/PageFiles/www/js/client/session.js');
+const seal = await import('../../../../Sources/Client/PageFiles/www/js/client/light/seal.js');
+const { seal: footer, sure } =
+  await import('../../../../Sources/Client/PageFiles/www/js/components/verification.js');
+const { Lie, about, account, treasury } =
+  await import('../../../../Sources/Client/PageFiles/www/js/client/light/answers.js');
+
+const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
+
+/** The page does not wait for a slow check, but this test does. */
+async function until(isTrue) {
+  while (!isTrue()) await new Promise((resolve) => { setTimeout(resolve, 20); });
+}
+
+test('a number that the validators have signed has no mark', { timeout: 60_000 }, async () => {
+  await begin();
+  const answer = await ask('right');
+  await until(() => seal.isProven(answer));
+  assert.equal(sure(answer, 'number'), 'number');
+  assert.equal(seal.lie, null);
+  assert.equal(seal.known.height, 11);
+});
+
+test('a validator cannot take an address as its name', () => {
+  assert.deepEqual(['olga', alice].map(representativeNamed), ['one', alice]);
+  assert.deepEqual(['olga', alice].map(addressNamed), ['olga', alice]);
+});
+
+test('a number without a proof has a mark, and is no lie', async () => {
+  assert.doesNotMatch(JSON.stringify(footer()), /Could not verify/);
+  const answer = await ask('silent');
+  assert.match(JSON.stringify(footer()), /Could not verify some data/);
+  assert.notEqual(sure(answer, 'number'), 'number');
+  assert.equal(seal.lie, null);
+});
+
+test('a node that shows another number is caught, with both', { timeout: 60_000 }, async () => {
+  const answer = await ask('wrong');
+  await until(() => seal.lie);
+  assert.notEqual(sure(answer, 'number'), 'number');
+  const { said, signed, signers, seats } = seal.lie;
+  assert.deepEqual([said, signed], ['999,922.999322 ALT', '999,922.999321 ALT']);
+  assert.deepEqual([signers, seats], [3, 4]);
+});
+
+test('a token passes only with its number and its decimals', async () => {
+  const shown = (symbol, decimals, isToken) => treasury(
+    { address: alice, balances: [{ asset: 17, amount: '5', symbol, decimals }] }, {
+      read: (key, read) => read(new Reader(fromHex('04676f6c6402'))),
+      bytes: (key) => (isToken && key === '0600050000000000000011' ? Uint8Array.of(0) : null),
+      amount: () => 5n,
+    });
+  await shown('gold-17', 2, true);
+  await shown('gold', 2, false);
+  await assert.rejects(shown('gold', 2, true), Lie);
+  await assert.rejects(shown('gold-17', 2, false), Lie);
+  await assert.rejects(shown('gold-17', 3, true), Lie);
+  await assert.rejects(shown('gold-17', '2', true), Lie);
+});
+
+test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
+  const { provenStream } =
+    await import('../../../../Sources/Client/PageFiles/www/js/client/light/community.js');
+  node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
+  const stream = await provenStream(1);
+  await until(() => seal.verdictOf(stream) !== 'pending');
+  assert.equal(seal.found.reason, 'stream 1 has the number 2');
+});
+
+test('a malformed link does not accuse an honest node', () => {
+  for (const suffix of [' ', '\n', '#']) {
+    assert.throws(() => about(alice + suffix, account)({ address: alice }),
+      (error) => !(error instanceof Lie) && error.message === 'The requested address is invalid.');
+  }
+});

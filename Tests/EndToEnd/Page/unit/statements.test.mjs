@@ -1,0 +1,148 @@
+// Statements, their CSV form and compounded rewards.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, module, responses } from '../support/app.mjs';
+
+const { quoted } = await module('client/lists/csv');
+const { statementCSV } = await module('client/treasury/statement-csv');
+const { CONSOLIDATED, Statement, periodOf } = await module('client/treasury/statements');
+const { loadRewards, rewardHistory } = await module('components/statements');
+const { view } = await module('screens/statement');
+
+const unit = { symbol: 'alt', decimals: 6 };
+const time = '2027-01-31T12:00:00.000Z';
+const entry = (kind, amount, stakeChange, balance, stake, rest) => ({
+  time,
+  timeMs: Date.parse(time),
+  height: 9,
+  kind,
+  amount,
+  stakeChange,
+  balance,
+  stake,
+  ...rest,
+});
+
+/** The balance is above 2^53, and one page is empty. */
+function serve(alter = () => {}) {
+  const all = {
+    assets: [3],
+    missing: [{ fromHeight: 1, toHeight: 7, untilMs: 0 }],
+    opening: { height: 7, balance: '9007199254740993', stake: '10' },
+    closing: { height: 9, balance: '9007199254740955', stake: '13' },
+    pages: [
+      [
+        entry('fee', '-40', '0', '9007199254740953', '10', {
+          counterparty: 'b',
+          proposal: 3,
+          memo: 'é',
+          tx: 'ab',
+        }),
+      ],
+      [],
+      [entry('reward', '0', '5', '9007199254740953', '15')],
+      [entry('claim', '2', '-2', '9007199254740955', '13')],
+    ],
+  };
+  alter(all);
+  responses['accounts/a/statement'] = ({ cursor = 0 }) => ({
+    ...all,
+    items: all.pages[cursor],
+    next: cursor < all.pages.length - 1 ? `${+cursor + 1}` : null,
+  });
+  return new Statement('a', 0, {});
+}
+
+const csv = async (alter) => statementCSV([{ statement: await serve(alter).read(9), unit }], 'a');
+const screen = (statement) =>
+  mainText(view({ id: 'a', query: new URLSearchParams(), state: {}, data: { statement, unit } }));
+
+test('the CSV has exact amounts and names missing blocks', async () => {
+  assert.deepEqual((await csv()).split('\r\n'), [
+    '\ufefftime,height,kind,asset,amount,stake_change,balance,stake,' +
+      'counterparty,proposal,memo,transaction',
+    ',,missing,alt,,,,,,,"This node lacks blocks 1 to 7.",',
+    ',7,opening,alt,,,9007199254.740993,0.00001,,,"Account a",',
+    `${time},9,fee,alt,-0.00004,0,9007199254.740953,0.00001,b,3,"é",ab`,
+    `${time},9,reward,alt,0,0.000005,9007199254.740953,0.000015,,,,`,
+    `${time},9,claim,alt,0.000002,-0.000002,9007199254.740955,0.000013,,,,`,
+    ',9,closing,alt,,,9007199254.740955,0.000013,,,,',
+    '',
+  ]);
+});
+
+test('no amount has three decimals, with either decimal mark', () => {
+  const items = [{ kind: 'fee', amount: '-1125000', balance: '12500000' }];
+  const parts = [{ statement: { missing: [], items }, unit }];
+  assert.match(statementCSV(parts, 'a'), /,fee,alt,-1\.1250,,12\.5,/);
+  assert.match(statementCSV(parts, 'a', ','), /;fee;alt;-1,1250;;12,5;/);
+});
+
+test('neither a memo nor a node can put a formula in a spreadsheet', async () => {
+  for (const [memo, cell] of [
+    ['=1+1', `"'=1+1"`],
+    ['\t@a\r\n-b', `" '@a  -b"`],
+    ['a; "+b",--c', `"a; ""'+b"",'--c"`],
+    ['\u061c\u2028\u0085=\u0301', `"   '=\u0301"`],
+  ])
+    assert.equal(quoted(memo), cell);
+  for (const kind of ['=1', '-1', 'a,b', 'a\n'])
+    await assert.rejects(
+      csv(({ pages }) => Object.assign(pages[0][0], { kind })),
+      /invalid field/,
+    );
+});
+
+test('a statement that is off by one unit fails', async () => {
+  for (const alter of [
+    ({ pages }) => pages.shift(),
+    ({ pages }) => pages.pop(),
+    ({ opening }) => Object.assign(opening, { balance: '9007199254740992' }),
+    ({ closing }) => Object.assign(closing, { stake: '14' }),
+    (all) => Object.assign(all, { opening: null }),
+    (all) => Object.assign(all, { closing: null }),
+  ])
+    await assert.rejects(csv(alter), /does not add up/, String(alter));
+});
+
+test('reading resumes after a rate limit, and only a full read reconciles', async (context) => {
+  const statement = await serve().read(2);
+  assert.deepEqual(statement.assets, [0, 3]);
+  assert.match(screen(statement), /lacks blocks 1 to 7.*Only the first entries.*More entries/);
+  context.mock.method(globalThis, 'fetch', () => Response.json({}, { status: 429 }), { times: 1 });
+  assert.match(screen(await statement.read(2)), /equals the closing balance.*Compounded reward/);
+});
+
+test('a period without records shows no balances', async () => {
+  const statement = serve((all) =>
+    Object.assign(all, { opening: null, closing: null, pages: [[]] }),
+  );
+  assert.match(screen(await statement.read(1)), /lacks blocks 1 to 7.*no records of this period/);
+});
+
+test('a period includes its last day, and rejects impossible dates', () => {
+  assert.deepEqual(periodOf('1970-01-02', '1970-01-02'), { sinceMs: 864e5, untilMs: 2 * 864e5 });
+  for (const day of ['2027-02-30', '1969-12-31', '5', 'soon', '2028-01-02'])
+    assert.throws(() => periodOf(day, '2028-01-01'), { code: 'page.date' });
+});
+
+test('claims do not change compounded rewards, which an older node cannot show', async () => {
+  serve();
+  const text = async (owner) =>
+    mainText(rewardHistory(owner, await loadRewards(owner, '2027-01-31')));
+  assert.match(await text('a'), /At least 0.000005 ALT.*from 2027-01-02 to 2027-01-31/);
+  assert.match(await text('b'), /does not serve statements/);
+});
+
+test('a consolidated statement names each entry’s account, and needs a newer node', async () => {
+  const statement = new Statement(CONSOLIDATED, 0, {});
+  await assert.rejects(statement.read(9), /does not serve consolidated statements/);
+  serve(({ pages }) => Object.assign(pages[0][0], { account: 'c' }));
+  responses['treasury/statement'] = responses['accounts/a/statement'];
+  await statement.read(9);
+  assert.match(
+    statementCSV([{ statement, unit }], 'a', '.', new Map([['c', 'Budget: a,=1']])),
+    /,account,purpose\r.*"Account a, consolidated",,,\r.*,ab,c,"Budget: a,'=1"\r/s,
+  );
+});
