@@ -20,20 +20,26 @@ static const struct PageFile files[] = {
     {"js/app.js", (const unsigned char[]){
 #embed "www/js/app.js" suffix(, 0)
     }},
-    {"js/client/transactions/actions.js", (const unsigned char[]){
-#embed "www/js/client/transactions/actions.js" suffix(, 0)
-    }},
-    {"js/client/address.js", (const unsigned char[]){
-#embed "www/js/client/address.js" suffix(, 0)
-    }},
-    {"js/client/governance/attachments.js", (const unsigned char[]){
-#embed "www/js/client/governance/attachments.js" suffix(, 0)
-    }},
     {"js/client/accounts/authority.js", (const unsigned char[]){
 #embed "www/js/client/accounts/authority.js" suffix(, 0)
     }},
-    {"js/client/governance/ballot-csv.js", (const unsigned char[]){
-#embed "www/js/client/governance/ballot-csv.js" suffix(, 0)
+    {"js/client/accounts/invitations.js", (const unsigned char[]){
+#embed "www/js/client/accounts/invitations.js" suffix(, 0)
+    }},
+    {"js/client/accounts/joining.js", (const unsigned char[]){
+#embed "www/js/client/accounts/joining.js" suffix(, 0)
+    }},
+    {"js/client/accounts/passkeys.js", (const unsigned char[]){
+#embed "www/js/client/accounts/passkeys.js" suffix(, 0)
+    }},
+    {"js/client/accounts/signers.js", (const unsigned char[]){
+#embed "www/js/client/accounts/signers.js" suffix(, 0)
+    }},
+    {"js/client/accounts/staking.js", (const unsigned char[]){
+#embed "www/js/client/accounts/staking.js" suffix(, 0)
+    }},
+    {"js/client/address.js", (const unsigned char[]){
+#embed "www/js/client/address.js" suffix(, 0)
     }},
     {"js/client/bulk/guests.js", (const unsigned char[]){
 #embed "www/js/client/bulk/guests.js" suffix(, 0)
@@ -59,14 +65,17 @@ static const struct PageFile files[] = {
     {"js/client/codec.js", (const unsigned char[]){
 #embed "www/js/client/codec.js" suffix(, 0)
     }},
+    {"js/client/governance/attachments.js", (const unsigned char[]){
+#embed "www/js/client/governance/attachments.js" suffix(, 0)
+    }},
+    {"js/client/governance/ballot-csv.js", (const unsigned char[]){
+#embed "www/js/client/governance/ballot-csv.js" suffix(, 0)
+    }},
     {"js/client/governance/debate.js", (const unsigned char[]){
 #embed "www/js/client/governance/debate.js" suffix(, 0)
     }},
     {"js/client/governance/delegates.js", (const unsigned char[]){
 #embed "www/js/client/governance/delegates.js" suffix(, 0)
-    }},
-    {"js/client/text/diff.js", (const unsigned char[]){
-#embed "www/js/client/text/diff.js" suffix(, 0)
     }},
     {"js/client/governance/draft.js", (const unsigned char[]){
 #embed "www/js/client/governance/draft.js" suffix(, 0)
@@ -74,32 +83,23 @@ static const struct PageFile files[] = {
     {"js/client/governance/election.js", (const unsigned char[]){
 #embed "www/js/client/governance/election.js" suffix(, 0)
     }},
-    {"js/client/text/export.js", (const unsigned char[]){
-#embed "www/js/client/text/export.js" suffix(, 0)
-    }},
-    {"js/client/transactions/fees.js", (const unsigned char[]){
-#embed "www/js/client/transactions/fees.js" suffix(, 0)
-    }},
-    {"js/client/text/format.js", (const unsigned char[]){
-#embed "www/js/client/text/format.js" suffix(, 0)
-    }},
     {"js/client/governance/governance.js", (const unsigned char[]){
 #embed "www/js/client/governance/governance.js" suffix(, 0)
     }},
-    {"js/client/accounts/invitations.js", (const unsigned char[]){
-#embed "www/js/client/accounts/invitations.js" suffix(, 0)
+    {"js/client/governance/proposals.js", (const unsigned char[]){
+#embed "www/js/client/governance/proposals.js" suffix(, 0)
     }},
-    {"js/client/accounts/joining.js", (const unsigned char[]){
-#embed "www/js/client/accounts/joining.js" suffix(, 0)
+    {"js/client/governance/ranking.js", (const unsigned char[]){
+#embed "www/js/client/governance/ranking.js" suffix(, 0)
+    }},
+    {"js/client/governance/tally.js", (const unsigned char[]){
+#embed "www/js/client/governance/tally.js" suffix(, 0)
+    }},
+    {"js/client/governance/thread.js", (const unsigned char[]){
+#embed "www/js/client/governance/thread.js" suffix(, 0)
     }},
     {"js/client/keys.js", (const unsigned char[]){
 #embed "www/js/client/keys.js" suffix(, 0)
-    }},
-    {"js/client/text/labels.js", (const unsigned char[]){
-#embed "www/js/client/text/labels.js" suffix(, 0)
-    }},
-    {"js/client/transactions/lanes.js", (const unsigned char[]){
-#embed "www/js/client/transactions/lanes.js" suffix(, 0)
     }},
     {"js/client/light/answers.js", (const unsigned char[]){
 #embed "www/js/client/light/answers.js" suffix(, 0)
@@ -155,41 +155,14 @@ static const struct PageFile files[] = {
     {"js/client/lists/skipping.js", (const unsigned char[]){
 #embed "www/js/client/lists/skipping.js" suffix(, 0)
     }},
-    {"js/client/text/lookalikes.js", (const unsigned char[]){
-#embed "www/js/client/text/lookalikes.js" suffix(, 0)
-    }},
-    {"js/client/text/markdown.js", (const unsigned char[]){
-#embed "www/js/client/text/markdown.js" suffix(, 0)
-    }},
     {"js/client/mnemonic.js", (const unsigned char[]){
 #embed "www/js/client/mnemonic.js" suffix(, 0)
     }},
     {"js/client/node.js", (const unsigned char[]){
 #embed "www/js/client/node.js" suffix(, 0)
     }},
-    {"js/client/text/numbers.js", (const unsigned char[]){
-#embed "www/js/client/text/numbers.js" suffix(, 0)
-    }},
-    {"js/client/transactions/outcome.js", (const unsigned char[]){
-#embed "www/js/client/transactions/outcome.js" suffix(, 0)
-    }},
-    {"js/client/accounts/passkeys.js", (const unsigned char[]){
-#embed "www/js/client/accounts/passkeys.js" suffix(, 0)
-    }},
-    {"js/client/treasury/payments.js", (const unsigned char[]){
-#embed "www/js/client/treasury/payments.js" suffix(, 0)
-    }},
-    {"js/client/transactions/pending.js", (const unsigned char[]){
-#embed "www/js/client/transactions/pending.js" suffix(, 0)
-    }},
-    {"js/client/governance/proposals.js", (const unsigned char[]){
-#embed "www/js/client/governance/proposals.js" suffix(, 0)
-    }},
     {"js/client/protocol.js", (const unsigned char[]){
 #embed "www/js/client/protocol.js" suffix(, 0)
-    }},
-    {"js/client/governance/ranking.js", (const unsigned char[]){
-#embed "www/js/client/governance/ranking.js" suffix(, 0)
     }},
     {"js/client/refresh.js", (const unsigned char[]){
 #embed "www/js/client/refresh.js" suffix(, 0)
@@ -197,11 +170,50 @@ static const struct PageFile files[] = {
     {"js/client/session.js", (const unsigned char[]){
 #embed "www/js/client/session.js" suffix(, 0)
     }},
-    {"js/client/accounts/signers.js", (const unsigned char[]){
-#embed "www/js/client/accounts/signers.js" suffix(, 0)
+    {"js/client/storage.js", (const unsigned char[]){
+#embed "www/js/client/storage.js" suffix(, 0)
     }},
-    {"js/client/accounts/staking.js", (const unsigned char[]){
-#embed "www/js/client/accounts/staking.js" suffix(, 0)
+    {"js/client/text/diff.js", (const unsigned char[]){
+#embed "www/js/client/text/diff.js" suffix(, 0)
+    }},
+    {"js/client/text/export.js", (const unsigned char[]){
+#embed "www/js/client/text/export.js" suffix(, 0)
+    }},
+    {"js/client/text/format.js", (const unsigned char[]){
+#embed "www/js/client/text/format.js" suffix(, 0)
+    }},
+    {"js/client/text/labels.js", (const unsigned char[]){
+#embed "www/js/client/text/labels.js" suffix(, 0)
+    }},
+    {"js/client/text/lookalikes.js", (const unsigned char[]){
+#embed "www/js/client/text/lookalikes.js" suffix(, 0)
+    }},
+    {"js/client/text/markdown.js", (const unsigned char[]){
+#embed "www/js/client/text/markdown.js" suffix(, 0)
+    }},
+    {"js/client/text/numbers.js", (const unsigned char[]){
+#embed "www/js/client/text/numbers.js" suffix(, 0)
+    }},
+    {"js/client/transactions/actions.js", (const unsigned char[]){
+#embed "www/js/client/transactions/actions.js" suffix(, 0)
+    }},
+    {"js/client/transactions/fees.js", (const unsigned char[]){
+#embed "www/js/client/transactions/fees.js" suffix(, 0)
+    }},
+    {"js/client/transactions/lanes.js", (const unsigned char[]){
+#embed "www/js/client/transactions/lanes.js" suffix(, 0)
+    }},
+    {"js/client/transactions/outcome.js", (const unsigned char[]){
+#embed "www/js/client/transactions/outcome.js" suffix(, 0)
+    }},
+    {"js/client/transactions/pending.js", (const unsigned char[]){
+#embed "www/js/client/transactions/pending.js" suffix(, 0)
+    }},
+    {"js/client/transactions/transaction.js", (const unsigned char[]){
+#embed "www/js/client/transactions/transaction.js" suffix(, 0)
+    }},
+    {"js/client/treasury/payments.js", (const unsigned char[]){
+#embed "www/js/client/treasury/payments.js" suffix(, 0)
     }},
     {"js/client/treasury/statement-csv.js", (const unsigned char[]){
 #embed "www/js/client/treasury/statement-csv.js" suffix(, 0)
@@ -209,20 +221,8 @@ static const struct PageFile files[] = {
     {"js/client/treasury/statements.js", (const unsigned char[]){
 #embed "www/js/client/treasury/statements.js" suffix(, 0)
     }},
-    {"js/client/storage.js", (const unsigned char[]){
-#embed "www/js/client/storage.js" suffix(, 0)
-    }},
     {"js/client/treasury/streams.js", (const unsigned char[]){
 #embed "www/js/client/treasury/streams.js" suffix(, 0)
-    }},
-    {"js/client/governance/tally.js", (const unsigned char[]){
-#embed "www/js/client/governance/tally.js" suffix(, 0)
-    }},
-    {"js/client/governance/thread.js", (const unsigned char[]){
-#embed "www/js/client/governance/thread.js" suffix(, 0)
-    }},
-    {"js/client/transactions/transaction.js", (const unsigned char[]){
-#embed "www/js/client/transactions/transaction.js" suffix(, 0)
     }},
     {"js/client/treasury/treasury.js", (const unsigned char[]){
 #embed "www/js/client/treasury/treasury.js" suffix(, 0)
@@ -257,14 +257,14 @@ static const struct PageFile files[] = {
     {"js/components/dom.js", (const unsigned char[]){
 #embed "www/js/components/dom.js" suffix(, 0)
     }},
-    {"js/components/election.js", (const unsigned char[]){
-#embed "www/js/components/election.js" suffix(, 0)
-    }},
     {"js/components/downloads.js", (const unsigned char[]){
 #embed "www/js/components/downloads.js" suffix(, 0)
     }},
     {"js/components/earlier-lists.js", (const unsigned char[]){
 #embed "www/js/components/earlier-lists.js" suffix(, 0)
+    }},
+    {"js/components/election.js", (const unsigned char[]){
+#embed "www/js/components/election.js" suffix(, 0)
     }},
     {"js/components/forms.js", (const unsigned char[]){
 #embed "www/js/components/forms.js" suffix(, 0)

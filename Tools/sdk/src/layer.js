@@ -14,7 +14,11 @@ import {
   addressOfKey,
   addressText,
 } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
-import { checkAccount, keyOf, keysOf } from '../../../Sources/Client/PageFiles/www/js/client/accounts/authority.js';
+import {
+  checkAccount,
+  keyOf,
+  keysOf,
+} from '../../../Sources/Client/PageFiles/www/js/client/accounts/authority.js';
 import {
   Reader,
   digest,
@@ -43,7 +47,10 @@ import {
   decode,
   readHeader,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/blocks.js';
-import { fromGenesis, persistable } from '../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
+import {
+  fromGenesis,
+  persistable,
+} from '../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
 import {
   checkCommittee,
   checkMotion,

@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { Agent, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer, json } from 'node:stream/consumers';
+import { withSignatures } from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
 import {
   addressOfKey,
   addressText,
@@ -30,7 +31,6 @@ import {
   ballotCacheMs,
 } from '../../../../Sources/Client/PageFiles/www/js/client/refresh.js';
 import { chain, useChain } from '../../../../Sources/Client/PageFiles/www/js/client/session.js';
-import { withSignatures } from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
 import {
   bytesOf,
   plan,

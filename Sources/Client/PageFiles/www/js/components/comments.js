@@ -3,10 +3,10 @@
 
 import { utf8 } from '../client/bytes.js';
 import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/debate.js';
-import { grouped } from '../client/text/format.js';
+import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain, isMine, me } from '../client/session.js';
-import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
+import { grouped } from '../client/text/format.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, reading } from './forms.js';

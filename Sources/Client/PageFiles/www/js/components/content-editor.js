@@ -2,14 +2,20 @@
 //
 // A removed entry stays as null, so that the others keep their input names and typed text.
 
-import { writeContent } from '../client/transactions/actions.js';
 import { toHex } from '../client/bytes.js';
 import { decoded, encoded } from '../client/codec.js';
 import { isDraftable } from '../client/governance/debate.js';
-import { capital } from '../client/text/format.js';
+import {
+  OPTIONS_MAX,
+  OPTIONS_MIN,
+  isRanked,
+  labelProblem,
+  optionsOf,
+} from '../client/governance/ranking.js';
 import { pageProblem } from '../client/node.js';
-import { OPTIONS_MAX, OPTIONS_MIN, isRanked, labelProblem, optionsOf } from '../client/governance/ranking.js';
 import { chain } from '../client/session.js';
+import { capital } from '../client/text/format.js';
+import { writeContent } from '../client/transactions/actions.js';
 import { html } from './dom.js';
 import { Mistake, inputs, read } from './forms.js';
 import { button, field, select, small } from './parts.js';

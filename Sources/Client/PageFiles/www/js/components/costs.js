@@ -1,10 +1,10 @@
 // States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
 
-import { atPrice } from '../client/transactions/fees.js';
-import { duration } from '../client/text/format.js';
 import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
 import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
+import { duration } from '../client/text/format.js';
+import { atPrice } from '../client/transactions/fees.js';
 import { bold, caution, paragraph } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */

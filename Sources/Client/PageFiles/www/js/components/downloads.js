@@ -1,9 +1,9 @@
 // Download buttons that read from the node first, and report their progress or failure.
 
-import { publicNames } from '../client/text/export.js';
-import { grouped } from '../client/text/format.js';
 import { unitOf } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
+import { publicNames } from '../client/text/export.js';
+import { grouped } from '../client/text/format.js';
 import { statementCSV } from '../client/treasury/statement-csv.js';
 import { CONSOLIDATED, Statement } from '../client/treasury/statements.js';
 import { html } from './dom.js';

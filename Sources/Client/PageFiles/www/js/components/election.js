@@ -12,13 +12,13 @@ import {
   spreadWarning,
   withBallot,
 } from '../client/governance/election.js';
-import { date, part, percent } from '../client/text/format.js';
 import { candidacyOf, countElection, hasPart, isLive } from '../client/governance/governance.js';
+import { verdict } from '../client/governance/tally.js';
 import { profileOf } from '../client/light/community.js';
 import { get } from '../client/node.js';
-import { inputText } from '../client/text/numbers.js';
 import { chain, me } from '../client/session.js';
-import { verdict } from '../client/governance/tally.js';
+import { date, part, percent } from '../client/text/format.js';
+import { inputText } from '../client/text/numbers.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, inputs, read, reading } from './forms.js';

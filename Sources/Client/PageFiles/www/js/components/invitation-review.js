@@ -1,9 +1,9 @@
 // The terms that a new member reads before accepting an invitation.
 
-import { splitStorageCosts } from '../client/transactions/fees.js';
-import { duration } from '../client/text/format.js';
 import { eligibleVotes } from '../client/governance/governance.js';
 import { chain } from '../client/session.js';
+import { duration } from '../client/text/format.js';
+import { splitStorageCosts } from '../client/transactions/fees.js';
 import { bold, inFull, terms, userText } from './parts.js';
 import { sure } from './verification.js';
 

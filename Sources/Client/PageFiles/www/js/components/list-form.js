@@ -1,10 +1,10 @@
 // The form fields and errors of a CSV list.
 
 import { actionsOf, isStarted, savedRuns } from '../client/bulk/journal.js';
-import { capital } from '../client/text/format.js';
 import { AccountList } from '../client/lists/account-list.js';
 import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
 import { Problem } from '../client/node.js';
+import { capital } from '../client/text/format.js';
 import { html } from './dom.js';
 import {
   caution,

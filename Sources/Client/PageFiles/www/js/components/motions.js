@@ -3,8 +3,8 @@
 import { motionOf } from '../client/light/committees.js';
 import { isProven, learnCode, learnUnit } from '../client/light/seal.js';
 import { Problem, get, pageProblem } from '../client/node.js';
-import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { simulateMotion } from '../client/transactions/transaction.js';
+import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { motionContent, motionHash } from '../client/wire.js';
 import { allFields } from './details.js';
 import { intents, labelledRanking, likenesses, motionWarnings, paymentsIn } from './intents.js';

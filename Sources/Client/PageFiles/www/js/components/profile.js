@@ -1,7 +1,7 @@
 // Self-declared profiles. A name never appears without its address.
 
-import { rememberProfileName } from '../client/text/labels.js';
 import { declaredIdentity, identityOf, short } from '../client/session.js';
+import { rememberProfileName } from '../client/text/labels.js';
 import { html } from './dom.js';
 import { accountTag } from './parts.js';
 import { sure } from './verification.js';

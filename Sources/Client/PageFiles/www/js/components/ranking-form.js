@@ -1,7 +1,12 @@
 // The ballot of a ranked proposal. It uses native menus rather than dragging, because menus allow
 // ties and work with a keyboard, a screen reader and touch.
 
-import { rankArgument, rankedResult, rankingProblem, rejectingRest } from '../client/governance/ranking.js';
+import {
+  rankArgument,
+  rankedResult,
+  rankingProblem,
+  rejectingRest,
+} from '../client/governance/ranking.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';

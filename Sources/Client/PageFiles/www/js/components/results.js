@@ -1,10 +1,10 @@
 // A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
 
-import { capital, grouped, part, percent } from '../client/text/format.js';
 import { hasPart } from '../client/governance/governance.js';
 import { rankedResult, rankedTie, winnerOf } from '../client/governance/ranking.js';
-import { chain } from '../client/session.js';
 import { verdict } from '../client/governance/tally.js';
+import { chain } from '../client/session.js';
+import { capital, grouped, part, percent } from '../client/text/format.js';
 import { html } from './dom.js';
 import {
   bar,

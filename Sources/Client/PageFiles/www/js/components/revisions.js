@@ -1,9 +1,9 @@
 // A draft's revision history, with a comparison of any two revisions.
 
-import { diff, textDiff } from '../client/text/diff.js';
-import { date, grouped } from '../client/text/format.js';
 import { hasPart } from '../client/governance/governance.js';
 import { isRanked, optionsOf } from '../client/governance/ranking.js';
+import { diff, textDiff } from '../client/text/diff.js';
+import { date, grouped } from '../client/text/format.js';
 import { proposalDetails } from './details.js';
 import { html } from './dom.js';
 import { actionSentences } from './options.js';

@@ -1,10 +1,10 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
 import { chainNow } from '../client/clock.js';
+import { canActAs, chain, me } from '../client/session.js';
 import { asTyped, date, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
 import { parsePositiveAmount } from '../client/text/numbers.js';
-import { canActAs, chain, me } from '../client/session.js';
 import { milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { costNotice } from './costs.js';
 import { handOver, parseField, readScalar, reading } from './forms.js';

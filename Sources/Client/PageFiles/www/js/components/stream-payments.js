@@ -1,7 +1,7 @@
 // The payments of a budget, grant or stream, read from its account's statement.
 
-import { grouped } from '../client/text/format.js';
 import { chain } from '../client/session.js';
+import { grouped } from '../client/text/format.js';
 import { Statement } from '../client/treasury/statements.js';
 import { totalAmount } from '../client/treasury/streams.js';
 import { html } from './dom.js';

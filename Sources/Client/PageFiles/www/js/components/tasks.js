@@ -1,12 +1,10 @@
 // The home page's to-do list, for all accounts in this browser.
 
 import { rightsOf } from '../client/accounts/authority.js';
-import { left } from '../client/text/format.js';
 import { candidacyOf, stakeVotes } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { candidateClaims, claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending.js';
 import { hasCommittees } from '../client/protocol.js';
 import {
   accounts,
@@ -17,6 +15,13 @@ import {
   membershipIn,
   nativeOf,
 } from '../client/session.js';
+import { left } from '../client/text/format.js';
+import {
+  candidateClaims,
+  claimsOf,
+  dueMilestones,
+  wardsOf,
+} from '../client/transactions/pending.js';
 import { html } from './dom.js';
 import { act, bdi, button, icon, listed, section, small, soft, userText, who } from './parts.js';
 import { titleOf } from './proposals.js';

@@ -1,17 +1,17 @@
 // All ballots of a proposal, for the minutes, and their CSV export.
 
 import { ballotCSV } from '../client/governance/ballot-csv.js';
-import { publicNames } from '../client/text/export.js';
-import { grouped } from '../client/text/format.js';
 import { hasPart } from '../client/governance/governance.js';
-import { lie } from '../client/light/seal.js';
-import { pageProblem } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
 import { isRanked } from '../client/governance/ranking.js';
-import { chain } from '../client/session.js';
 import { answers } from '../client/governance/tally.js';
-import { exclusively, taskStatus } from '../components/downloads.js';
+import { lie } from '../client/light/seal.js';
+import { pageProblem } from '../client/node.js';
+import { chain } from '../client/session.js';
+import { publicNames } from '../client/text/export.js';
+import { grouped } from '../client/text/format.js';
 import { html } from '../components/dom.js';
+import { exclusively, taskStatus } from '../components/downloads.js';
 import {
   answered,
   button,

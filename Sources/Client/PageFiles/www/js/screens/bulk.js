@@ -4,14 +4,14 @@ import { actionsOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal
 import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
 import { planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
 import { toBase64, utf8 } from '../client/bytes.js';
-import { splitStorageCosts } from '../client/transactions/fees.js';
-import { exactDuration, inUnits } from '../client/text/format.js';
-import { loadLabels } from '../client/text/labels.js';
 import { lie, unitOf } from '../client/light/seal.js';
 import { writeCSV } from '../client/lists/csv.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
+import { exactDuration, inUnits } from '../client/text/format.js';
+import { loadLabels } from '../client/text/labels.js';
+import { splitStorageCosts } from '../client/transactions/fees.js';
 import { totalAmount } from '../client/treasury/streams.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';

@@ -1,11 +1,11 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
 import { rightsOf } from '../client/accounts/authority.js';
-import { capital, date, inUnits, left } from '../client/text/format.js';
 import { checkMotion, committeeOf } from '../client/light/committees.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { gather } from '../client/node.js';
 import { actAs, chain, identityOf, learnCommittees, membershipIn } from '../client/session.js';
+import { capital, date, inUnits, left } from '../client/text/format.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';

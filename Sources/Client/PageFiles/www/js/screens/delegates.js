@@ -1,6 +1,5 @@
 // The delegate directory: statements, voting power and voting records.
 
-import { topicNames } from '../client/transactions/actions.js';
 import {
   DELEGATES_MAX,
   delegatePower,
@@ -10,6 +9,7 @@ import {
 import { profileOf } from '../client/light/community.js';
 import { gather, list } from '../client/node.js';
 import { chain, me, nameOf, whoText } from '../client/session.js';
+import { topicNames } from '../client/transactions/actions.js';
 import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
 import {

@@ -2,12 +2,12 @@
 // to an account that they control, so an account is only offered, with everyone who can control it.
 
 import { keyOf, rightsOf } from '../client/accounts/authority.js';
-import { date } from '../client/text/format.js';
+import { among, keyText, signersOf } from '../client/accounts/signers.js';
 import { about, stake as checkStake } from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, isMine, keyring, nativeOf } from '../client/session.js';
-import { among, keyText, signersOf } from '../client/accounts/signers.js';
+import { date } from '../client/text/format.js';
 import { html } from '../components/dom.js';
 import {
   asked,

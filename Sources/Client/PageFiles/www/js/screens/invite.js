@@ -2,12 +2,13 @@
 // The tab's session storage keeps the progress across reloads. It holds the phrase until that is
 // confirmed, and the link until it is used.
 
+import { findInvitation, parseInvitation } from '../client/accounts/invitations.js';
+import { invitationStake, planAcceptance } from '../client/accounts/joining.js';
+import { validatorsWithCapacity } from '../client/accounts/staking.js';
 import { addressBytes } from '../client/address.js';
 import { hasCrypto, toHex, utf8 } from '../client/bytes.js';
 import { listDelegates } from '../client/governance/delegates.js';
 import { eligibleVotes } from '../client/governance/governance.js';
-import { findInvitation, parseInvitation } from '../client/accounts/invitations.js';
-import { invitationStake, planAcceptance } from '../client/accounts/joining.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
 import { profileOf } from '../client/light/community.js';
 import { adoptCheckpoint, lie } from '../client/light/seal.js';
@@ -24,7 +25,6 @@ import {
   learnValidators,
   me,
 } from '../client/session.js';
-import { validatorsWithCapacity } from '../client/accounts/staking.js';
 import { send, signed } from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';

@@ -1,9 +1,9 @@
 // A motion. For a member, the screen is also the review of the next step, so one tap signs it.
 
-import { capital, date, left } from '../client/text/format.js';
 import { motionOf } from '../client/light/committees.js';
 import { isProven } from '../client/light/seal.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
+import { capital, date, left } from '../client/text/format.js';
 import { reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bold,

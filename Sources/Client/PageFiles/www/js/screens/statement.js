@@ -1,10 +1,10 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
 import { addressBytes } from '../client/address.js';
-import { capital, exact, inUnits } from '../client/text/format.js';
 import { learnUnit, unitOf, units } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
+import { capital, exact, inUnits } from '../client/text/format.js';
 import { CONSOLIDATED, Statement, periodOf } from '../client/treasury/statements.js';
 import { html } from '../components/dom.js';
 import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';

@@ -1,11 +1,11 @@
 // The list of treasury streams, and the page of one.
 
-import { capital } from '../client/text/format.js';
-import { labelOf, loadLabels } from '../client/text/labels.js';
+import { validatorsWithCapacity } from '../client/accounts/staking.js';
 import { checkStream, provenList, provenStream } from '../client/light/community.js';
 import { unitOf } from '../client/light/seal.js';
 import { canActAs, learnValidators } from '../client/session.js';
-import { validatorsWithCapacity } from '../client/accounts/staking.js';
+import { capital } from '../client/text/format.js';
+import { labelOf, loadLabels } from '../client/text/labels.js';
 import { milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
 import {

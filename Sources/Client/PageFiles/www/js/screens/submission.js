@@ -3,6 +3,10 @@
 import { requireLoaded } from '../client/governance/attachments.js';
 import { REVISIONS_MAX, depositTopUp } from '../client/governance/debate.js';
 import { proposalFile } from '../client/governance/draft.js';
+import { mayGetSecondCall } from '../client/governance/governance.js';
+import { isRanked, optionsOf } from '../client/governance/ranking.js';
+import { learnCode, unitOf } from '../client/light/seal.js';
+import { chain, me } from '../client/session.js';
 import {
   date,
   duration,
@@ -11,10 +15,6 @@ import {
   ratioPercent,
   spanText,
 } from '../client/text/format.js';
-import { mayGetSecondCall } from '../client/governance/governance.js';
-import { learnCode, unitOf } from '../client/light/seal.js';
-import { isRanked, optionsOf } from '../client/governance/ranking.js';
-import { chain, me } from '../client/session.js';
 import { plan } from '../client/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';

@@ -9,8 +9,8 @@ import { agreed, change, rights, votes } from '../light/rights-record.js';
 import { blockOf, proven } from '../light/seal.js';
 import { get } from '../node.js';
 import { chain, whoText } from '../session.js';
-import { idOf, signersOf, weightOf } from './signers.js';
 import { authority, session, signers } from '../wire.js';
+import { idOf, signersOf, weightOf } from './signers.js';
 
 /** @typedef {{kind: string, publicKey: string}} Key */
 /** @typedef {Record<string, any>} Fields */

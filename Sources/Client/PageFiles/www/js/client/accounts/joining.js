@@ -3,12 +3,12 @@
 import { addressText, numberedAccount } from '../address.js';
 import { commentCharge } from '../governance/debate.js';
 import { representEverywhere } from '../governance/delegates.js';
-import { atPrice } from '../transactions/fees.js';
-import { invitationKey } from './invitations.js';
 import { INVITATION_MODULE } from '../light/community.js';
 import { pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
+import { atPrice } from '../transactions/fees.js';
 import { plan } from '../transactions/transaction.js';
+import { invitationKey } from './invitations.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('./invitations.js').Link} Link */

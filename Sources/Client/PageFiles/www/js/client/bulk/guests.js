@@ -1,7 +1,7 @@
 // Turns a list of people into a run of invitations that funds nobody twice.
 
-import { random, toHex } from '../bytes.js';
 import { invitationKey } from '../accounts/invitations.js';
+import { random, toHex } from '../bytes.js';
 import { list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';

@@ -1,12 +1,12 @@
 // Sends a run's batches so that each executes at most once.
 
+import { choose, fileText, readFile, withSignatures } from '../accounts/signers.js';
 import { toHex } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { reserveLane } from '../transactions/lanes.js';
 import { Problem, pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
-import { choose, fileText, readFile, withSignatures } from '../accounts/signers.js';
 import { withStorageLock } from '../storage.js';
+import { reserveLane } from '../transactions/lanes.js';
 import {
   bytesOf,
   executeAtOnce,

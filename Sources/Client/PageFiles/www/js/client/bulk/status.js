@@ -1,11 +1,11 @@
 // The status of a batch. It counts as unsigned only when the node rules out its earlier attempt.
 
-import { isExpired } from '../transactions/lanes.js';
+import { readFile } from '../accounts/signers.js';
 import { isProven } from '../light/seal.js';
 import { get } from '../node.js';
-import { outcomeOfFile } from '../transactions/outcome.js';
 import { chain } from '../session.js';
-import { readFile } from '../accounts/signers.js';
+import { isExpired } from '../transactions/lanes.js';
+import { outcomeOfFile } from '../transactions/outcome.js';
 import { openedMotion } from '../transactions/transaction.js';
 import { markPaid } from './journal.js';
 

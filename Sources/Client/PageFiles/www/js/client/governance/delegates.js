@@ -1,7 +1,7 @@
 // The delegate directory. Its names are self-declared, so they never enter `nameOf`.
 
-import { topicNames } from '../transactions/actions.js';
 import { list } from '../node.js';
+import { topicNames } from '../transactions/actions.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../light/community.js').Profile} Profile */

@@ -1,9 +1,9 @@
 // Election ballots: their shares, their effect on the count, and what a candidacy costs.
 
 import { chainNow } from '../clock.js';
-import { candidacyOf } from './governance.js';
-import { nameKey } from '../text/lookalikes.js';
 import { chain, declaredIdentity, identityOf } from '../session.js';
+import { nameKey } from '../text/lookalikes.js';
+import { candidacyOf } from './governance.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {{candidate: string, weight: number}} Share in basis points */

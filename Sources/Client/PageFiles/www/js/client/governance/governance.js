@@ -1,7 +1,7 @@
 // Governance rules that the web app derives from API responses.
 
-import { date, duration } from '../text/format.js';
 import { protocolVersion } from '../protocol.js';
+import { date, duration } from '../text/format.js';
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 

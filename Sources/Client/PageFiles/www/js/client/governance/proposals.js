@@ -1,11 +1,11 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
-import { labelOf, loadLabels } from '../text/labels.js';
 import * as check from '../light/answers.js';
 import { refuseUnless } from '../light/blocks.js';
 import { proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
+import { labelOf, loadLabels } from '../text/labels.js';
 
 /** @typedef {Record<string, any>} Proposal */
 /** @typedef {{items: Proposal[], next?: string | null}} Page */

@@ -1,9 +1,9 @@
 // A proposal's discussion: loading it, arranging it in threads, and deciding what is collapsed.
 
-import { REVISIONS_MAX } from './debate.js';
 import { loadArchive } from '../light/archive.js';
 import { isMine } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
+import { REVISIONS_MAX } from './debate.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import { Archive } from '../light/archive.js' */

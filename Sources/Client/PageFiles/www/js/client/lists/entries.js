@@ -1,8 +1,8 @@
 // Reads a list as payments, or as people to invite.
 
 import { addressBytes } from '../address.js';
-import { inUnits } from '../text/format.js';
 import { book, chain } from '../session.js';
+import { inUnits } from '../text/format.js';
 import { isEmail } from './cells.js';
 import { checkUnreadCells } from './checks.js';
 import { ListError } from './csv.js';

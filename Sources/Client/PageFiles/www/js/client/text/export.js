@@ -1,9 +1,9 @@
 // What the CSV exports share with each other and with the CLI: cells, framing and names.
 
-import { exact } from './format.js';
-import { labelOf, loadLabels } from './labels.js';
 import { quoted } from '../lists/csv.js';
 import { pageProblem } from '../node.js';
+import { exact } from './format.js';
+import { labelOf, loadLabels } from './labels.js';
 
 /** @param {string} [text] */
 export const textCell = (text) => (text ? quoted(text) : '');

@@ -5,8 +5,8 @@
 
 import { addressBytes, electedAddress, numberedAccount } from '../address.js';
 import { digest, hasCrypto, integer } from '../bytes.js';
-import { capital } from './format.js';
 import { get } from '../node.js';
+import { capital } from './format.js';
 
 /**
  * @typedef {{address: string, kind: string, name: string, stream?: number,

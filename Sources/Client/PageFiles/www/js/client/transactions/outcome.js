@@ -3,9 +3,9 @@
 
 import { concat } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { isExpired, lanesOf } from './lanes.js';
 import { get, post } from '../node.js';
 import * as wire from '../wire.js';
+import { isExpired, lanesOf } from './lanes.js';
 
 /** @typedef {(typeof STATES)[number]} State */
 /** @typedef {{state: State, hash?: string | null, detail?: string}} Outcome */

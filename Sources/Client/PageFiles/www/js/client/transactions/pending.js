@@ -2,9 +2,9 @@
 
 import { rightsOf } from '../accounts/authority.js';
 import { candidateRefund } from '../governance/governance.js';
-import { labelOf, loadLabels } from '../text/labels.js';
 import { get, list } from '../node.js';
 import { accounts, isMine } from '../session.js';
+import { labelOf, loadLabels } from '../text/labels.js';
 import { milestonesOf } from '../treasury/streams.js';
 
 /** @typedef {Promise<{events: Record<string, any>[]}[]>} History */

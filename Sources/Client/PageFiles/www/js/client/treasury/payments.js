@@ -1,13 +1,13 @@
 // This browser's record of single payments, so that a reload, a crash or a second tab does not
 // repeat one unnoticed.
 
+import { fileText, readFile } from '../accounts/signers.js';
 import { concat, fromHex, sha256, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { outcomeOfFile } from '../transactions/outcome.js';
 import { get, pageProblem } from '../node.js';
 import { chain } from '../session.js';
-import { fileText, readFile } from '../accounts/signers.js';
 import { loadRecords, readRecord, updateRecord, withStorageLock } from '../storage.js';
+import { outcomeOfFile } from '../transactions/outcome.js';
 import { bytesOf, send } from '../transactions/transaction.js';
 import * as wire from '../wire.js';
 
