@@ -141,7 +141,9 @@ let cli: [Target] = [
         name: "Terminal", dependencies: ["Cryptography", "Chain", "Texts", argumentParser]),
     .target(
         name: "KeyTool",
-        dependencies: ["Codec", "Cryptography", "Terminal", "HomeDirectory", argumentParser],
+        dependencies: [
+            "Codec", "Cryptography", "Chain", "Terminal", "HomeDirectory", argumentParser,
+        ],
         path: "Tools/keys"),
     .target(
         name: "GenesisTool",
@@ -320,10 +322,10 @@ let tests: [Target] = [
             "GenesisTool", "AlthingClient", "AlthingHTTP", "althing", "Codec", "StateTree",
             "Ledger", "Host",
             "Consensus", "Simulator", "CommandSupport", "ClientCommands", "OperatorCommands",
-            "SimulatedDevnet", "HomeDirectory", argumentParser,
+            "SimulatedDevnet", "HomeDirectory", "LightClient", argumentParser,
         ], exclude: ["Examples"]),
     .testTarget(
-        name: "FuzzTests", dependencies: fuzzed, exclude: ["Driver"],
+        name: "FuzzTests", dependencies: fuzzed + ["AlthingClient"], exclude: ["Driver"],
         resources: [.copy("Corpus")]),
     .testTarget(name: "TidyTests"),
 ]

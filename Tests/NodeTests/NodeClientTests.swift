@@ -25,6 +25,7 @@ import Testing
         return error.map { String("\($0)".prefix { $0 != "(" }) }
     }
 
+    @available(*, deprecated, message: "also covers the deprecated reads")
     @Test(.timeLimit(.minutes(10)))
     func `a program pays, checks the balance, and is told why it cannot`() async throws {
         let network = try TestNetwork(validators: 1)
@@ -55,8 +56,113 @@ import Testing
             await #expect(throws: LightClientError.self) {
                 try await misled.balance(of: Self.friend)
             }
+            try await Self.checkVerifiedReads(node)
+            try await Self.checkSigners(node)
+            try await Self.checkMotions(node)
             group.cancelAll()
         }
         try await network.waitUntilClosed()
+    }
+}
+
+extension NodeClientTests {
+    @Test(.timeLimit(.minutes(10)))
+    func `a verified read refuses a genesis that is older than the trusting period`() async throws {
+        var network = try TestNetwork(validators: 1)
+        defer { network.remove() }
+        network.genesis.parameters = Parameters(kind: .test)
+        network.genesis.time = network.genesis.time.lowered(by: 60 * Milliseconds.day)
+        try await withThrowingTaskGroup(of: Void.self) { group in
+            let (running, port) = try network.node(0)
+            group.addTask { try await running.run() }
+            let node = try await NodeClient(
+                "127.0.0.1:\(try await port.value())", genesisHash: network.genesis.hash)
+            _ = try await Self.pay(70_000, node)
+            await #expect(throws: BlockTrustError.trustingPeriodExpired) {
+                try await node.verified(Routes.chain)
+            }
+            group.cancelAll()
+        }
+        try await network.waitUntilClosed()
+    }
+
+    private static func checkMotions(_ node: NodeClient) async throws {
+        func send(_ action: Action, by index: UInt8) async throws -> TransactionJSON {
+            try await node.send(
+                [action], signedBy: TestNetwork.userKey(index), feeLimit: Amount(100_000))
+        }
+        let members = [1, 2].map { Address(TestNetwork.userKey($0).publicKey) }.sorted()
+        _ = try await send(
+            .committee(.create(name: "crew", Roster(members, threshold: 2))), by: 1)
+        let crew = try #require(try await node.verified(Routes.committees).value.items.first)
+        let content = MotionContent(
+            committee: try Address(text: crew.address.text, prefix: node.genesis.prefix),
+            title: "End", actions: [.committee(.dissolve)])
+        _ = try await send(.openMotion(content), by: 1)
+        _ = try await send(.approve(node.verified(Routes.motion, "1").value), by: 2)
+        #expect(try await node.verified(Routes.motion, "1").value.approvals.count == 2)
+    }
+
+    private struct WrongSigner: TransactionSigner {
+        let inner = SoftwareSigner(TestNetwork.userKey(0))
+        var key: AccountKey { inner.key }
+
+        func signature(for signBytes: [UInt8]) -> TransactionSignature {
+            inner.signature(for: signBytes.reversed())
+        }
+    }
+
+    private static func checkVerifiedReads(_ node: NodeClient) async throws {
+        let name = friend.text(prefix: node.genesis.prefix)
+        let before = try await node.verified(Routes.account, name)
+        let paid = try await pay(5, node)
+        #expect(
+            try await node.verified(Routes.account, name).value.balances.map(\.amount) == [
+                Amount(70_005)
+            ])
+        let past = try await node.verified(Routes.account, name, at: before.header.height)
+        #expect(past.value.balances.map(\.amount) == [Amount(70_000)])
+        #expect(await failure { _ = try await node.verified(Routes.proposal, "9") } == "refused")
+        await #expect(throws: BlockTrustError.self) {
+            try await node.verified(Routes.chain, maxAge: .seconds(-1))
+        }
+
+        let proven = try await node.verifiedReceipt(of: paid.hash)
+        var other = proven.signed.transaction
+        #expect(proven.receipt.status.isOK && !proven.rulesOut(other))
+        other.memo = []
+        #expect(proven.rulesOut(other))
+        other.sequence += 1
+        #expect(!proven.rulesOut(other))
+
+        let events = node.events(since: Cursor(endOf: before.header.height))
+        #expect(try await events.first { $0.first.tx != nil }?.first.tx == paid.hash)
+    }
+
+    private static func checkSigners(_ node: NodeClient) async throws {
+        let signers = [
+            SoftwareSigner(TestNetwork.userKey(9)), SoftwareSigner(TestNetwork.userKey(0)),
+        ]
+        let payer = Address(TestNetwork.userKey(0).publicKey)
+        let all = Action.transfer(to: payer, asset: .native, amount: Amount(70_005))
+        let sponsored = try await node.build(
+            [all], from: friend, lane: 3, feePayer: payer, feeLimit: Amount(1_000))
+        #expect(try await node.simulate(sponsored).code == "ok")
+        await #expect(throws: InvalidSignatureError.self) {
+            try await node.sign(sponsored, with: [WrongSigner()])
+        }
+        let signed = try await node.sign(sponsored, with: signers)
+        try await node.broadcast(signed)
+        #expect(try await node.submit(signed).status == "ok")
+
+        // A lane restarts once its transactions expire, so a rival counts only within its lifetime.
+        let proven = try await node.verifiedReceipt(of: signed.id)
+        var other = sponsored
+        other.memo = [1]
+        #expect(proven.rulesOut(other))
+        for height in [sponsored.validUntil.advanced(by: 1), proven.header.height.lowered(by: 1)] {
+            other.validUntil = height
+            #expect(!proven.rulesOut(other))
+        }
     }
 }

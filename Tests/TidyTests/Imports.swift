@@ -84,7 +84,9 @@ enum Imports {
             "GenesisTool", "KeyTool", "OperatorCommands", "SimulatedDevnet", "Terminal",
         ],
         "Sources/CLI/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
-        "Tools/keys": pure.union(system).union(["ArgumentParser", "HomeDirectory", "Terminal"]),
+        "Tools/keys": pure.union(system).union([
+            "ArgumentParser", "Chain", "HomeDirectory", "Terminal",
+        ]),
         "Tools/genesis": pure.union(system).union([
             "ArgumentParser", "Chain", "HomeDirectory", "KeyTool", "Ledger", "Terminal", "Texts",
         ]),

@@ -35,8 +35,8 @@ import Testing
         let key = SigningKey(seed: Array(1...32))
         let entry = try home.store.create("bob", key: key, password: nil)
         let view = KeyView(entry, prefix: "oak")
-        #expect(view.address.hasPrefix("oak1"))
-        #expect(Address(given: view.address, prefix: "oak") == Address(key.publicKey))
+        #expect(view.id.hasPrefix("oak1"))
+        #expect(Address(given: view.id, prefix: "oak") == Address(key.publicKey))
         #expect(try home.text("bob").contains("\"alth1"))
     }
 }

@@ -146,7 +146,7 @@ final class TemporaryHome {
 
     @Test func `a file of a later version is named so`() throws {
         let home = try TemporaryHome()
-        try home.write("{\"version\": 2, \"new\": true}", "alice")
+        try home.write("{\"version\": 3, \"new\": true}", "alice")
         #expect(code { _ = try home.store.entry("alice") } == "keys.version")
     }
 
@@ -162,10 +162,11 @@ final class TemporaryHome {
         let entry = try create("alice", in: home, password: password)
         let text = try home.text("alice")
         // The key alone, the address alone, and both: then only the secret tells.
-        let key = text.replacingOccurrences(of: entry.publicKey.hex, with: other.publicKey.hex)
+        let key = text.replacingOccurrences(
+            of: try #require(entry.publicKey).hex, with: other.publicKey.hex)
         try home.write(key, "key")
         #expect(code { _ = try home.store.entry("key") } == "keys.corrupt")
-        let addresses = [entry.address.text(), Address(other.publicKey).text()]
+        let addresses = [try #require(entry.address).text(), Address(other.publicKey).text()]
         try home.write(
             text.replacingOccurrences(of: addresses[0], with: addresses[1]), "address")
         #expect(code { _ = try home.store.entry("address") } == "keys.corrupt")

@@ -1,10 +1,12 @@
 import API
+import AlthingClient
 import ArgumentParser
 import Chain
 import Codec
 import Cryptography
 import Foundation
 import KeyTool
+import LightClient
 import Terminal
 import TestScale
 import Testing
@@ -103,6 +105,36 @@ import Testing
             _ = try await Self.ask(node, home: home)
         }
         #expect(error?.code == "proof.missing")
+    }
+
+    @Test func `the library derives a value, and only at the asked height`()
+        async throws
+    {
+        let vectors = try Vectors.read()
+        let stub = try Self.node(vectors, proofs: [vectors.valid[0], vectors.valid[0], nil])
+        defer { withExtendedLifetime(stub) {} }
+        let node = try await NodeClient(
+            stub.address, genesisHash: Genesis(decoding: vectors.genesis.bytes).hash)
+        let found = try await node.verified(Routes.parameter, "gov.textPlaces")
+        #expect(found.value.text == "20")
+        await #expect(throws: BlockTrustError.wrongHeight(found.header.height)) {
+            try await node.verified(Routes.parameter, "gov.textPlaces", at: Height(9_999))
+        }
+        let checkpoint = try #require(Checkpoint(vectors.checkpoint))
+        let proof = try EpochProofs(decoding: vectors.epochs.bytes).items[
+            Int(checkpoint.epoch.value)]
+        let anchor = try StubNode {
+            .bytes(
+                $0.line == "GET /v1/genesis"
+                    ? vectors.genesis.bytes : EpochProofs([proof]).encoded())
+        }
+        defer { withExtendedLifetime(anchor) {} }
+        let anchored = try await NodeClient(
+            anchor.address, genesisHash: node.genesis.hash, checkpoint: checkpoint)
+        #expect(anchored.light.origin == .checkpoint(checkpoint))
+        await #expect(throws: NodeClientError.self) {
+            try await node.verified(Routes.parameter, "gov.textPlaces")
+        }
     }
 
     @Test func `a checkpoint that the person trusts takes the place of the genesis`() async throws {

@@ -58,7 +58,7 @@ extension Keystore {
         let contact = try contacts.all().first { $0.name == word }
         if let key = contact?.key { return .ed25519(key) }
         let isContact = contact != nil
-        guard isContact || word.utf8.count > 32 else { return .ed25519(try entry(word).publicKey) }
+        guard isContact || word.utf8.count > 32 else { return try entry(word).accountKey }
         let isAddress = isContact || word.wholeMatch(of: /[a-z]+1[a-z0-9]{58}/) != nil
         throw CommandError(
             "key.invalid",

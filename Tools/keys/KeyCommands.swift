@@ -17,7 +17,7 @@ struct ListKeys: ParsableCommand {
         output.show(
             list: keys, id: \.name,
             header: ["name", "address", "encrypted"]
-        ) { [$0.name, $0.address, $0.encrypted ? "yes" : "no"] }
+        ) { [$0.name, $0.address ?? "-", $0.protection] }
     }
 }
 
@@ -34,7 +34,7 @@ struct ShowKey: ParsableCommand {
 
     func run() throws {
         let view = KeyView(try keystore.keystore().entry(name), prefix: keystore.prefix)
-        try output.deliver(view, id: view.address, fields: view.fields)
+        try output.deliver(view, id: view.id, fields: view.fields)
     }
 }
 
@@ -82,12 +82,15 @@ struct DeleteKey: ParsableCommand {
             _ = try store.entry(name)
             return
         }
-        try confirm()
+        let isLinked = (try? store.entry(name))?.agent != nil
+        try confirm(isLinked: isLinked)
         try store.delete(name)
-        Console.note("deleted the key \(name)")
+        Console.note(
+            isLinked ? "unlinked \(name); the key remains on its device" : "deleted the key \(name)"
+        )
     }
 
-    private func confirm() throws {
+    private func confirm(isLinked: Bool) throws {
         guard !yes else { return }
         guard Console.isInputTerminal else {
             throw CommandError(
@@ -97,7 +100,10 @@ struct DeleteKey: ParsableCommand {
         }
         guard
             Console.confirmOnLine(
-                "Without its recovery phrase or a backup, \(name) is lost permanently. Delete?")
+                isLinked
+                    ? "Unlink \(name)?"
+                    : "Without its recovery phrase or a backup, \(name) is lost permanently. Delete?"
+            )
         else {
             throw CommandError("confirm.declined", "nothing was deleted", exit: .refused)
         }

@@ -1,20 +1,34 @@
+import Chain
 import Cryptography
 import Foundation
-import HomeDirectory
 import Terminal
 
 /// What is known of a key without its password.
 public struct KeyEntry: Equatable, Sendable {
     public let name: String
-    public let address: Address
-    public let publicKey: PublicKey
+    public let accountKey: AccountKey
     public let isEncrypted: Bool
+    /// The socket of the SSH agent that holds a linked key.
+    public let agent: String?
+
+    /// Nil for a P-256 key, which has no account of its own.
+    public var address: Address? { publicKey.map { Address($0) } }
+    public var publicKey: PublicKey? { accountKey.ed25519 }
+
+    /// Whether the key can sign now. Asks the agent of a linked key.
+    public var isAvailable: Bool {
+        guard let agent else { return true }
+        return (try? SSHAgent(socket: agent).identities())?.contains { $0.key == accountKey }
+            == true
+    }
 }
 
 /// One key's file: JSON for people around the sealed bytes (`SealedKey`), or the seed in clear for
 /// a key that protects nothing.
 struct KeyFile: Equatable, JSONConvertible {
     static let version: UInt64 = 1
+    /// A linked key has no secret, so earlier releases must reject its file.
+    static let linkedVersion: UInt64 = 2
 
     /// In the default prefix; the address is the same on a chain with another one.
     let address: String
@@ -24,9 +38,16 @@ struct KeyFile: Equatable, JSONConvertible {
     var sealed: String?
     /// Hex of the 32 bytes, where not.
     var seed: String?
+    var agent: String?
 
     var json: JSON {
-        .object([
+        if let agent {
+            return .object([
+                "agent": .string(agent), "publicKey": .string(publicKey),
+                "version": .number(Self.linkedVersion),
+            ])
+        }
+        return .object([
             "address": .string(address), "encrypted": .bool(encrypted),
             "publicKey": .string(publicKey), "sealed": sealed.map(JSON.string),
             "seed": seed.map(JSON.string), "version": .number(KeyFile.version),
@@ -46,6 +67,10 @@ struct KeyFile: Equatable, JSONConvertible {
         }
     }
 
+    init(_ key: AccountKey, agent: String) {
+        (address, publicKey, encrypted, self.agent) = ("", key.text, false, agent)
+    }
+
     /// Reads a file and checks all that can be checked without the password.
     init(bytes: [UInt8]) throws(KeyFileError) {
         // An editor may have saved it in another encoding.
@@ -60,6 +85,13 @@ struct KeyFile: Equatable, JSONConvertible {
             return value
         }
         let version = try field("version", \.integer)
+        if version == Self.linkedVersion {
+            (address, encrypted) = ("", false)
+            publicKey = try field("publicKey", \.text)
+            agent = try field("agent", \.text)
+            _ = try entry(name: "")
+            return
+        }
         guard version == KeyFile.version else {
             throw .unsupportedVersion(Int(clamping: version))
         }
@@ -77,6 +109,12 @@ struct KeyFile: Equatable, JSONConvertible {
     }
 
     func entry(name: String) throws(KeyFileError) -> KeyEntry {
+        if let agent {
+            guard let key = AccountKey(text: publicKey), key.isUsable, key.kind != .passkey,
+                agent.hasPrefix("/"), printable(agent) == agent
+            else { throw .corrupt("publicKey or agent is invalid") }
+            return KeyEntry(name: name, accountKey: key, isEncrypted: false, agent: agent)
+        }
         guard let key = PublicKey(hex: publicKey) else {
             throw .corrupt("publicKey is not 64 hexadecimal digits")
         }
@@ -84,7 +122,7 @@ struct KeyFile: Equatable, JSONConvertible {
             throw .corrupt("address does not match publicKey")
         }
         return KeyEntry(
-            name: name, address: Address(key), publicKey: key, isEncrypted: encrypted)
+            name: name, accountKey: .ed25519(key), isEncrypted: encrypted, agent: nil)
     }
 
     /// The key itself.

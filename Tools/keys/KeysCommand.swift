@@ -1,4 +1,5 @@
 import ArgumentParser
+import Chain
 import Cryptography
 import Terminal
 
@@ -8,7 +9,7 @@ public struct KeysCommand: ParsableCommand {
         commandName: "keys",
         abstract: "Create, import and manage keys.",
         subcommands: [
-            NewKey.self, ImportKey.self, ListKeys.self, ShowKey.self, ExportKey.self,
+            NewKey.self, ImportKey.self, LinkKey.self, ListKeys.self, ShowKey.self, ExportKey.self,
             DeleteKey.self, SignMessage.self, VerifyMessage.self,
         ])
 
@@ -18,7 +19,9 @@ public struct KeysCommand: ParsableCommand {
 /// A key as JSON shows it: scripts rely on these names.
 struct KeyView: JSONConvertible {
     let name: String
-    let address: String
+    /// Nil for a P-256 key.
+    let address: String?
+    let agent: String?
     let publicKey: String
     let encrypted: Bool
     /// Only when the key is made.
@@ -29,14 +32,19 @@ struct KeyView: JSONConvertible {
     /// - Parameter prefix: of the chain's addresses.
     init(_ entry: KeyEntry, prefix: String) {
         name = entry.name
-        address = entry.address.text(prefix: prefix)
-        publicKey = entry.publicKey.hex
+        address = entry.address?.text(prefix: prefix)
+        agent = entry.agent
+        publicKey = entry.accountKey.text
         encrypted = entry.isEncrypted
     }
 
+    var id: String { address ?? publicKey }
+    var protection: String { agent != nil ? "in an agent" : encrypted ? "yes" : "no" }
+
     var json: JSON {
         .object([
-            "address": .string(address), "encrypted": .bool(encrypted),
+            "address": address.map(JSON.string) ?? .null, "agent": agent.map(JSON.string),
+            "encrypted": .bool(encrypted),
             "mnemonic": mnemonic.map(JSON.string), "name": .string(name),
             "publicKey": .string(publicKey), "seed": seed.map(JSON.string),
         ])
@@ -44,8 +52,8 @@ struct KeyView: JSONConvertible {
 
     var fields: [(name: String, value: String)] {
         [
-            ("name", name), ("address", address), ("public key", publicKey),
-            ("encrypted", encrypted ? "yes" : "no"),
+            ("name", name), ("address", address ?? "-"), ("public key", publicKey),
+            agent.map { ("agent", $0) } ?? ("encrypted", protection),
         ] + (seed.map { [("seed", $0)] } ?? [])
     }
 }

@@ -1,3 +1,4 @@
+import Chain
 import Cryptography
 import Foundation
 import HomeDirectory
@@ -48,7 +49,23 @@ public struct Keystore: Sendable {
     }
 
     public func address(named name: String) throws -> Address {
-        try entry(name).address
+        Address(try publicKey(named: name))
+    }
+
+    /// - Throws: `keys.no_address` for a P-256 key.
+    func publicKey(named name: String) throws -> PublicKey {
+        guard let key = try entry(name).publicKey else {
+            throw CommandError(
+                "keys.no_address", "the P-256 key \(name) has no account of its own",
+                hint: "name an account that it signs for; `account authority` adds it to one",
+                exit: .usage)
+        }
+        return key
+    }
+
+    /// The names of the keys that have an account of their own, and of damaged key files.
+    public func accountNames() throws -> [String] {
+        try names().filter { (try? entry($0))?.accountKey.kind != .p256 }
     }
 
     /// The key, opened with the password; nil is right for a key that is not encrypted.
@@ -71,6 +88,12 @@ public struct Keystore: Sendable {
 
     private func load(_ name: String, passwords: () throws -> [[UInt8]]) throws -> SigningKey {
         let file = try read(name)
+        guard file.agent == nil else {
+            throw CommandError(
+                "keys.linked",
+                "the key \(name) is held by an SSH agent, and signs only transactions",
+                hint: "this command needs a key file", exit: .refused)
+        }
         do {
             return try file.open(passwords: passwords)
         } catch let error as KeyFileError {
@@ -93,6 +116,12 @@ public struct Keystore: Sendable {
         } catch is SealedKeyError {
             throw failure(.outOfMemory, name: name)
         }
+        return try add(file, as: name)
+    }
+
+    func add(_ file: KeyFile, as name: String) throws -> KeyEntry {
+        let entry: KeyEntry
+        do { entry = try file.entry(name: name) } catch { throw failure(error, name: name) }
         try makeFolder()
         do {
             try DurableFile.create(path(name), with: Array((file.json.pretty + "\n").utf8))
@@ -101,9 +130,7 @@ public struct Keystore: Sendable {
         } catch {
             throw CommandError("keys.write", "cannot write \(path(name)): \(error)")
         }
-        return KeyEntry(
-            name: name, address: Address(key.publicKey), publicKey: key.publicKey,
-            isEncrypted: file.encrypted)
+        return entry
     }
 
     /// Says no before anybody types a password: the name is wrong, taken, or means something else.

@@ -99,7 +99,7 @@ struct VerifyMessage: ParsableCommand {
         // Keys are the same on all chains, whatever their addresses begin with.
         let prefix = (try? Bech32.decode(signer.trimmingInvisible))?.prefix
         let found = try store.account(signer, prefix: prefix ?? Address.defaultPrefix)
-        if let name = found.name { return try store.entry(name).publicKey }
+        if let name = found.name { return try store.publicKey(named: name) }
         return try key(of: found.address, in: store)
     }
 
@@ -116,7 +116,7 @@ struct VerifyMessage: ParsableCommand {
                 "keys.not_found", "the public key of \(signer) is not in the keystore",
                 hint: "pass it with --public-key", exit: .notFound)
         }
-        return entry.publicKey
+        return try store.publicKey(named: entry.name)
     }
 }
 

@@ -51,7 +51,7 @@ struct NewKey: ParsableCommand {
             try store.create(name, key: key, password: password), prefix: keystore.prefix)
         view.mnemonic = mnemonic.text
         do {
-            try output.deliver(view, id: view.address, fields: view.fields)
+            try output.deliver(view, id: view.id, fields: view.fields)
             if !output.quiet, output.format == .table {
                 try mnemonic.show()
             }
@@ -109,7 +109,7 @@ struct ImportKey: ParsableCommand {
         let password = try protection.newPassword(for: name, quietly: output.quiet)
         let view = KeyView(
             try store.create(name, key: key, password: password), prefix: keystore.prefix)
-        try output.deliver(view, id: view.address, fields: view.fields)
+        try output.deliver(view, id: view.id, fields: view.fields)
     }
 
     private func readKey() throws -> SigningKey {

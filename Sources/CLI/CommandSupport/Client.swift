@@ -14,7 +14,7 @@ package final class Client: Sendable {
 
     private let connection: NodeConnection
     /// Finds out what answers about the state should be; nil where the node's word is enough.
-    private let check: AnswerCheck?
+    let check: AnswerCheck?
 
     /// - Parameters:
     ///   - patience: for how many seconds a node may be silent.
@@ -40,11 +40,11 @@ package final class Client: Sendable {
     /// The address without its password.
     package var displayedBase: String { base.withoutPassword }
 
-    var isChecked: Bool { check != nil }
+    package var isChecked: Bool { check != nil }
 
     /// The same node, whose word is taken: for what only it can know, such as transactions that
     /// wait.
-    package var trusting: Client { Client(connection, check: nil) }
+    var trusting: Client { Client(connection, check: nil) }
 
     /// The same client, which warns once if the node says that it is behind.
     var warningOfLag: Client {
@@ -60,7 +60,7 @@ package final class Client: Sendable {
     /// Asks for what stands at a path.
     ///
     /// - Parameter names: what stands for each parameter of the path, in order.
-    package func get<Answer>(
+    package func get<Answer: ProvableResponse>(
         _ route: Route<Answer>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = []
     ) async throws -> Answered<Answer> {
@@ -68,7 +68,7 @@ package final class Client: Sendable {
     }
 
     /// Like `get`, but nil if the record does not exist.
-    package func find<Answer: Codable & Sendable>(
+    package func find<Answer: ProvableResponse>(
         _ route: Route<Answer>, _ name: any CustomStringConvertible
     ) async throws -> Answer? {
         do {
@@ -88,9 +88,38 @@ package final class Client: Sendable {
     }
 
     /// The items of all pages of a list, at most `limit`.
-    package func list<List: Listing>(
+    package func list<List: Listing & ProvableResponse>(
         _ route: Route<List>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = [], from cursor: String? = nil, limit: Int
+    ) async throws -> [Answered<List.Item>] {
+        try await items(route, names, query, from: cursor, limit: limit)
+    }
+
+    /// Like `get`, for what only the node can know, such as its history and its mempool.
+    package func unverified<Answer>(
+        _ route: Route<Answer>, _ names: any CustomStringConvertible...,
+        query: [(String, String)] = []
+    ) async throws -> Unverified<Answered<Answer>> {
+        wrap(try Answered(try await trusting.answer(route, names, query)), from: route)
+    }
+
+    package func unverifiedList<List: Listing>(
+        _ route: Route<List>, _ names: any CustomStringConvertible...,
+        query: [(String, String)] = [], from cursor: String? = nil, limit: Int
+    ) async throws -> Unverified<[Answered<List.Item>]> {
+        wrap(try await trusting.items(route, names, query, from: cursor, limit: limit), from: route)
+    }
+
+    private func wrap<Value, Answer>(_ value: Value, from route: Route<Answer>) -> Unverified<Value>
+    {
+        Unverified(value) { self.noteUnverified(route.description.path) }
+    }
+
+    func noteUnverified(_ subject: String) { check?.say("not verified: \(subject)") }
+
+    private func items<List: Listing>(
+        _ route: Route<List>, _ names: [any CustomStringConvertible], _ query: [(String, String)],
+        from cursor: String?, limit: Int
     ) async throws -> [Answered<List.Item>] {
         var items: [Answered<List.Item>] = []
         var next = cursor
@@ -119,10 +148,11 @@ package final class Client: Sendable {
     }
 
     /// What became of a transaction or of any copy with other signatures.
-    package func status(of signed: SignedTransaction) async throws -> Answered<
-        TransactionStatusJSON
-    > {
-        try Answered(try await call(request(Routes.statusOfCopies, carrying: signed)))
+    package func status(of signed: SignedTransaction) async throws
+        -> Unverified<Answered<TransactionStatusJSON>>
+    {
+        let json = try await call(request(Routes.statusOfCopies, carrying: signed))
+        return wrap(try Answered(json), from: Routes.statusOfCopies)
     }
 
     /// Runs a method of a contract on the node, which keeps nothing.
@@ -131,7 +161,7 @@ package final class Client: Sendable {
     ) async throws -> Answered<QueryResultJSON> {
         var request = try request(Routes.contractQuery, [contract])
         request.post(API.json(query), as: "application/json")
-        await check?.noteUnproven(request.url?.path ?? "")
+        noteUnverified(Routes.contractQuery.description.path)
         return try Answered(try await call(request))
     }
 
@@ -207,10 +237,24 @@ package final class Client: Sendable {
     ) async throws -> JSON {
         let plain = try request(route, names, query)
         guard let check else { return try await call(plain) }
-        guard route.description.isOfState else {
-            await check.noteUnproven(plain.url?.path ?? "")
-            return try await call(plain)
+        // Behind a load balancer, the next node may be a block behind.
+        for _ in 0..<4 {
+            do {
+                return try await verified(route, names, query, by: check)
+            } catch let error as CommandError where error.code == "proof.stale" {
+                try await Task.sleep(for: .milliseconds(250))
+            }
         }
+        return try await verified(route, names, query, by: check)
+    }
+
+    private func verified<Answer>(
+        _ route: Route<Answer>, _ names: [any CustomStringConvertible], _ query: [(String, String)],
+        by check: AnswerCheck
+    ) async throws -> JSON {
+        let (plain, floor) = (
+            try request(route, names, query), await check.newest?.height ?? .genesis
+        )
         let proving = try request(route, names, query + [("proof", "1")])
         let (status, data) = try await reached { try await connection.reply(to: proving) }
         let checked: StateRequest<Answer>.Outcome?
@@ -222,6 +266,7 @@ package final class Client: Sendable {
             checked = try await check.answer(
                 in: try? JSON(parsing: Array(data)),
                 to: StateRequest(route, names.map(\.description), query), at: plain.target,
+                floor: floor,
                 through: trusting)
         } catch let error as CommandError
             where error.exit == .notFound || error.code.hasSuffix("not_found")

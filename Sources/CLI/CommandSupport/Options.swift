@@ -44,14 +44,18 @@ package final class ClientOptions: ParsableArguments {
 
     var requiresProofs: Bool { verify == true || checkpoint != nil || witness != nil }
 
-    package func client() throws -> Client {
+    /// - Parameters:
+    ///   - signs: whether responses lead to a signature, so that a withheld proof is an error.
+    ///   - isRelay: whether responses are passed to a client that verifies them itself.
+    package func client(signs: Bool = false, isRelay: Bool = false) throws -> Client {
         DevnetClock.adopt(home: home)
         let base = try address()
-        return try Client(base: base, check: check(of: base)).warningOfLag
+        return try Client(base: base, check: isRelay ? nil : check(of: base, signs: signs))
+            .warningOfLag
     }
 
     /// nil for a node whose word is enough: one's own.
-    private func check(of base: String) throws -> AnswerCheck? {
+    private func check(of base: String, signs: Bool) throws -> AnswerCheck? {
         let checkpoint = try checkpoint.map { text in
             guard let checkpoint = Checkpoint(text) else {
                 throw CommandError(
@@ -66,13 +70,13 @@ package final class ClientOptions: ParsableArguments {
         }
         guard verify ?? (requiresProofs || !isOwn) else { return nil }
         return AnswerCheck(
-            home: Home.path(home), isDemanded: requiresProofs, from: checkpoint,
+            home: Home.path(home), isDemanded: requiresProofs, signs: signs, from: checkpoint,
             witness: try witness.map { Witness(node: try Client(base: $0)) })
     }
 
     /// A client, and what its node says of the chain.
-    package func connect() async throws -> (Client, ChainInfo) {
-        let client = try client()
+    package func connect(signs: Bool = false) async throws -> (Client, ChainInfo) {
+        let client = try client(signs: signs)
         let answer = try await client.get(Routes.chain).value
         return (client, try await ChainInfo(answer, committeesFrom: client.trusting))
     }
@@ -197,7 +201,7 @@ package final class WriteOptions: ParsableArguments {
     /// The flag's, or the profile's.
     package func from() throws -> String {
         if let from = try sender ?? Profile.read(home: client.home).from { return from }
-        let names = (try? Keystore.open(home: client.home).names()) ?? []
+        let names = (try? Keystore.open(home: client.home).accountNames()) ?? []
         let new = NextCommand.text(["keys", "new", "NAME"], isOfHome: true)
         let keep = NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true)
         throw CommandError(

@@ -80,6 +80,8 @@ public struct NodeAccess: Sendable {
     /// them, at most so many.
     public var epochProofs: @Sendable (Epoch, Int) async throws(EpochProofAbsence) -> [EpochProof] =
         { _, _ throws(EpochProofAbsence) in throw .notBegun }
+    /// What shows that the block of a height is final.
+    public var blockProof: @Sendable (Height) async -> BlockProof? = { _ in nil }
     /// The encoded genesis.
     public var genesis: @Sendable () async -> [UInt8] = { [] }
 

@@ -29,6 +29,7 @@ extension NodeAccess {
         history = { HistoryPlaces(AccountIndex(blocks), $0) }
         uptimes = { blocks.uptimes(of: $0, in: $1) }
         keptUptimes = { blocks.keptUptimes }
+        blockProof = { blocks.proof(of: $0) }
         finalState = { height throws(StateAbsence) in
             try stored.finalState(at: height, over: state())
         }

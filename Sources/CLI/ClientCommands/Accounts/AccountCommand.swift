@@ -74,7 +74,7 @@ package struct AccountCommand: ParsableCommand {
         private static func streams(of address: String, _ client: Client, _ chain: ChainInfo)
             async throws -> [String]
         {
-            let found = try? await client.trusting.list(
+            let found = try? await client.list(
                 Routes.streams, query: [("recipient", address)], limit: 20)
             let streams = (found ?? []).map(\.value).filter { $0.managed == nil }
             let book = try await AssetBook(chain).adding(streams.map(\.asset), client)
@@ -98,7 +98,7 @@ package struct AccountCommand: ParsableCommand {
             let keystore = try Keystore.open(home: options.home)
             var list: [Owned<AccountJSON>] = []
             let keys = try keystore.readableEntries().map(\.accountKey)
-            let own = try keystore.names().map { ($0, try keystore.address(named: $0)) }
+            let own = try keystore.accountNames().map { ($0, try keystore.address(named: $0)) }
             for (name, address) in try own + keystore.contacts.all().map({ ($0.name, $0.address) })
             {
                 let account = try await client.get(Routes.account, chain.text(address))

@@ -103,8 +103,9 @@ struct AccountText {
 
     /// The accounts that this one guards and that something is about to happen to.
     func wards(of guardian: String, _ client: Client) async -> [String] {
-        let history = try? await client.trusting.list(
-            Routes.history, guardian, query: [("kind", HistoryKind.keys.rawValue)], limit: 100)
+        let history = try? await client.unverifiedList(
+            Routes.history, guardian, query: [("kind", HistoryKind.keys.rawValue)], limit: 100
+        ).marked
         var wards: Set<String> = []
         for event in (history ?? []).flatMap(\.events) {
             if case .authorityPlanned(let ward, _, _) = event { wards.insert(ward.text) }

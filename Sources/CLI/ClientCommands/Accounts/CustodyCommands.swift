@@ -119,11 +119,9 @@ extension AccountCommand {
             }
             try name.map(keystore.checkIsFree)
             let builder = try await RightsDesk(options, hasOtherID: true).builder
-            var groups: [Address] = []
-            for case .accountCreated(let group, _) in try await builder.send(rights: [action]) {
-                builder.report("account", printable(group), isID: true)
-                groups.append(try builder.chain.address(group))
-            }
+            try await builder.send(rights: [action])
+            var groups = builder.finalized.flatMap(\.createdAccounts)
+            for group in groups { builder.report("account", builder.chain.text(group), isID: true) }
             guard let name, !options.dryRun else { return }
             if let file = options.save {
                 groups = try SharedTransaction(file: file).transaction.createdAccounts

@@ -23,8 +23,9 @@ struct FormerKeys {
 
     /// For all former keys that the node knows, as after a recovery. An older node knows none.
     func lines() async -> [String] {
-        let found = try? await client.trusting.list(
-            Routes.formerKeys, account, limit: Self.shownMax)
+        let found = try? await client.unverifiedList(
+            Routes.formerKeys, account, limit: Self.shownMax
+        ).marked
         let keys = (found ?? []).flatMap(\.keys).compactMap { AccountKey(text: $0) }
         return await lines(of: (found ?? []).map(\.address.text), accepting: keys)
     }
@@ -34,8 +35,9 @@ struct FormerKeys {
         var accounts: Set<String> = []
         for key in keys {
             guard
-                let found = try? await client.trusting.list(
-                    Routes.keyAccounts, key.text, limit: Self.shownMax)
+                let found = try? await client.unverifiedList(
+                    Routes.keyAccounts, key.text, limit: Self.shownMax
+                ).marked
             else {
                 return ["if an old key is lost, also replace it in every multisig that uses it"]
             }

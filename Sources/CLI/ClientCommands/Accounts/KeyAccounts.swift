@@ -16,8 +16,9 @@ enum KeyAccounts {
         var isAnyUnnamed = false
         for key in keys {
             // A node of release 0.2 has no key index.
-            let found = try? await client.trusting
-                .list(Routes.keyAccounts, key.accountKey.text, limit: shownMax)
+            let found = try? await client.unverifiedList(
+                Routes.keyAccounts, key.accountKey.text, limit: shownMax
+            ).marked
             for account in found ?? [] where !shown.contains(account.address.text) {
                 let name = names.long(account.address.text)
                 isAnyUnnamed = isAnyUnnamed || name == account.address.text

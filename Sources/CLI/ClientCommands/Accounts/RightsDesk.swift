@@ -36,7 +36,7 @@ struct RightsDesk {
                 "the account's public key is neither on chain nor in this keystore",
                 hint: "run this command with the --home that holds the key", exit: .notFound)
         }
-        return SignerSet(first.publicKey)
+        return SignerSet(first.accountKey)
     }
 
     /// `stop` goes first: else what a thief has planned could take effect before this does.
@@ -47,6 +47,7 @@ struct RightsDesk {
                     + "Unsubmitted transactions that it signed become valid again until they "
                     + "expire.")
         }
+        try confirmLockout(custody)
         try await builder.send(rights: [.stop, .setAuthority(custody)])
         let gone = ((try? signers())?.keys ?? []).filter {
             !custody.signers.contains($0.key)
@@ -57,11 +58,32 @@ struct RightsDesk {
         await former.lines(replacing: gone.map(\.key)).forEach(Console.note)
     }
 
+    /// A device has no recovery phrase, and the ledger cannot tell that a key is in one.
+    private func confirmLockout(_ custody: Custody) throws {
+        let keys = custody.signers.keys.map(\.key)
+        let essential = try builder.keystore.readableEntries().first { entry in
+            entry.agent != nil
+                && !custody.signers.isReached(by: keys.filter { $0 != entry.accountKey })
+        }
+        guard let essential, custody.guardians == nil else { return }
+        Console.note(
+            "warning: losing the device of \(essential.name) would lock the account forever")
+        guard
+            builder.options.yes || builder.options.dryRun
+                || Console.isInputTerminal && Console.confirm("Continue?")
+        else {
+            throw CommandError(
+                "confirm.required", "nothing was sent",
+                hint: "add a backup key or guardians, or confirm with --yes", exit: .refused)
+        }
+    }
+
     /// A thief can leave a change waiting behind a gap, which the owner's own `stop` fills.
     func checkIsStopped() async throws {
         guard builder.options.sends, builder.options.wait == .final else { return }
         for _ in 0..<40 {
-            let now = try await builder.client.trusting.get(Routes.account, chain.text(address))
+            let now = try await builder.client.unverified(Routes.account, chain.text(address))
+                .marked
                 .value
             guard !now.isChanging else {
                 throw CommandError(
@@ -80,13 +102,14 @@ struct RightsDesk {
     /// Keys that signed for the account once, as far as the node's history reaches, and do not now.
     private func returning(in signers: SignerSet) async -> [AccountKey] {
         guard let present = account.authority.signers else { return [] }
-        let (client, own) = (builder.client.trusting, chain.text(address))
-        let history = try? await client.list(
-            Routes.history, own, query: [("kind", HistoryKind.keys.rawValue)], limit: 300)
+        let (client, own) = (builder.client, chain.text(address))
+        let history = try? await client.unverifiedList(
+            Routes.history, own, query: [("kind", HistoryKind.keys.rawValue)], limit: 300
+        ).marked
         var earlier: [AccountKey] = []
         for entry in history ?? [] where entry.sender?.text == own && entry.code == "ok" {
             guard entry.actions.contains("setAuthority"), let hash = entry.tx,
-                let found = try? await client.get(Routes.transaction, hash)
+                let found = try? await client.unverified(Routes.transaction, hash).marked
             else { continue }
             for json in found.actions {
                 if case .account(.setAuthority(let old))? = try? Action(json, chain.description) {

@@ -136,6 +136,12 @@ extension AccountCommand {
             let named = try keys.flatMap { $0.split(separator: ",") }
                 .map { try desk.builder.keystore.accountKey(String($0)) }
             let ended = all ? (desk.account.sessions ?? []).compactMap(\.accountKey) : named
+            if all, desk.builder.client.isChecked {
+                Console.note(
+                    "warning: the node could hide a session key. Name the keys that you know, "
+                        + "or end all of them by changing the account's key with `account authority`"
+                )
+            }
             guard !ended.isEmpty else {
                 throw CommandError(
                     "account.no_session", "the account has no session key", exit: .notFound)

@@ -105,9 +105,9 @@ extension Client {
         let query = period + [("asset", asset), ("limit", String(RequestLimits.pageItemsMax))]
         func fetch(_ query: [(String, String)]) async throws -> StatementJSON {
             guard let address else {
-                return try await get(Routes.treasuryStatement, query: query).value
+                return try await unverified(Routes.treasuryStatement, query: query).marked.value
             }
-            return try await get(Routes.statement, address, query: query).value
+            return try await unverified(Routes.statement, address, query: query).marked.value
         }
         var statement = try await fetch(query)
         var cursors: Set<String> = []

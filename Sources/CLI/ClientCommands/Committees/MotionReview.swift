@@ -30,7 +30,8 @@ struct MotionReview {
         guard let content else { return }
         if let client, motion.status == .open {
             let query = executor.map { [("executor", chain.text($0))] } ?? []
-            dryRun = try await client.get(Routes.motionDryRun, motion.id, query: query).value.second
+            dryRun = try await client.unverified(Routes.motionDryRun, motion.id, query: query)
+                .marked.value.second
         }
         try await add(content)
     }

@@ -99,8 +99,9 @@ struct CallDesk {
     private func number(_ text: String, _ label: String) async throws -> String {
         let isDate = text.prefixMatch(of: /\d{4}-\d\d-/) != nil
         if isDate || text == "now" || text.hasPrefix("+") {
-            let now = try await client.trusting.get(Routes.status).timeMs
-            return "\(try MomentText.parse(text, now: now, label))"
+            let time = try MomentText.parse(text, now: try await chain.now(client), label)
+            Console.note("\(printable(label)): \(time) is \(WhenText.time(time))")
+            return "\(time)"
         }
         // Without a unit it is no amount: `1.5` would be one of the native asset.
         guard text.first?.isNumber == true, text.contains(where: \.isLetter) else { return text }

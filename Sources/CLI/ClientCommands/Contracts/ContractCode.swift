@@ -45,7 +45,8 @@ struct ContractCode {
 
     /// Asks a node for stored code. The digest proves the answer.
     init(_ digest: Digest, _ client: Client) async throws {
-        self.init(try await client.trusting.get(Routes.code, digest).image.bytes)
+        self.init(
+            try await client.unverified(Routes.code, digest).unmarked(.checkedLocally).image.bytes)
         guard self.digest == digest else {
             throw CommandError(
                 "node.answer", "the code from the node does not match the digest \(digest)",

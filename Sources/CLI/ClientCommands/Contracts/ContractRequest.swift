@@ -90,8 +90,12 @@ struct ContractRequest {
         let results = try await builder.send(
             telling: store + [.contract(action(limit))],
             interfaces: code.interface.map { [code.digest: $0] } ?? [:])
+        for contract in builder.finalized.flatMap(\.createdContracts) {
+            builder.report("contract", builder.chain.text(contract), isID: true)
+        }
         for event in results.flatMap(\.events) {
-            if case .contractCreated(let contract, _, _) = event {
+            // Only the receipt knows the address of a contract that a motion creates.
+            if case .contractCreated(let contract, _, _) = event, builder.planner.acting != nil {
                 builder.report("contract", printable(contract), isID: true)
             } else if case .tokenCreated(_, let symbol, _, _) = event {
                 builder.report("token", printable(symbol))

@@ -92,7 +92,8 @@ struct Attachments {
 
     /// What the node has of each file.
     private func held(_ id: UInt64, _ client: Client) async throws -> [Answered<HeldDocumentJSON>] {
-        let all = try await client.trusting.list(Routes.documents, id, limit: Document.countMax)
+        let all = try await client.unverifiedList(Routes.documents, id, limit: Document.countMax)
+            .marked
         return try files.map { path, whole in
             let document = whole.document
             guard

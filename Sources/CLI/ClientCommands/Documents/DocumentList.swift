@@ -14,7 +14,8 @@ struct DocumentList {
         let documents = proposal.documents ?? []
         let held =
             documents.isEmpty
-            ? [] : try await client.trusting.list(Routes.documents, id, limit: Document.countMax)
+            ? []
+            : try await client.unverifiedList(Routes.documents, id, limit: Document.countMax).marked
         entries = documents.map { document in
             let own = held.first { $0.root == document.root && $0.length == document.length }
             return (document, own?.value)

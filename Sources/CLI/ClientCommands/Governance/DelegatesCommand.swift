@@ -45,7 +45,8 @@ extension GovernanceCommand {
         private func show(_ address: String, _ client: Client, _ chain: ChainInfo) async throws {
             let profile = try await client.get(Routes.profile, address)
             let power = try await client.get(Routes.representatives, address)
-            let votes = try await client.list(Routes.accountVotes, address, limit: limit)
+            let votes = try await client.unverifiedList(Routes.accountVotes, address, limit: limit)
+                .marked
             let json = JSON.object([
                 "address": .string(address), "profile": profile.json,
                 "topics": power.json["topics"], "votes": .array(votes.map(\.json)),

@@ -40,7 +40,7 @@ struct EarliestVote {
         guard proposal.status == .draft || proposal.status == .deposit else {
             // Only the warning is left, which is not worth failing for.
             self =
-                (try? await Self(client.trusting, chain, escrows: [], id: proposal.id)) ?? Self.none
+                (try? await Self(client, chain, escrows: [], id: proposal.id)) ?? Self.none
             return
         }
         self = try await Self(client, chain, escrows: Self.escrows(of: proposal), id: proposal.id)
@@ -58,7 +58,7 @@ struct EarliestVote {
         var returns: [EscrowID: Timestamp] = [:]
         for escrow in escrows where chain.revision >= .two {
             let height = try await client.get(Routes.escrow, escrow).height
-            let block = try? await client.get(Routes.block, height)
+            let block = try? await client.unverified(Routes.block, height).marked
             returns[escrow] = block?.timeMs.advanced(by: warmUp)
         }
         if let delay = try await Self.reportedDelay(for: id, client) {
@@ -77,7 +77,7 @@ struct EarliestVote {
     {
         do {
             let query = id.map { [("proposal", "\($0)")] } ?? []
-            return try await client.get(Routes.openingDelay, query: query).value
+            return try await client.unverified(Routes.openingDelay, query: query).marked.value
         } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
             return nil
         }

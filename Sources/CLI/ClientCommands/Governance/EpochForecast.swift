@@ -36,11 +36,11 @@ struct EpochForecast {
     /// Measures the block rate over the last epoch's worth of blocks. A younger chain, or a node
     /// without those blocks, is taken to be quiet.
     init(_ client: Client, _ parameters: Parameters) async throws {
-        let status = try await client.get(Routes.status).value
+        let status = try await client.unverified(Routes.status).marked.value
         let count = max(1, parameters.epochLength)
         var blockTime = max(parameters.blockInterval, parameters.idleInterval)
         if status.height.value > count,
-            let old = try? await client.trusting.get(Routes.block, status.height.value - count)
+            let old = try? await client.unverified(Routes.block, status.height.value - count).marked
         {
             blockTime = status.timeMs.lowered(by: old.timeMs.value).value / count
         }

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import ArgumentParser
 import Chain
 import CommandSupport
@@ -174,10 +175,7 @@ package struct GovernanceCommand: ParsableCommand {
                     Rejection.committee(.allocationRequired(proposal.id)).code,
                     "proposal \(id) is an election", hint: Self.electionHint, exit: .refused)
             }
-            let cast = BallotCast(
-                proposal: ProposalID(id), contentHash: proposal.contentHash, weights: weights,
-                reason: reason)
-            return (.castBallot(cast), weights.yes > 0, choice ?? "", [])
+            return (.vote(weights, on: proposal, reason: reason), weights.yes > 0, choice ?? "", [])
         }
 
         private func ranked(on proposal: ProposalJSON) throws -> Prepared {
@@ -229,7 +227,7 @@ package struct GovernanceCommand: ParsableCommand {
             let proposal = try await client.get(Routes.proposal, id).value
             var times: Set<Timestamp> = []
             for height in GroupVote.heights(results) {
-                times.insert(try await client.get(Routes.block, height).timeMs)
+                times.insert(try await client.unverified(Routes.block, height).marked.timeMs)
             }
             let isDecided = GroupVote.isDecided(proposal, byBlocksAt: times)
             return { GroupVote.excuse($0, isDecided: isDecided) }

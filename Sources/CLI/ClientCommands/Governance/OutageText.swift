@@ -17,7 +17,8 @@ enum OutageText {
             height > Height(1)
         else { return nil }
         // The node may have pruned it.
-        guard let block = try? await client.get(Routes.block, height.lowered(by: 1)) else {
+        guard let block = try? await client.unverified(Routes.block, height.lowered(by: 1)).marked
+        else {
             return nil
         }
         return line(proposal, after: block.timeMs, usual: chain.parameters.idleInterval)

@@ -192,7 +192,7 @@ struct OwnWeights {
             return
         }
         let keystore = try Keystore.open(home: home)
-        let all = (try? keystore.names()) ?? []
+        let all = (try? keystore.accountNames()) ?? []
         var names = NameBook(chain, home: home)
         var lines: [String] = []
         var voters: [(name: String, weight: WeightJSON)] = []

@@ -478,7 +478,7 @@ extension ProposalView {
         }
         let recipients = JSON(sent: proposal.actions).values(named: "recipient").compactMap(\.text)
         for address in Set(recipients).sorted() where !proposal.isOver {
-            guard (try? await client.trusting.get(Routes.contract, address)) != nil else {
+            guard (try? await client.get(Routes.contract, address)) != nil else {
                 continue
             }
             view.paidContracts.append(address)

@@ -55,7 +55,7 @@ extension ProposeCommand {
             let proposer = try await Proposer(options)
             let book = try await proposer.builder.assets(
                 in: amount.map { [$0] } ?? tranche.map(\.afterEqualSign))
-            let now = try await proposer.builder.client.get(Routes.status).timeMs
+            let now = try await proposer.builder.chain.now(proposer.builder.client)
             let recipient = try proposer.builder.address(named: to)
             let times = tranche.isEmpty ? [start] : tranche.map { String($0.prefix { $0 != "=" }) }
             let clock = StreamClock(for: times, today: now, proposer.builder.chain)

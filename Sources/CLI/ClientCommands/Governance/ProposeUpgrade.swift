@@ -154,7 +154,7 @@ extension UpgradeJSON {
 extension Client {
     /// What a version changes, as the node reports it. Release 0.2 reports nothing.
     func previewLines(of version: Digest) async -> [String] {
-        guard let preview = try? await trusting.get(Routes.upgradePreview, version.hex).value,
+        guard let preview = try? await unverified(Routes.upgradePreview, version.hex).marked.value,
             preview.known
         else { return ["changes   the node cannot describe this version; read its release notes"] }
         let shifts = preview.powerShifts.map {

@@ -11,7 +11,7 @@ extension Proposer {
         let amounts = (try? JSON(parsing: bytes))?.values(named: "amount") ?? []
         let desk = DraftDesk(
             chain: builder.chain, book: try await builder.assets(in: amounts.compactMap(\.text)),
-            now: try await builder.client.get(Routes.status).timeMs,
+            now: try await builder.chain.now(builder.client),
             home: options.write.client.home,
             groups: try await KeyGroups(builder.client, builder.chain))
         var draft = try DraftFile.parse(bytes, name: path, desk)

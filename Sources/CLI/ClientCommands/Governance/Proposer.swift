@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import CommandSupport
 import Cryptography
@@ -139,12 +140,7 @@ struct Proposer {
                 "gov.discussion_length", "--discuss must be longer than 0",
                 hint: "omit it to skip the discussion", exit: .usage)
         }
-        if discussion != nil || !submission.options.isEmpty {
-            return .community(.propose(submission, discussion: discussion ?? 0))
-        }
-        return submission.documents.isEmpty
-            ? .submitProposal(submission.draft)
-            : .proposeWithDocuments(submission.draft, submission.documents)
+        return .propose(submission, discussion: discussion)
     }
 
     /// A revision replaces everything, so a forgotten flag removes that part of the draft.
@@ -232,7 +228,7 @@ struct Proposer {
             guard proposal.status == .deposit, proposal.deposit.missing == .zero,
                 earliest.opening(of: proposal) == nil
             else { break }
-            let isFollowed = try await client.get(Routes.status).height > height
+            let isFollowed = try await client.unverified(Routes.status).marked.height > height
             proposal = try await client.get(Routes.proposal, id).value
             guard !isFollowed else { break }
             try await Task.sleep(for: .milliseconds(100))

@@ -60,7 +60,7 @@ extension GovernanceCommand {
             let home = words.firstIndex(of: "--home").flatMap { index in
                 words.indices.contains(index + 1) ? words[index + 1] : nil
             }
-            let names = try Keystore.open(home: home).names()
+            let names = try Keystore.open(home: home).accountNames()
             guard let name = try Profile.read(home: home).from ?? names.first else {
                 throw CommandError(
                     "keys.none", "no key is available to act as the proposer",

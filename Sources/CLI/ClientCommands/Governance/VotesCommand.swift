@@ -26,11 +26,10 @@ extension GovernanceCommand {
         func run() async throws {
             let (client, chain) = try await options.connect()
             let proposal = try await client.get(Routes.proposal, id).value
-            // Archived ballots have no proofs.
-            let source = proposal.isReceipt ? client.trusting : client
+
             // The margin is for ballots that arrive meanwhile.
             let limit = Int(clamping: proposal.tally.ballots.value.advanced(clampingBy: 10_000))
-            let list = try await source.list(Routes.votes, id, limit: limit)
+            let list = try await client.ballots(on: proposal, limit: limit)
             let (ballots, voters) = (list.map(\.value), list.map(\.value.voter))
             try check(ballots, against: proposal)
             guard let file = export.csv else {

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import ArgumentParser
 import Chain
 import CommandSupport
@@ -109,11 +110,11 @@ extension InviteCommand {
         private func openKeys(for link: InvitationLink, _ builder: TransactionBuilder) throws {
             // A key from an earlier attempt is used again.
             if let name, try !builder.keystore.names().contains(name) {
-                let key = OpenKeys.Key(
+                let key = SoftwareSigner(
                     try builder.keystore.generate(name, password: options.password))
-                builder.openKeys[.ed25519(key.secret.publicKey)] = key
+                builder.openKeys[key.key] = key
             }
-            builder.openKeys[.ed25519(link.key)] = OpenKeys.Key(SigningKey(seed: link.secret))
+            builder.openKeys[.ed25519(link.key)] = SoftwareSigner(SigningKey(seed: link.secret))
         }
 
         /// A new member has just written down a recovery phrase, and must know that it is valid.

@@ -75,13 +75,15 @@ package struct InviteCommand: ParsableCommand {
 
         /// Ended invitations leave no state, so they come from the funder's history.
         static func ended(of funder: String, _ client: Client) async throws -> [Item] {
-            let first = try await client.get(Routes.history, funder, query: [("limit", "1")])
+            let first = try await client.unverified(Routes.history, funder, query: [("limit", "1")])
+                .marked
                 .completeFrom
             if first > Height(1) {
                 Console.note("invitations that ended before block \(first) need an archive node")
             }
-            let history = try await client.list(
-                Routes.history, funder, query: [("kind", "transfers")], limit: .max)
+            let history = try await client.unverifiedList(
+                Routes.history, funder, query: [("kind", "transfers")], limit: .max
+            ).marked
             return history.flatMap(\.value.events).compactMap { event in
                 if case .invitationAccepted(let id, let owner, let key, let by, let sum) = event,
                     owner.text == funder

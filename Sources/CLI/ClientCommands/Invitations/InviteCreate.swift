@@ -150,7 +150,7 @@ extension InviteCommand {
             }
             let page = page ?? builder.client.base
             try InvitationLink.check(page: page)
-            let checkpoint = try await builder.client.trusting.get(Routes.status).checkpoint
+            let checkpoint = try await builder.client.checkpoint()
             return InvitationLink(
                 page: page, genesisHash: builder.chain.genesisHash, funder: funder,
                 checkpoint: checkpoint, secret: SecureRandom.bytes(count: 32))

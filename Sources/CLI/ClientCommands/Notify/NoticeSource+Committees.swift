@@ -25,7 +25,7 @@ extension NoticeSource {
         } else if case .motionEnded(let id, let committee, let status) = event {
             // The change of members has already reported a voided motion.
             guard status != .voided, try await follows(committee, &known) else { return nil }
-            let title = try await client.trusting.find(Routes.motion, id)?.title
+            let title = try await client.find(Routes.motion, id)?.title
             return .ending(id, of: committee, title: title, as: status)
         } else if case .committeeDissolved(let committee) = event {
             guard try await follows(committee, &known) else { return nil }
@@ -83,7 +83,7 @@ extension NoticeSource {
     {
         guard !watched.isEmpty else { return false }
         guard !watched.contains(committee.text) else { return true }
-        let members = try await client.trusting.find(Routes.committee, committee.text)?.members
+        let members = try await client.find(Routes.committee, committee.text)?.members
         remember(members?.filter(\.active).map(\.account) ?? [], in: committee, &known)
         return !watched.isDisjoint(with: known[committee.text] ?? [])
     }

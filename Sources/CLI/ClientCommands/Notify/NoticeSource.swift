@@ -54,7 +54,7 @@ struct NoticeSource {
 
     /// The extensions and reminders of all open votes, and the terms that end soon.
     func current(lead: UInt64) async throws -> [ChainNotice] {
-        let now = try await client.trusting.get(Routes.status).timeMs
+        let now = try await client.unverified(Routes.status).marked.timeMs
         let open = try await client.list(
             Routes.proposals, query: [("status", "voting")], limit: 10_000)
         return try await termReminders(at: now)

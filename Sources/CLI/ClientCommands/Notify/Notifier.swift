@@ -77,11 +77,11 @@ struct Notifier {
     private mutating func nextPage(of types: String) async throws -> EventPageJSON {
         let (cursor, filter) = (progress.state.cursor, [("type", types)])
         do {
-            return try await client.trusting.get(
+            return try await client.unverified(
                 Routes.events, query: filter + [("since", cursor.text)]
-            ).value
+            ).marked.value
         } catch let error as CommandError where error.code == ProblemKind.eventsPruned.code {
-            let oldest = try await client.trusting.get(Routes.events, query: filter).value
+            let oldest = try await client.unverified(Routes.events, query: filter).marked.value
             try await post(notices.gap(after: cursor.height))
             return oldest
         }

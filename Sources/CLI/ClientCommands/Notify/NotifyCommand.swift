@@ -101,7 +101,7 @@ package struct NotifyCommand: AsyncParsableCommand {
         while true {
             do {
                 let (client, chain) = try await options.connect()
-                return (client, chain, try await client.trusting.get(Routes.status).height)
+                return (client, chain, try await client.unverified(Routes.status).marked.height)
             } catch let error as CommandError where error.isRateLimit && !once && !test {
                 Console.note("warning: \(error.message); retrying")
                 try await Task.sleep(for: .seconds(5))

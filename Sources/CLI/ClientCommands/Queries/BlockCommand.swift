@@ -22,7 +22,7 @@ package struct BlockCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let block = try await options.client().get(Routes.block, block)
+            let block = try await options.client().unverified(Routes.block, block).marked
             options.output.show(block, id: "\(block.hash)") {
                 [
                     "height        \(block.height)",
@@ -54,7 +54,7 @@ package struct BlockCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let list = try await options.client().list(Routes.blocks, limit: limit)
+            let list = try await options.client().unverifiedList(Routes.blocks, limit: limit).marked
             options.output.show(
                 list: list, id: { "\($0.height)" },
                 header: ["height", "time", "view", "proposer", "txs", "gas", "hash"]

@@ -36,12 +36,14 @@ package struct EventsCommand: ParsableCommand {
             if let since {
                 cursor = since
             } else {
-                cursor = "\(try await client.get(Routes.status).height.advanced(by: 1)).0"
+                cursor =
+                    "\(try await client.unverified(Routes.status).marked.height.advanced(by: 1)).0"
             }
             var left = limit ?? .max
             while left > 0 {
-                let page = try await client.get(
-                    Routes.events, query: [("since", cursor), ("limit", String(min(left, 100)))])
+                let page = try await client.unverified(
+                    Routes.events, query: [("since", cursor), ("limit", String(min(left, 100)))]
+                ).marked
                 let names =
                     page.items.isEmpty ? nil : await options.names(in: page.items, client, chain)
                 let text = ActionText(chain: chain, names: names)

@@ -61,7 +61,7 @@ extension StakeCommand {
         private func names(_ chain: ChainInfo) throws -> [String: String] {
             let keystore = try Keystore.open(home: options.home)
             var names: [String: String] = [:]
-            for name in try keystore.names() {
+            for name in try keystore.accountNames() {
                 names[chain.text(try keystore.address(named: name))] = name
             }
             return names

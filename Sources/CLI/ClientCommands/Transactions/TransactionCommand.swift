@@ -35,7 +35,7 @@ package struct TransactionCommand: Decodable {
             }
             let hash = try TransactionCommand.digest(hash)
             let client = try options.client()
-            let transaction = try await client.get(Routes.transaction, hash)
+            let transaction = try await client.unverified(Routes.transaction, hash).marked
             let chain = try await ChainInfo(client)
             let interfaces = await client.interfaces(for: transaction.actions)
             let view = TransactionView(
@@ -71,9 +71,11 @@ package struct TransactionCommand: Decodable {
                 timeout, "--timeout", code: "timeout.invalid")
             let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
             let kept = UnconfirmedTransaction(hash, home: options.home)
-            let result = try await waiter.result(of: hash, sent: kept.signed(on: client))
+            let claimed = try await waiter.result(of: hash, sent: kept.signed(on: client))
+            let chain = try await ChainInfo(client)
+            let result = try await client.confirm(claimed, of: hash, chain)
             kept.remove()
-            TransactionView(chain: try await ChainInfo(client)).showResult(result, options)
+            TransactionView(chain: chain).showResult(result, options)
             try TransactionView.checkSuccess(result.value)
         }
     }
@@ -121,7 +123,8 @@ package struct TransactionCommand: Decodable {
                 }
                 // A script waits for the hash that -q prints, so it gets none of a refused one.
                 if !options.quiet { show() }
-                let earlier = try? await client.trusting.get(Routes.transaction, signed.id).value
+                let earlier = try? await client.unverified(Routes.transaction, signed.id).marked
+                    .value
                 if let earlier, earlier.status == "failed" {
                     Console.note("this transaction has already failed; a retry needs a new file")
                     try TransactionView.checkSuccess(earlier)
@@ -166,7 +169,7 @@ package struct TransactionCommand: Decodable {
             }
             // The very same bytes may be sent again: a script asks so what became of them.
             if trial.code != "ok",
-                (try? await client.trusting.get(Routes.transaction, signed.id)) == nil
+                (try? await client.unverified(Routes.transaction, signed.id).marked) == nil
             {
                 try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
                 if let error = failure(of: trial.value) { throw error }

@@ -81,6 +81,13 @@ package final class ChainInfo: Sendable {
         try AmountHint.parse(text, name, symbol: symbol, decimals: decimals)
     }
 
+    /// The time from which a signed date is counted. Only a devnet's clock, which can be warped,
+    /// comes from the node.
+    package func now(_ client: Client) async throws -> Timestamp {
+        guard kind == .development else { return .now }
+        return try await client.unverified(Routes.status).marked.timeMs
+    }
+
     /// How many blocks a busy chain makes in a span; at least one.
     func blocks(in milliseconds: UInt64) -> UInt64 {
         max(1, milliseconds / max(1, parameters.blockInterval))

@@ -93,9 +93,9 @@ package struct CommitteeLookup {
     private func localAccounts() async throws -> [Address] {
         let keystore = try Keystore.open(home: home)
         let keys = try keystore.readableEntries()
-        var accounts = keys.map(\.address)
+        var accounts = keys.compactMap(\.address)
         for address in try keystore.contacts.all().map(\.address) {
-            let account = try await client.trusting.get(Routes.account, chain.text(address)).value
+            let account = try await client.get(Routes.account, chain.text(address)).value
             if account.isSigned(by: keys.map(\.accountKey), at: address) {
                 accounts.append(address)
             }

@@ -18,7 +18,8 @@ extension NameBook {
             while !rest.isEmpty {
                 let batch = rest.prefix(RequestLimits.labelsMax)
                 let query = [("accounts", batch.joined(separator: ","))]
-                book.add(try await client.trusting.get(Routes.labels, query: query).items, chain)
+                book.add(
+                    try await client.unverified(Routes.labels, query: query).marked.items, chain)
                 rest = rest.dropFirst(batch.count)
             }
         } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {

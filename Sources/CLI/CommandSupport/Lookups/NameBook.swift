@@ -41,7 +41,7 @@ package struct NameBook {
         var signers: [String: String] = [:]
         let keystore = try? Keystore.open(home: home)
         for entry in (try? keystore?.readableEntries()) ?? [] {
-            signers[chain.text(entry.address)] = entry.name
+            if let address = entry.address { signers[chain.text(address)] = entry.name }
             keys[entry.accountKey] = entry.name
         }
         for contact in (try? keystore?.contacts.all()) ?? [] {

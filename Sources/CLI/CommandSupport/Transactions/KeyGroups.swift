@@ -25,7 +25,7 @@ package struct KeyGroups {
     /// `@validators` are the keys that operate a validator, and `@accounts` all others. Where none
     /// of them does, those count whose names begin with validator.
     package func names(of group: String, in keystore: Keystore) throws -> [String] {
-        let all = try keystore.names()
+        let all = try keystore.accountNames()
         var validators = all.filter { name in
             (try? keystore.address(named: name)).map { operators.contains($0) } ?? false
         }

@@ -82,7 +82,7 @@ extension LastTransaction {
         let home = options.client.home
         let now = Timestamp.now
         // The cached decimals and fee floor may never have been verified.
-        guard !options.client.requiresProofs else { return nil }
+        guard try !options.client.client().isChecked else { return nil }
         guard options.sends, options.signingKeys == nil, options.feePayer == nil,
             options.committee == nil,
             let text = try? GivenText.read(file: LastTransaction.file(home)),

@@ -40,7 +40,11 @@ extension TransactionBuilder {
         }
         for plan in plans {
             let transaction = plan.transaction
-            options.note(try await details(plan.outcome.value))
+            let lines = try await details(plan.outcome.value)
+            options.note(lines)
+            if !lines.isEmpty || plan.motionSimulation != nil || options.dryRun {
+                client.noteUnverified(Routes.simulate.description.path)
+            }
             options.note(await motionLines(of: plan))
             options.note([
                 "  from         \(plan.sender)  \(chain.text(transaction.sender))"

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import Cryptography
 import HomeDirectory
@@ -18,11 +19,13 @@ package final class TransactionBuilder {
     private let signers: [String]
     package var planner: TransactionPlanner
     /// Keys that are already decrypted, so that several transactions ask for a password once.
-    package var openKeys: [AccountKey: OpenKeys.Key] = [:]
+    package var openKeys: [AccountKey: any TransactionSigner] = [:]
     /// Whether the user has already seen the warnings and confirmed, as for a whole list.
     package var isReviewed = false
     /// Called with each signed transaction before it leaves this process.
     package var willRelease: (Transaction) throws -> Void = { _ in }
+    /// What this builder signed and saw in a block. Created addresses are derived from these.
+    package internal(set) var finalized: [Transaction] = []
     var shownWarnings: Set<String> = []
     /// The node's answer about its chain, and when it was asked.
     let answer: (chain: ChainJSON, time: Timestamp)
@@ -40,7 +43,7 @@ package final class TransactionBuilder {
         // Who signs and how long to wait is settled before anything is asked.
         let from = try options.from()
         _ = try options.timeoutMilliseconds()
-        client = try options.client.client()
+        client = try options.client.client(signs: true)
         keystore = try Keystore.open(home: options.client.home)
         if let last {
             answer = (last.chain, last.askedMs)
@@ -161,7 +164,7 @@ package final class TransactionBuilder {
         }
         if let file = options.file {
             let saver = TransactionSaver(builder: self)
-            try saver.write(plans, to: file)
+            try await saver.write(plans, to: file)
             for plan in plans { saver.reserveLane(of: plan, for: file) }
             try failures.check()
             return []

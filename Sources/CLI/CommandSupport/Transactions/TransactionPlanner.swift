@@ -268,7 +268,9 @@ package struct TransactionPlanner {
         -> FeeOffer
     {
         let named = isNamed ? try options.fee.map { try chain.amount($0, "--fee") } : nil
-        let mempool = isFull ? try await client.get(Routes.mempool).value : nil
+        let mempool =
+            isFull
+            ? try await client.unverified(Routes.mempool).unmarked(.ledgerChecksIt).value : nil
         return FeeOffer(
             named: named, floor: chain.parameters.priceFloor, mempool: mempool,
             congestion: congestion)
@@ -281,16 +283,22 @@ package struct TransactionPlanner {
         of sender: Address, named name: String, for actions: TransactionPlan.Actions
     ) async throws -> Standing {
         let client = client
-        async let status = client.get(Routes.status)
-        let account = try await client.trusting.get(Routes.account, chain.text(sender)).value
-        let height = try await status.height
+        async let answer = client.unverified(Routes.status)
+        let account = try await client.get(Routes.account, chain.text(sender)).value
+        let status = try await answer.unmarked(.ledgerChecksIt).value
+        let height = await client.check?.newest?.height ?? status.height
+        // A proof knows nothing of the mempool.
+        let next =
+            client.isChecked
+            ? try await sequence(of: sender, lane: 0)
+            : (isUrgent ? account.sequence : account.pendingSequence).value
         guard !account.isCommittee else {
             throw CommandError(
                 "committee.cannot_sign", "\(name) is a committee, which has no key",
                 hint: "open a motion with --as \(name) --from MEMBER", exit: .usage)
         }
         var standing = Standing(
-            sequence: (isUrgent ? account.sequence : account.pendingSequence).value,
+            sequence: next,
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero, after: height)
         standing.parties.sender = account.authority.signers
         standing.keys = try keys(for: account, at: sender, named: name)
@@ -301,8 +309,8 @@ package struct TransactionPlanner {
             )
         } else if let payer, payer != sender {
             standing.payer = payer
-            standing.parties.payer = try await client.trusting
-                .get(Routes.account, chain.text(payer)).authority.signers
+            standing.parties.payer = try await client.unverified(Routes.account, chain.text(payer))
+                .unmarked(.ledgerChecksIt).authority.signers
         }
         let draft = Transaction(
             chainID: chain.chainID, sender: sender, sequence: 0, validUntil: height, maxFee: .zero,
@@ -318,11 +326,17 @@ package struct TransactionPlanner {
                     + "\(WhenText.print(at: account.recovery?.atMs))",
                 hint: "until then, use the account's current keys", exit: .refused)
         }
-        let session = session(for: draft, of: account, among: own)
+        // An unplugged device must not block a session key.
+        let usable =
+            account.sessions?.isEmpty == false
+            ? standing.keys.filter(\.isAvailable).map(\.accountKey) : own
+        let session =
+            session(for: draft, of: account, among: own)
+            ?? fittingSession(for: draft, of: account, among: usable)
         standing.parties.session = session?.accountKey
         let isShared = options.save != nil || standing.parties.choose(from: own, for: draft) == nil
         if options.valid != nil || isShared && options.file != nil {
-            try await prolong(&standing, of: account, at: sender, after: status.value)
+            try await prolong(&standing, of: account, at: sender, after: height, status)
         }
         if session != nil || cancelled != nil { standing.reservation = nil }
         if let session {
@@ -366,45 +380,49 @@ package struct TransactionPlanner {
         let isEnough = options.file != nil || signers?.isReached(by: own) ?? true
         guard own.isEmpty || !isEnough else { return nil }
         let sessions = (account.sessions ?? []).filter { $0.accountKey.map(keys.contains) == true }
-        let needed = draft.actions.map(\.permission)
-        let fitting = sessions.first { session in
-            needed.allSatisfy { session.may.map(\.value).contains($0) }
-        }
+        let fitting = sessions.first { $0.permits(draft) }
         return fitting ?? (own.isEmpty && options.file == nil ? sessions.first : nil)
+    }
+
+    private func fittingSession(
+        for draft: Transaction, of account: AccountJSON, among keys: [AccountKey]
+    ) -> SessionJSON? {
+        session(for: draft, of: account, among: keys).flatMap { $0.permits(draft) ? $0 : nil }
     }
 
     /// Gives a file the time to go from signer to signer, and a lane of its own.
     private func prolong(
         _ standing: inout Standing, of account: AccountJSON, at address: Address,
-        after status: StatusJSON
+        after height: Height, _ status: StatusJSON
     ) async throws {
-        let version = try await client.trusting.get(Routes.upgrade).version
+        let version = try await client.get(Routes.upgrade).version
+        let now = max(.now, try await chain.now(client))
         let most = Limits.laneValidityHeightsMax(Revision(version: version) ?? .newest)
         let span = try DurationHint.parse(options.valid ?? "7d", "--valid")
         var blocks = chain.blocks(in: span)
         if chain.revision.checksPreconditions {
-            standing.expiresAt = max(.now, status.timeMs).advanced(by: span)
+            standing.expiresAt = now.advanced(by: span)
             // The height must not end it first, even if the node lags a little.
             blocks = blocks.advanced(clampingBy: Self.validityHeights.lowerBound)
         }
         // Under the first rules a lane lives for hours, which is too short for people.
         if options.valid == nil, version != Revision.one.version { blocks = min(blocks, most) }
-        standing.validUntil = status.height.advanced(by: blocks)
+        standing.validUntil = height.advanced(by: blocks)
         // The ledger lets only a transaction of lane 0 be valid for longer.
         guard blocks <= most else { return }
         let live = try await liveLanes(of: address)
         let outstanding = SavedLanes(of: address, chain, home: options.client.home)
             .outstanding(beside: live, at: status)
         let slot = LaneChoice(
-            for: status.height...standing.validUntil, live: live, saved: outstanding,
+            for: height...standing.validUntil, live: live, saved: outstanding,
             sessions: (account.sessions ?? []).map(\.lane),
             path: options.file.flatMap(SavedLanes.absolutePath))
         // A transaction that is sent now cannot wait for a file, so it stays in lane 0.
         guard slot.warning == nil || options.file != nil else { return }
         var warnings = slot.warning.map { [$0] } ?? []
-        let left = slot.validUntil.lowered(by: status.height.value).value
+        let left = slot.validUntil.lowered(by: height.value).value
         if slot.validUntil < standing.validUntil, left < chain.blocks(in: span) {
-            let end = max(.now, status.timeMs).advanced(by: left * chain.parameters.blockInterval)
+            let end = now.advanced(by: left * chain.parameters.blockInterval)
             standing.expiresAt = standing.expiresAt.map { min($0, end) }
             warnings.append("the file expires early, with its lane, on \(WhenText.time(end))")
         }
@@ -414,8 +432,9 @@ package struct TransactionPlanner {
     }
 
     package func liveLanes(of account: Address) async throws -> [LaneJSON] {
-        try await client.trusting
-            .list(Routes.lanes, chain.text(account), limit: Limits.allLanesMax).map(\.value)
+        try await client.unverifiedList(
+            Routes.lanes, chain.text(account), limit: Limits.allLanesMax
+        ).unmarked(.ledgerChecksIt).map(\.value)
     }
 
     /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
@@ -425,12 +444,13 @@ package struct TransactionPlanner {
     }
 
     /// The sequence to use, with what waits in the node's mempool counted.
-    private func sequence(of sender: Address, lane: UInt16) async throws -> UInt64 {
+    func sequence(of sender: Address, lane: UInt16) async throws -> UInt64 {
         guard lane == 0 else {
             return try await liveLanes(of: sender).first { $0.lane == lane }?.pendingSequence.value
                 ?? 0
         }
-        let account = try await client.trusting.get(Routes.account, chain.text(sender))
+        let account = try await client.unverified(Routes.account, chain.text(sender)).unmarked(
+            .ledgerChecksIt)
         return (isUrgent ? account.sequence : account.pendingSequence).value
     }
 
@@ -464,7 +484,9 @@ package struct TransactionPlanner {
         guard cancelled == nil else { return }
         // The thief offers what he need not pay, or what is not his: the owner goes around him.
         let sender = plan.transaction.sender
-        let sessions = try await client.trusting.get(Routes.account, chain.text(sender)).sessions
+        let sessions = try await client.unverified(Routes.account, chain.text(sender)).unmarked(
+            .ledgerChecksIt
+        ).sessions
         let taken = try await liveLanes(of: sender).map(\.lane) + (sessions ?? []).map(\.lane)
         var beside = plan.transaction
         (beside.lane, beside.sequence) = (Self.freeLane(beside: taken), 0)
@@ -487,5 +509,11 @@ extension UInt64 {
     package func advanced(clampingBy other: UInt64) -> UInt64 {
         let (sum, overflow) = addingReportingOverflow(other)
         return overflow ? .max : sum
+    }
+}
+
+extension SessionJSON {
+    fileprivate func permits(_ transaction: Transaction) -> Bool {
+        transaction.actions.allSatisfy { may.map(\.value).contains($0.permission) }
     }
 }

@@ -10,12 +10,12 @@ struct TransactionSaver {
     private var chain: ChainInfo { builder.chain }
 
     /// Signs all and writes each on a line of its own, as `tx submit` reads them.
-    func write(_ plans: [TransactionPlan], to file: String) throws {
+    func write(_ plans: [TransactionPlan], to file: String) async throws {
         var lines: [String] = []
         var signers: [AccountKey] = []
         for plan in plans {
             try builder.checkLimit(of: plan.transaction)
-            let shared = try OpenKeys(for: plan, builder).sign(plan.transaction)
+            let shared = try await OpenKeys(for: plan, builder).sign(plan.transaction)
             try builder.willRelease(plan.transaction)
             guard options.save == nil, let signed = shared.signed(plan.parties) else {
                 return try share(shared, of: plan, in: file)

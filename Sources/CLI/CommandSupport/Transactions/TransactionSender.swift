@@ -1,7 +1,11 @@
 import API
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
+import Foundation
+import HomeDirectory
+import KeyTool
 import Terminal
 import Texts
 
@@ -27,39 +31,66 @@ struct TransactionSender {
     /// Signs and submits. The hash is printed before the bytes leave, so that it is known whatever
     /// happens after; with `-q`, which is for scripts, when the node has answered.
     func submit(_ plan: TransactionPlan, waits: Bool) async throws -> Sent {
+        var open: [SignedTransaction] = []
+        do {
+            return try await submit(plan, waits: waits, open: &open)
+        } catch let error as CommandError {
+            throw doubting(error, about: open)
+        }
+    }
+
+    /// - Parameter open: the released transactions that may still execute. For a verifying client
+    ///   they all have one lane and sequence, so that at most one can.
+    private func submit(_ plan: TransactionPlan, waits: Bool, open: inout [SignedTransaction])
+        async throws -> Sent
+    {
         var plan = plan
         let keys = try OpenKeys(for: plan, builder)
         let time = min(
             try options.timeoutMilliseconds(), Self.waitMillisecondsMax)
+
         for _ in 0..<TransactionPlanner.attemptsMax {
+            let lock = try await reserveSequence(&plan, isSigned: !open.isEmpty)
+            defer { lock.release() }
+
             let transaction = plan.transaction
             try builder.checkLimit(of: transaction)
-            let shared = keys.sign(transaction)
+            let shared = try await keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             try builder.willRelease(transaction)
             announce(signed.id)
+            open.append(signed)
             let start = ContinuousClock.now
             do {
-                let result = try await UnconfirmedTransaction.keeping(signed, builder) {
-                    () -> Answered<TransactionJSON>? in
-                    if waits { return try await client.submit(signed, waitingFor: time) }
-                    try await client.send(signed)
-                    return nil
+                let result = try await release(signed, waitingFor: waits ? time : nil) {
+                    lock.release()
                 }
-                if options.client.quiet, isHashTheID {
-                    Console.write(signed.id.hex)
-                }
-                return Sent(sender: plan.sender, transaction: signed, time: start, result: result)
+                return accept(
+                    Sent(sender: plan.sender, transaction: signed, time: start, result: result))
             } catch let error as CommandError
                 where TransactionPlanner.takenSequence.contains(error.code)
             {
+                lock.release()
                 try await Task.sleep(for: .milliseconds(Int64.random(in: 5...50)))
                 try await builder.planner.moveOn(&plan)
+                let next = plan.transaction
+                if client.isChecked,
+                    (next.lane, next.sequence) != (transaction.lane, transaction.sequence)
+                {
+                    if let executed = try await executed(among: open) {
+                        return accept(
+                            Sent(
+                                sender: plan.sender, transaction: executed, time: start, result: nil
+                            ))
+                    }
+                    open = []
+                }
                 Console.note("sequence \(transaction.sequence) is taken; retrying with the next")
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
                 Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
                 try builder.confirm()
             } catch let error as CommandError where error.code == "pool.full" {
+                lock.release()
                 try await raise(&plan, after: error)
             } catch let error as CommandError
                 where ["tx.bad_signature", "tx.wrong_signers", "account.not_allowed"].contains(
@@ -72,6 +103,93 @@ struct TransactionSender {
         throw CommandError(
             "tx.sequence_taken",
             "concurrent transactions from \(plan.sender) keep taking the next sequence")
+    }
+
+    /// A verifying client cannot simply retry with the next sequence. So commands that share a home
+    /// take turns, from reading the sequence until the node has their transaction.
+    private func reserveSequence(_ plan: inout TransactionPlan, isSigned: Bool) async throws
+        -> FileLock
+    {
+        let planner = builder.planner
+        guard client.isChecked, !isSigned, planner.cancelled == nil, !planner.isUrgent,
+            plan.reservation == nil
+        else { return FileLock.editing(nil) }
+        let (home, sender, lane) = (
+            Home.path(options.client.home), plan.transaction.sender, plan.transaction.lane
+        )
+        try? HomeEntry.lanes.createDirectory(in: home)
+        let lock = FileLock.editing(
+            "\(HomeEntry.lanes.path(in: home))/\(chain.text(sender))-\(lane)")
+        plan.transaction.sequence = try await planner.sequence(of: sender, lane: lane)
+        // The node lists no lane whose first transaction still waits.
+        for _ in 0..<TransactionPlanner.attemptsMax where lane != 0 {
+            let draft = SignedTransaction(transaction: plan.transaction, signatures: [])
+            let status = try? await client.status(of: draft).unmarked(.ledgerChecksIt).status
+            guard status == .pending || status == .replaced else { break }
+            plan.transaction.sequence = plan.transaction.sequence.advanced(clampingBy: 1)
+        }
+        return lock
+    }
+
+    private func release(
+        _ signed: SignedTransaction, waitingFor milliseconds: UInt64?, onceAccepted: () -> Void
+    ) async throws -> Answered<TransactionJSON>? {
+        try await UnconfirmedTransaction.keeping(signed, builder) {
+            guard let milliseconds else {
+                try await client.send(signed)
+                return nil
+            }
+            if client.isChecked {
+                // After an outage, the next request sends the same bytes again.
+                do { try await client.send(signed) } catch let error as CommandError
+                    where error.isOutage
+                {}
+                onceAccepted()
+            }
+            return try await client.submit(signed, waitingFor: milliseconds)
+        }
+    }
+
+    private func accept(_ sent: Sent) -> Sent {
+        if options.client.quiet, isHashTheID { Console.write(sent.transaction.id.hex) }
+        return sent
+    }
+
+    /// Waits until a block uses the sequence that the node reported as taken.
+    ///
+    /// - Returns: nil only with a proof that it was none of these transactions.
+    private func executed(among open: [SignedTransaction]) async throws -> SignedTransaction? {
+        let timeout = min(try options.timeoutMilliseconds(), Self.waitMillisecondsMax)
+        let deadline = ContinuousClock.now + .milliseconds(timeout)
+        while ContinuousClock.now < deadline {
+            if let hash = try? await client.status(of: open[0]).unmarked(.checkedLocally).hash {
+                if let own = open.first(where: { $0.id == hash }) { return own }
+                if let proven = try await client.verifiedReceipt(of: hash) {
+                    if open.contains(where: { $0.transaction == proven.signed.transaction }) {
+                        return proven.signed
+                    }
+                    if open.allSatisfy({ proven.rulesOut($0.transaction) }) { return nil }
+                    break
+                }
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        throw CommandError(
+            "tx.sequence_taken",
+            "the node reports that another transaction took the sequence, but does not prove it")
+    }
+
+    /// A node that has a signed transaction can execute it, whatever it replies.
+    private func doubting(_ error: CommandError, about open: [SignedTransaction]) -> CommandError {
+        guard client.isChecked, !open.isEmpty, error.exit != .timedOut else { return error }
+        let commands = Set(open.map(\.id.hex)).sorted().map {
+            "\n  althing tx status \($0) --node URL"
+        }
+        return CommandError(
+            error.code, error.message,
+            hint: "the node could still execute the transaction. Before you send it again, ask a "
+                + "node that you trust:" + commands.joined(),
+            exit: error.exit)
     }
 
     /// A motion's number replaces the hash, but only a final block assigns it.
@@ -136,7 +254,8 @@ struct TransactionSender {
     }
 
     func settle(
-        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: Excuse, paid: [Address]?
+        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: TransactionBuilder.Excuse,
+        paid: [Address]?
     ) async throws -> [TransactionJSON] {
         guard options.wait == .final else {
             if options.client.format == .json, !options.client.quiet {
@@ -153,13 +272,20 @@ struct TransactionSender {
         for one in sent {
             try await failures.collect(of: one.sender) {
                 let signed = one.transaction
-                var result = one.result
-                if result == nil {
-                    result = try await UnconfirmedTransaction.keeping(signed, builder) {
-                        try await waiter.result(of: signed.id, sent: signed, since: one.time)
+                do {
+                    var claimed = one.result
+                    if claimed == nil {
+                        claimed = try await UnconfirmedTransaction.keeping(signed, builder) {
+                            try await waiter.result(of: signed.id, sent: signed, since: one.time)
+                        }
                     }
+                    guard let claimed else { return }
+                    results.append(
+                        (one.sender, try await client.confirm(claimed, of: signed.id, chain)))
+                    builder.finalized.append(signed.transaction)
+                } catch let error as CommandError {
+                    throw doubting(error, about: [signed])
                 }
-                if let result { results.append((one.sender, result)) }
             }
         }
         let all = results.map(\.answer.value)

@@ -90,8 +90,16 @@ package struct TransactionView {
 extension Transaction {
     /// The addresses of the group accounts that it creates.
     package var createdAccounts: [Address] {
+        addresses { if case .account(.create) = $0 { true } else { false } }
+    }
+
+    package var createdContracts: [Address] {
+        addresses { if case .contract(.create) = $0 { true } else { false } }
+    }
+
+    private func addresses(createdBy isWanted: (Action) -> Bool) -> [Address] {
         actions.enumerated().compactMap { index, action in
-            guard case .account(.create) = action else { return nil }
+            guard isWanted(action) else { return nil }
             return Address(
                 creator: sender, lane: lane, sequence: sequence, actionIndex: UInt16(index))
         }

@@ -31,7 +31,8 @@ package struct TransactionWaiter {
             var pending: TransactionJSON?
             var unknown: CommandError?
             do {
-                let answer = try await client.get(Routes.transaction, hash)
+                let answer = try await client.unverified(Routes.transaction, hash).unmarked(
+                    .checkedLocally)
                 if answer.status != "pending" { return answer }
                 pending = answer.value
             } catch let error as CommandError where error.exit == .notFound {
@@ -62,7 +63,7 @@ package struct TransactionWaiter {
                 if let pending, let missing = await missingSequence(before: pending) {
                     reason = "it has sequence \(pending.sequence.value), but \(missing) is missing"
                 } else if pending != nil,
-                    (try? await client.trusting.get(Routes.gas))?.congestion != nil
+                    (try? await client.unverified(Routes.gas).unmarked(.advice))?.congestion != nil
                 {
                     reason = "blocks are full, and transactions with a higher --fee go first"
                 }
@@ -81,7 +82,8 @@ package struct TransactionWaiter {
         do {
             try await client.send(sent)
         } catch let error as CommandError where error.code == "tx.sequence_too_low" {
-            guard let found = try? await client.status(of: sent).value, found.status == .replaced,
+            guard let found = try? await client.status(of: sent).marked.value,
+                found.status == .replaced,
                 found.mayRevive != true
             else { return }
             throw CommandError(
@@ -118,12 +120,14 @@ package struct TransactionWaiter {
 
     private func checkExpiry(of sent: SignedTransaction) async throws {
         let validUntil = sent.transaction.validUntil
-        guard let status = try? await client.get(Routes.status) else { return }
+        guard let status = try? await client.unverified(Routes.status).unmarked(.advice) else {
+            return
+        }
         let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
         guard time != nil || status.height > validUntil else { return }
         // It may have been included in the meantime, or in a block that is pruned by now.
         do {
-            guard try await client.status(of: sent).status == .expired else { return }
+            guard try await client.status(of: sent).marked.status == .expired else { return }
         } catch {
             // Only a node of release 0.2, which has no status route, leaves the height to decide.
             guard (error as? CommandError)?.exit == .notFound else { return }

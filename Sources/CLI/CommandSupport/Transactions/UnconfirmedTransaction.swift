@@ -32,7 +32,9 @@ package struct UnconfirmedTransaction {
         defer { if !isOpen { kept.remove() } }
         do {
             return try await step()
-        } catch let error as CommandError where error.exit == .timedOut || error.isOutage {
+        } catch let error as CommandError
+            where error.exit == .timedOut || error.isOutage || builder.client.isChecked
+        {
             isOpen = true
             throw error
         }

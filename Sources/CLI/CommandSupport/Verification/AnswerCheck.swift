@@ -6,6 +6,7 @@ import Cryptography
 import Foundation
 import LightClient
 import StateTree
+import Synchronization
 import Terminal
 
 /// Finds out by this program what a node should have answered: from records of the state that a
@@ -17,11 +18,21 @@ package actor AnswerCheck {
     private let checkpoint: Checkpoint?
     private let witness: Witness?
     private var chain: FollowedChain?
-    private var said: Set<String> = []
+    private let signs: Bool
+    private let said = Mutex<Set<String>>([])
+    private var reportedHeight: Height?
+    /// The highest block that this command has verified.
+    private(set) var newest: Header?
+    /// How long the chain has stood still, which turns its deadlines into dates.
+    private(set) var stood: UInt64?
 
-    init(home: String, isDemanded: Bool, from checkpoint: Checkpoint?, witness: Witness? = nil) {
+    init(
+        home: String, isDemanded: Bool, signs: Bool = false, from checkpoint: Checkpoint?,
+        witness: Witness? = nil
+    ) {
         self.home = home
         self.isDemanded = isDemanded
+        self.signs = signs
         self.checkpoint = checkpoint
         self.witness = witness
     }
@@ -31,11 +42,13 @@ package actor AnswerCheck {
     /// - Parameters:
     ///   - body: the node's answer, with its proof.
     ///   - target: path and query of the request, for messages.
+    ///   - floor: the height of `newest` when the request was sent.
     ///   - node: without checks of its own.
     /// - Returns: nil if the node gives no proof that this program understands, and nobody asked
     ///   for one.
     func answer<Answer>(
-        in body: JSON?, to request: StateRequest<Answer>, at target: String, through node: Client
+        in body: JSON?, to request: StateRequest<Answer>, at target: String, floor: Height,
+        through node: Client
     ) async throws -> StateRequest<Answer>.Outcome? {
         guard let proof = body?["proof"], !proof.isNull else {
             return try giveUp("it returned no proof for \(target)")
@@ -45,34 +58,52 @@ package actor AnswerCheck {
         let given: ProofJSON
         do {
             given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
-            var chain = try await opened(through: node)
-            let trusted = chain
-            block = try await chain.check(try given.block(), through: node)
-            try await witness?.confirm(block, from: trusted, home: home)
-            state = try chain.state(of: try given.stateRecords(), after: block)
-            self.chain = chain
-        } catch let error as LightClientError {
+            (block, state) = try await verify(given, through: node)
+            try block.header.check(answers: request.query, floor: floor)
+        } catch is BlockTrustError {
             throw CommandError(
-                "proof.refused",
-                "invalid proof from \(node.displayedBase): \(error.sentence)",
-                hint: error.advice, exit: .refused)
+                "proof.stale", "the node proved an outdated or wrong block for \(target)",
+                hint: "try again, or use another node", exit: .refused)
         } catch  where !(error is CommandError) {
             return try giveUp("its proof for \(target) has an unsupported format")
         }
         let derived = await request.derive(
             from: state, after: block.header, archived: given.archived)
         guard let derived else { throw Self.missing("its proof for \(target) is incomplete") }
-        report(block, hasLists: derived.hasLists)
+        report(block, for: request.route.description.path, at: target)
+        if derived.hasLists, isDemanded {
+            say("each list entry is verified, but the node could have omitted entries")
+        }
         if derived.usesArchive {
             say("not verified: the timeline, effects and ballots of archived proposals")
         }
         return derived.outcome
     }
 
-    /// Says of an answer that follows from no state that the node's word is all there is.
-    func noteUnproven(_ path: String) {
-        guard isDemanded else { return }
-        say("not verified: \(path) is not part of the chain state, so the node cannot prove it")
+    /// - Throws: `DecodeError` for an unknown format, and otherwise `CommandError`.
+    func verify(_ proof: ProofJSON, through node: Client) async throws -> (
+        block: CheckedBlock, state: ProvenState
+    ) {
+        do {
+            var chain = try await opened(through: node)
+            let trusted = chain
+            let block = try await chain.check(try proof.block(), through: node)
+            // A witness proves blocks through their state, which it keeps only for recent ones.
+            if !proof.records.isEmpty || block.header.height > newest?.height ?? .genesis {
+                try await witness?.confirm(block, from: trusted, home: home)
+            }
+            let state = try chain.state(of: try proof.stateRecords(), after: block)
+            self.chain = chain
+            if block.header.height >= newest?.height ?? .genesis {
+                newest = block.header
+                stood = state.proven(.chainClock, as: ChainClock.self)?.stood ?? stood
+            }
+            return (block, state)
+        } catch let error as LightClientError {
+            throw CommandError(
+                "proof.refused", "invalid proof from \(node.displayedBase): \(error.sentence)",
+                hint: error.advice, exit: .refused)
+        }
     }
 
     private func opened(through node: Client) async throws -> FollowedChain {
@@ -85,7 +116,7 @@ package actor AnswerCheck {
     }
 
     private func giveUp<Value>(_ reason: String) throws -> Value? {
-        guard !isDemanded else { throw AnswerCheck.missing(reason) }
+        guard !isDemanded, !signs else { throw AnswerCheck.missing(reason) }
         say("warning: not verified: \(reason)")
         return nil
     }
@@ -99,11 +130,15 @@ package actor AnswerCheck {
 
     // MARK: What the person reads, each once
 
-    private func report(_ block: CheckedBlock, hasLists: Bool) {
-        guard let client = chain?.client, said.insert("block").inserted else {
-            if hasLists { sayListsMayLack() }
+    private func report(_ block: CheckedBlock, for route: String, at target: String) {
+        let height = block.header.height
+        guard let client = chain?.client, reportedHeight == nil else {
+            if isDemanded, height != reportedHeight {
+                say("verified: \(target.prefix { $0 != "?" }) at block \(height)", oncePer: route)
+            }
             return
         }
+        reportedHeight = height
         let share = PercentText.print(block.power, of: block.totalPower)
         let origin =
             switch client.origin {
@@ -122,15 +157,12 @@ package actor AnswerCheck {
                     + "this response. Pass a current --checkpoint from `althing node status` "
                     + "on a trusted node.")
         }
-        if hasLists { sayListsMayLack() }
+        if block.header.timestamp.advanced(by: Header.ageMax) < .now {
+            Console.note("warning: that block is from \(WhenText.time(block.header.timestamp))")
+        }
     }
 
-    private func sayListsMayLack() {
-        guard isDemanded else { return }
-        say("each list entry is verified, but the node could have omitted entries")
-    }
-
-    private func say(_ line: String) {
-        if said.insert(line).inserted { Console.note(line) }
+    nonisolated func say(_ line: String, oncePer key: String? = nil) {
+        if said.withLock({ $0.insert(key ?? line).inserted }) { Console.note(line) }
     }
 }

@@ -33,16 +33,10 @@ struct FollowedChain {
         let folder = HomeEntry.lightClients.path(in: NodeHome(home).path)
         let file = "\(folder)/\(chainID)"
         if let checkpoint {
-            let proof = try await proofs(from: checkpoint.epoch, limit: 1, through: node).first
-            guard let proof else { throw LightClientError.otherCheckpoint(found: nil) }
-            let earlier =
-                checkpoint.epoch == .zero
-                ? nil
-                : try? await proofs(from: checkpoint.epoch.lowered(by: 1), limit: 1, through: node)
-            let base = earlier?.first?.end?.header.hash
-            return FollowedChain(
-                home: home, file: file,
-                client: try LightClient(checkpoint, proof, base: base, of: chainID))
+            let client = try await LightClient(checkpoint, of: chainID) {
+                try await proofs(from: $0, limit: 1, through: node).first
+            }
+            return FollowedChain(home: home, file: file, client: client)
         }
         if let kept = FileManager.default.contents(atPath: file) {
             guard let client = try? LightClient(decoding: Array(kept)) else {
@@ -75,7 +69,7 @@ struct FollowedChain {
         return genesis
     }
 
-    private static func proofs(
+    static func proofs(
         from epoch: Epoch, limit: Int = EpochProofs.countMax, through node: Client
     ) async throws -> [EpochProof] {
         let bytes = try await node.bytes(

@@ -52,8 +52,10 @@ extension Devnet {
         let key = SigningKey(seed: DevnetFounder.faucetSeed)
         let (faucet, genesisHash) = (Address(key.publicKey), genesis.hash)
         let first = clients[0]
-        let lastHeight = try await first.get(Routes.epoch, first.get(Routes.status).epoch)
-            .lastHeight
+        let lastHeight = try await first.get(
+            Routes.epoch, first.unverified(Routes.status).marked.epoch
+        )
+        .lastHeight
         var sequence = try await first.get(Routes.account, faucet.text(prefix: genesis.prefix))
             .pendingSequence.value
         let gasLimit: UInt64 = 1_000_000

@@ -157,8 +157,9 @@ struct DevnetFounder {
     ) throws -> GenesisAccount {
         let isFaucet = name == Self.faucet
         let key = SigningKey(seed: isFaucet ? Self.faucetSeed : SecureRandom.bytes(count: 32))
-        let entry = try keystore.create(name, key: key, password: nil)
-        return GenesisAccount(address: entry.address, balances: [balance(tokens)], name: name)
+        try keystore.create(name, key: key, password: nil)
+        return GenesisAccount(
+            address: Address(key.publicKey), balances: [balance(tokens)], name: name)
     }
 
     private func settle(_ home: NodeHome, _ name: String, _ peers: Int, _ api: Int) throws {

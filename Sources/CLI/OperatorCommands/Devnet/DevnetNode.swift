@@ -70,12 +70,12 @@ struct DevnetNode: Sendable {
 
     /// What the node says of itself; nil while it does not answer.
     func status() async -> StatusJSON? {
-        try? await client().get(Routes.status).value
+        try? await client().unverified(Routes.status).marked.value
     }
 
     /// The block of a height; nil if it does not have one, or does not answer.
     func block(at height: Height) async -> BlockHeadJSON? {
-        try? await client().get(Routes.block, "\(height)").value.first
+        try? await client().unverified(Routes.block, "\(height)").marked.value.first
     }
 }
 

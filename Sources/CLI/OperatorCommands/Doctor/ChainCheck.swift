@@ -53,7 +53,8 @@ struct ChainCheck {
     // MARK: The own node
 
     private func checkOwn(at base: String, _ checkup: inout Checkup) async {
-        guard let client = try? client(base), let status = try? await client.get(Routes.status)
+        guard let client = try? client(base),
+            let status = try? await client.unverified(Routes.status).marked
         else {
             guard let process else { return checkup.unknown("node", "not running") }
             return checkup.wrong(
@@ -135,7 +136,7 @@ struct ChainCheck {
         let status: Answered<StatusJSON>
         do {
             client = try self.client(base)
-            status = try await client.get(Routes.status)
+            status = try await client.unverified(Routes.status).marked
         } catch {
             return checkup.wrong("others", error)
         }
@@ -235,7 +236,8 @@ struct ChainCheck {
 
     /// The home's node does not run here, so that nobody may be connected with its key.
     private func checkUse(_ client: Client, hasSeat: Bool, _ checkup: inout Checkup) async {
-        guard let key = networkKey, let peers = try? await client.list(Routes.peers, limit: 1_000)
+        guard let key = networkKey,
+            let peers = try? await client.unverifiedList(Routes.peers, limit: 1_000).marked
         else { return }
         guard peers.contains(where: { $0.nodeID == key }) else {
             guard !hasSeat else { return }
@@ -255,10 +257,11 @@ struct ChainCheck {
         async
     {
         guard let seat = validator.seat, consensusKeys.contains(seat.publicKey),
-            let heads = try? await client.list(Routes.blocks, limit: ChainCheck.blocksMax)
+            let heads = try? await client.unverifiedList(Routes.blocks, limit: ChainCheck.blocksMax)
+                .marked
         else { return }
         for head in heads where head.epoch == seat.epoch {
-            guard let block = try? await client.get(Routes.block, head.hash.hex),
+            guard let block = try? await client.unverified(Routes.block, head.hash.hex).marked,
                 let view = block.value.latestVote(of: seat.index)
             else { continue }
             // Read after the vote was seen, so that a record that goes on has it.

@@ -55,7 +55,7 @@ struct MonitorSource {
     /// Asks once; what cannot be had stays as it was.
     mutating func refresh() async {
         do {
-            facts.status = try await client.get(Routes.status).value
+            facts.status = try await client.unverified(Routes.status).marked.value
             facts.metrics = try await client.metrics()
             facts.problems = try await client.health().problems
             noteFinality()

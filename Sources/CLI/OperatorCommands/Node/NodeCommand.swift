@@ -29,11 +29,11 @@ package struct NodeCommand: ParsableCommand {
         func run() async throws {
             let client = try options.client()
             while watch {
-                let status = try await client.get(Routes.status)
+                let status = try await client.unverified(Routes.status).marked
                 options.output.show(status, id: "\(status.height)") { [line(status.value)] }
                 try await Task.sleep(for: .seconds(1))
             }
-            let status = try await client.get(Routes.status)
+            let status = try await client.unverified(Routes.status).marked
             let isTable = !options.output.quiet && options.output.format == .table
             let health = isTable ? try? await client.reportedHealth() : nil
             options.output.show(status, id: "\(status.height)") {
@@ -125,7 +125,7 @@ package struct NodeCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let list = try await options.client().list(Routes.peers, limit: 1_000)
+            let list = try await options.client().unverifiedList(Routes.peers, limit: 1_000).marked
             options.output.show(
                 list: list, id: { printable($0.nodeID) },
                 header: ["node", "address", "direction", "height"]

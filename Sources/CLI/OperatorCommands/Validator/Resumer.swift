@@ -28,7 +28,7 @@ struct Resumer {
 
     func find(isConfirmed: Bool) async throws -> ResumePoint {
         let stoppedBy = Timestamp.now
-        let first = try await client.get(Routes.status).value
+        let first = try await client.unverified(Routes.status).marked.value
         try check(first)
         let key = try votingKey(of: try await validator())
         let mark = try await mark(stoppedBy: stoppedBy, at: first.height)
@@ -75,7 +75,7 @@ struct Resumer {
             let check = ResumeCheck(
                 stoppedBy: stoppedBy, seat: seat?.index,
                 isAlone: seat.map { $0.power == $0.totalPower } ?? false)
-            let status = try await client.get(Routes.status).value
+            let status = try await client.unverified(Routes.status).marked.value
             try self.check(status)
             verdict = check.judge(status)
             if !isQuiet, verdict != before || second == 3 && verdict == .waiting {
@@ -113,7 +113,7 @@ struct Resumer {
         // Times alone would make old blocks look new if this machine's clock is slow.
         let heights = stride(from: status.height.value, to: old.value, by: -1)
         for height in heights.prefix(2 * Self.blocksMin) {
-            let block = try await client.get(Routes.block, "\(height)").value
+            let block = try await client.unverified(Routes.block, "\(height)").marked.value
             guard block.epoch == epoch, check.isNew(block) else { break }
             blocks.append(block)
         }
@@ -124,7 +124,7 @@ struct Resumer {
     /// its disk in between, nobody can build on that block.
     private func requireLastBlock(_ status: StatusJSON) async throws {
         guard status.height > .genesis else { return }
-        let head = try await client.get(Routes.block, "\(status.height)").value
+        let head = try await client.unverified(Routes.block, "\(status.height)").marked.value
         guard status.finalizedView > (head.epoch == status.epoch ? head.view : .zero) else {
             return
         }

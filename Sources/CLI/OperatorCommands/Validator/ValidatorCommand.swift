@@ -63,7 +63,7 @@ package struct ValidatorCommand: ParsableCommand {
         private func note(
             _ list: [ValidatorJSON], _ client: Client, _ chain: ChainInfo
         ) async throws {
-            if let standstill = try await client.get(Routes.status).standstill {
+            if let standstill = try await client.unverified(Routes.status).marked.standstill {
                 Console.note("the chain has stalled: \(printable(standstill.message))")
             }
             let staking = try await client.get(Routes.staking)
@@ -147,7 +147,8 @@ package struct ValidatorCommand: ParsableCommand {
             if let validator {
                 return try await ValidatorBook(client, chain, home: options.home).find(validator)
             }
-            guard let own = try await client.get(Routes.status).validator.publicKey else {
+            guard let own = try await client.unverified(Routes.status).marked.validator.publicKey
+            else {
                 throw CommandError(
                     "validator.none", "the queried node is not a validator",
                     hint: NextCommand.text(["validator", "list"]), exit: .notFound)

@@ -13,7 +13,7 @@ public struct DeadlineDates: Equatable, Sendable {
     /// By the calendar; nil where the dates are those of a moment that is over.
     private let now: Timestamp?
 
-    private init(stood: UInt64, now: Timestamp? = nil) {
+    package init(stood: UInt64, now: Timestamp? = nil) {
         self.stood = stood
         self.now = now
     }

@@ -43,7 +43,7 @@ public struct Route<Answer: Codable & Sendable>: Sendable {
     static func ofState(
         _ path: String, _ summary: String, _ parameters: [Parameter] = [],
         problems: [ProblemKind] = []
-    ) -> Route {
+    ) -> Route where Answer: ProvableResponse {
         var description = Route(
             path, summary, parameters + [.at, .proof],
             problems: problems + [.blockNotFound, .statePruned]

@@ -80,6 +80,9 @@ public enum Routes {
     public static let transactionStatus = Route<TransactionStatusJSON>(
         "/v1/txs/:hash/status", "The status of a transaction, by its hash.",
         [.text("hash", "Transaction hash.", format: "hash")])
+    public static let receiptProof = Route<ReceiptProofJSON>(
+        "/v1/txs/:hash/proof", "A finalized transaction and its receipt, with their proof.",
+        [.text("hash", "Transaction hash.", format: "hash")], problems: [.transactionNotFound])
     public static let statusOfCopies = Route<TransactionStatusJSON>(
         "/v1/txs/status", "The status of a transaction, whichever keys signed it.",
         body: BodyDescription(

@@ -3,6 +3,7 @@ import Chain
 import Codec
 import HTTPTypes
 import HummingbirdCore
+import Metering
 import NIOCore
 import StateQueries
 
@@ -12,6 +13,21 @@ struct ProofRoutes: RouteGroup {
 
     func addRoutes(to table: inout RouteTable) {
         table.respond(Routes.genesis) { _, _ in bytesResponse(await node.genesis()) }
+        table.answer(Routes.receiptProof) { _, context in
+            guard let place = await node.transactionPlace(try context.path.digest("hash")),
+                let block = await finalizedBlock(place.height),
+                block.receipts.indices.contains(place.index),
+                let finality = await node.blockProof(place.height)
+            else {
+                throw Problem(
+                    .transactionNotFound, "This node cannot prove such a transaction.",
+                    hint: "It may be pending, or in a pruned block.")
+            }
+            // Every receipt of the block is encoded and hashed.
+            WorkMeter.charge(
+                block.receipts.reduce(block.events.count) { $0 + 1 + $1.events.count }, .item)
+            return ReceiptProofJSON(at: place.index, in: block, finality)
+        }
         table.respond(Routes.epochProof) { request, context in
             let epoch = Epoch(try context.path.number("id"))
             let limit = try request.query.number(

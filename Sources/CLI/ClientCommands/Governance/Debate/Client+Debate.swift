@@ -23,13 +23,23 @@ extension Client {
             .reversed().map { RevisionJSON($0, chain.description) }
     }
 
+    /// Archived ballots have no proofs.
+    func ballots(on proposal: ProposalJSON, limit: Int) async throws -> [Answered<BallotJSON>] {
+        guard proposal.isReceipt else {
+            return try await list(Routes.votes, proposal.id, limit: limit)
+        }
+        return try await unverifiedList(Routes.votes, proposal.id, limit: limit).marked
+    }
+
     /// Starts at the head that the proposal names, because newer entries may have arrived since.
     private func entries<Item>(
         _ route: Route<Page<Item>>, _ id: ProposalID, _ head: HashChainJSON?, limit: Int
     ) async throws -> [Item] {
         guard let head else { return [] }
         let cursor = String(head.count.value.advanced(clampingBy: 1))
-        return try await trusting.list(route, id, from: cursor, limit: limit).map(\.value)
+        return try await unverifiedList(route, id, from: cursor, limit: limit).unmarked(
+            .checkedLocally
+        ).map(\.value)
     }
 
     private func verified<Item, Entry: HashChainEntry>(

@@ -91,9 +91,8 @@ extension GovernanceCommand {
             let (client, chain) = try await options.connect()
             let proposal = try await client.get(Routes.proposal, id).value
             let comments = try await client.comments(on: proposal, limit: limit, chain)
-            // Archived ballots have no proofs.
-            let source = proposal.isReceipt ? client.trusting : client
-            let ballots = try await source.list(Routes.votes, id, limit: limit).map(\.value)
+
+            let ballots = try await client.ballots(on: proposal, limit: limit).map(\.value)
             let thread = CommentThread(
                 count: proposal.comments?.count ?? 0, items: comments,
                 reasons: ballots.filter { !$0.reason.isEmpty })

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import CommandSupport
 import Cryptography
@@ -170,15 +171,25 @@ extension TransactionBuilder {
     fileprivate func motion(of batch: BulkJournal.Batch) async -> MotionJSON? {
         for attempt in batch.attempts where attempt.openedMotion != nil {
             let copy = SignedTransaction(transaction: attempt, signatures: [])
-            guard let found = try? await client.status(of: copy).value, found.status == .succeeded,
-                let hash = found.hash,
-                let id = try? await client.trusting.get(Routes.transaction, hash).value
-                    .openedMotion,
+            guard let found = try? await client.status(of: copy).marked.value,
+                found.status == .succeeded,
+                let hash = found.hash, let id = try? await openedMotion(by: attempt, hash),
                 let motion = try? await client.get(Routes.motion, id).value
             else { continue }
             return motion
         }
         return nil
+    }
+
+    /// A false number could make a paid list look discarded.
+    private func openedMotion(by attempt: Transaction, _ hash: Digest) async throws -> MotionID? {
+        guard client.isChecked else {
+            return try await client.unverified(Routes.transaction, hash).marked.value.openedMotion
+        }
+        guard let proven = try await client.verifiedReceipt(of: hash),
+            proven.signed.transaction == attempt
+        else { return nil }
+        return try await client.result(proven, chain).openedMotion
     }
 
     /// Nil if none of its attempts can execute any more.
@@ -191,7 +202,7 @@ extension TransactionBuilder {
             statuses = []
             for attempt in batch.attempts {
                 let copy = SignedTransaction(transaction: attempt, signatures: [])
-                statuses.append(try await client.status(of: copy).value)
+                statuses.append(try await client.status(of: copy).marked.value)
             }
         }
         if statuses.contains(where: { $0.status == .succeeded }) { return .paid }
@@ -204,7 +215,17 @@ extension TransactionBuilder {
         guard !statuses.contains(where: { $0.mayRevive == true }) else {
             throw CommandError.unfinishedList
         }
-        return statuses.contains { $0.status == .pending || $0.unused } ? .signed : nil
+        if statuses.contains(where: { $0.status == .pending || $0.unused }) { return .signed }
+        for (attempt, status) in zip(batch.attempts, statuses) {
+            guard try await client.isRuledOut(attempt, status, chain) else {
+                throw CommandError(
+                    "bulk.unknown",
+                    "the node cannot prove that earlier rows of this list are unpaid",
+                    hint: "repeat this command with --no-verify and a --node that you trust. "
+                        + "Another --memo would pay every row again", exit: .refused)
+            }
+        }
+        return nil
     }
 }
 

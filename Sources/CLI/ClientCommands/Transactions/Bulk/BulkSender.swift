@@ -117,6 +117,7 @@ struct BulkSender {
         } else if batches.count > 1, options.feePayer == nil {
             try await checkBalance(for: rows, fees)
         }
+        if batches.count > 1 { options.note(["transactions to sign: \(batches.count)"]) }
         options.note(["maximum fees: \(builder.chain.text(fees)) at the current gas price"])
         let question = options.committee.map { "Submit this list to \($0), with your approval?" }
         if options.sends, !options.yes { try builder.chain.confirm(question ?? "Pay this list?") }

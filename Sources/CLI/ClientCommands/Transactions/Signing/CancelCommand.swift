@@ -26,7 +26,7 @@ extension TransactionCommand {
 
         package func run() async throws {
             try options.refuseCommittee()
-            let (client, chain) = try await options.client.connect()
+            let (client, chain) = try await options.client.connect(signs: true)
             var target = try await TransactionCommand.saved(in: file, client, chain).transaction
             guard
                 try options.sender.map({ try chain.address($0, home: options.client.home) })

@@ -36,7 +36,7 @@ struct SignerView {
         home = options.client.home
         var connection: (client: Client, chain: ChainInfo)?
         do {
-            if !options.offline { connection = try await options.client.connect() }
+            if !options.offline { connection = try await options.client.connect(signs: true) }
         } catch let error as CommandError where error.code == "node.unreachable" {
             Console.note(error.message)
         }
@@ -150,7 +150,7 @@ struct SignerView {
         var end = "height \(transaction.validUntil)"
         if let time = transaction.expiresAt {
             end = "\(WhenText.time(time)), or \(end) if that comes first"
-        } else if let status = try await client?.get(Routes.status),
+        } else if let status = try await client?.unverified(Routes.status).marked,
             status.height < transaction.validUntil
         {
             let (span, overflow) = transaction.validUntil.lowered(by: status.height.value).value

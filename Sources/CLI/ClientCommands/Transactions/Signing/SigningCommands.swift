@@ -37,7 +37,7 @@ extension TransactionCommand {
             }
             try await view.show(shared)
             if !yes { try view.confirm() }
-            shared.sign(with: try keystore.signingKey(named: key, password: password))
+            try await shared.sign(with: keystore.signer(keystore.entry(key), password))
             try TransactionBuilder.write([shared.text], to: file)
             options.client.output.note(["signed with \(key)"])
             view.report(shared, in: file, options.client.output)

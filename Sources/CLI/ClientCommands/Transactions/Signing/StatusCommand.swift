@@ -35,10 +35,11 @@ extension TransactionCommand {
                     .signed(on: client)
             let answer =
                 if let signed {
-                    try await client.status(of: signed)
+                    try await client.status(of: signed).marked
                 } else {
-                    try await client.get(
-                        Routes.transactionStatus, TransactionCommand.digest(transaction))
+                    try await client.unverified(
+                        Routes.transactionStatus, TransactionCommand.digest(transaction)
+                    ).marked
                 }
             let value = answer.value
             options.output.show(answer, id: value.status.rawValue) {
@@ -87,7 +88,7 @@ extension Client {
     func orderError(for transaction: Transaction) async -> CommandError? {
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
         guard transaction.lane != 0, transaction.sequence > 0,
-            (try? await status(of: unsigned).queued) == true
+            (try? await status(of: unsigned).marked.queued) == true
         else { return nil }
         return CommandError(
             "tx.queued",
@@ -104,7 +105,8 @@ extension Client {
         }
         // A node of release 0.2 has no status route.
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        let found = (try? await status(of: unsigned).value) ?? TransactionStatusJSON(.unknown)
+        let found =
+            (try? await status(of: unsigned).marked.value) ?? TransactionStatusJSON(.unknown)
         if outdated.contains(code), found.hash == nil {
             throw CommandError(
                 code, "the file was not signed for the account's current keys and guardians",

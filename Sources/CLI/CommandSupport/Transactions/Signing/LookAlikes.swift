@@ -65,9 +65,10 @@ package struct LookAlikes {
     /// Only those whom the account chose itself: a thief can put any address into its history.
     private func history(of sender: Address) async -> [Address] {
         let own = chain.text(sender)
-        let history = try? await client?.trusting.list(
+        let history = try? await client?.unverifiedList(
             Routes.history, own, query: [("kind", HistoryKind.transfers.rawValue)],
-            limit: Self.recipientsMax)
+            limit: Self.recipientsMax
+        ).unmarked(.advice)
         var recipients: [Address] = []
         for entry in history ?? [] {
             let isMotion = entry.events.contains { event in

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
@@ -20,9 +21,8 @@ package struct SharedTransaction {
 
     package var keys: [AccountKey] { signatures.map(\.key) }
 
-    package mutating func sign(with key: borrowing SigningKey) {
-        let signature = key.sign(transaction.signBytes(genesisHash: genesisHash))
-        add([TransactionSignature(key: key.publicKey, signature: signature)])
+    package mutating func sign(with signer: any TransactionSigner) async throws {
+        add([try await signer.sign(transaction, genesisHash: genesisHash)])
     }
 
     /// Keeps them in the order of their keys, so that a file does not tell who combined it.

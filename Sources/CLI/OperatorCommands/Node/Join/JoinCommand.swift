@@ -88,7 +88,7 @@ extension NodeCommand {
 
         private func status(of client: Client) async throws -> StatusJSON {
             do {
-                return try await client.get(Routes.status).value
+                return try await client.unverified(Routes.status).marked.value
             } catch let error as CommandError where error.code == "node.unreachable" {
                 throw CommandError(
                     error.code, error.message,
@@ -211,7 +211,7 @@ extension NodeCommand {
         private static func addresses(_ client: Client, _ status: StatusJSON) async -> [String] {
             guard let host = URL(string: client.base)?.host else { return [] }
             let own = status.peerPort.map { NodeConfiguration.Endpoint(host: host, port: Int($0)) }
-            let peers = (try? await client.list(Routes.peers, limit: 100)) ?? []
+            let peers = (try? await client.unverifiedList(Routes.peers, limit: 100).marked) ?? []
             let isInside = DiscoverySettings.arePrivate([host])
             let called = peers.filter { $0.direction == "outbound" }
                 .compactMap { NodeConfiguration.Endpoint($0.address) }

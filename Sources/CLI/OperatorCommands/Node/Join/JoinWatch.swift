@@ -84,7 +84,8 @@ final class JoinWatch: Sendable {
             let (port, snapshot) = seen.withLock { ($0.port, $0.fetching?.current) }
             let base = port.map { "http://" + address(at: $0) }
             let client = base.flatMap { try? Client(base: $0, patience: 2) }
-            let status = snapshot == nil ? try? await client?.get(Routes.status).value : nil
+            let status =
+                snapshot == nil ? try? await client?.unverified(Routes.status).marked.value : nil
             let milliseconds = UInt64((ContinuousClock.now - began) / .milliseconds(1))
             var line = progress.line(stage(snapshot, status), atMilliseconds: milliseconds)
             if let status, status.height >= goal, let checks = try? await client?.readiness().checks

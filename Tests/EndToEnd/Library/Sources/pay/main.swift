@@ -1,3 +1,4 @@
+import API
 import AlthingClient
 import Chain
 import Cryptography
@@ -12,5 +13,5 @@ let friend = Address(SigningKey(seed: SecureRandom.bytes(count: 32)).publicKey)
 let payment = Action.transfer(to: friend, asset: .native, amount: Amount(12_500_000))
 let receipt = try await node.send(
     [payment], signedBy: SigningKey(seed: seed), feeLimit: Amount(1_000))
-let balance = try await node.balance(of: friend)
-print(receipt.status, balance.amount)
+let account = try await node.verified(Routes.account, friend.text(prefix: node.genesis.prefix))
+print(receipt.status, account.value.balances.first?.amount ?? .zero)

@@ -2,6 +2,18 @@ import Chain
 import LightClient
 
 extension LightClient {
+    /// - Parameter proof: asks any node for an epoch's proof.
+    package init(
+        _ checkpoint: Checkpoint, of chainID: ChainID, proof: (Epoch) async throws -> EpochProof?
+    ) async throws {
+        guard let own = try await proof(checkpoint.epoch) else {
+            throw LightClientError.otherCheckpoint(found: nil)
+        }
+        let earlier =
+            checkpoint.epoch == .zero ? nil : try? await proof(checkpoint.epoch.lowered(by: 1))
+        try self.init(checkpoint, own, base: earlier?.end?.header.hash, of: chainID)
+    }
+
     /// Checks that a block is final, and follows the validators as far as that needs. What was
     /// followed is kept only if the block is right: it is what confirms the last epoch.
     ///

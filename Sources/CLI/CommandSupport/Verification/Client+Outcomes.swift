@@ -1,0 +1,89 @@
+import API
+import AlthingClient
+import Chain
+import Cryptography
+import LightClient
+import Terminal
+
+// Proofs of what happened in past blocks. A client that does not verify takes its node's word.
+extension Client {
+    /// Nil without a proof, which nodes of release 0.4 never give.
+    package func verifiedReceipt(of hash: Digest) async throws -> VerifiedReceipt? {
+        guard let check,
+            let given = try? await unverified(Routes.receiptProof, hash).unmarked(.checkedLocally)
+                .value
+        else { return nil }
+        do {
+            let header = try await check.verify(given.proof, through: trusting).block.header
+            return VerifiedReceipt(given, of: hash, in: header)
+        } catch  where (error as? CommandError)?.code != "proof.fork" {
+            return nil
+        }
+    }
+
+    package func result(_ proven: VerifiedReceipt, _ chain: ChainInfo) async throws
+        -> TransactionJSON
+    {
+        // The proof of any account includes the chain's clock.
+        if await check?.stood == nil {
+            _ = try await get(Routes.account, chain.text(proven.signed.transaction.sender))
+        }
+        return TransactionJSON(
+            proven.signed, proven.receipt,
+            at: TransactionPlace(height: proven.header.height, index: proven.index),
+            chain.description, DeadlineDates(stood: await check?.stood ?? 0))
+    }
+
+    /// The proven result of a finalized transaction, or else the node's with a warning.
+    package func confirm(_ claimed: Answered<TransactionJSON>, of hash: Digest, _ chain: ChainInfo)
+        async throws -> Answered<TransactionJSON>
+    {
+        guard isChecked else { return claimed }
+        // The node announces a block just before it has stored it.
+        for pause in [0, 100, 500] {
+            try await Task.sleep(for: .milliseconds(pause))
+            guard let proven = try await verifiedReceipt(of: hash) else { continue }
+            return try Answered(JSON(sent: await result(proven, chain)))
+        }
+        Console.note(
+            "warning: not verified: the result of \(hash); check it on a node that you trust")
+        return claimed
+    }
+
+    /// Whether a transaction's actions can be signed again without the risk that both take effect.
+    ///
+    /// - Parameter status: the node's claim that the transaction failed, expired or was replaced.
+    package func isRuledOut(
+        _ transaction: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo
+    ) async throws -> Bool {
+        guard let check else { return true }
+        if let hash = status.hash {
+            return try await verifiedReceipt(of: hash)?.rulesOut(transaction) ?? false
+        }
+        // Only lane 0 never restarts, so only there an unused sequence shows that nothing happened.
+        guard transaction.lane == 0, let block = await check.newest,
+            block.height >= transaction.validUntil
+                || transaction.expiresAt.map({ $0 < block.timestamp }) == true
+        else { return false }
+        return try await get(Routes.account, chain.text(transaction.sender)).sequence.value
+            <= transaction.sequence
+    }
+
+    /// The node's latest checkpoint. Others will trust it, so its block must be final.
+    package func checkpoint() async throws -> Checkpoint? {
+        let claimed = try await unverified(Routes.status).unmarked(.checkedLocally).checkpoint
+        guard let check, let claimed else { return claimed }
+        let proofs = try? await FollowedChain.proofs(
+            from: claimed.epoch, limit: 1, through: trusting)
+        guard let end = proofs?.first?.end, end.header.hash == claimed.hash,
+            end.header.epoch == claimed.epoch
+        else {
+            throw CommandError(
+                "proof.missing", "the node cannot prove its checkpoint", hint: "use another node",
+                exit: .refused)
+        }
+        let block = BlockProof(header: end.header, finalization: end.finalization)
+        _ = try await check.verify(ProofJSON([], block), through: trusting)
+        return claimed
+    }
+}

@@ -1,0 +1,128 @@
+import API
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import FoundationNetworking
+
+extension NodeClient {
+    /// Signs actions with an account's key, sends them, and waits until they are final. The receipt
+    /// may still say that they failed: the state may change between the trial and the block.
+    ///
+    /// - Parameter feeLimit: in base units; the node names the fee, and gets no more than this.
+    public func send(
+        _ actions: [Action], signedBy key: borrowing SigningKey, feeLimit: Amount, memo: String = ""
+    ) async throws -> TransactionJSON {
+        let transaction = try await prepare(
+            actions, from: Address(key.publicKey), feeLimit: feeLimit, memo: memo)
+        return try await submit(sign(transaction, with: key))
+    }
+
+    /// Has the node find sequence, gas and fee for actions, and try them.
+    ///
+    /// - Parameter lane: of a session key, if one is to sign.
+    public func prepare(
+        _ actions: [Action], from sender: Address, lane: UInt16 = 0, feeLimit: Amount,
+        memo: String = ""
+    ) async throws -> Transaction {
+        try await build(actions, from: sender, lane: lane, feeLimit: feeLimit, memo: memo)
+    }
+
+    /// Like `prepare`, with a fee payer, who must also sign, and an expiry time.
+    public func build(
+        _ actions: [Action], from sender: Address, lane: UInt16 = 0, feePayer: Address? = nil,
+        feeLimit: Amount, memo: String = "", expiresAt: Timestamp? = nil
+    ) async throws -> Transaction {
+        let chain = ChainDescription(genesis)
+        let intent = Intent(
+            sender: sender.text(prefix: genesis.prefix),
+            actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane,
+            feePayer: feePayer?.text(prefix: genesis.prefix), expiresAtMs: expiresAt,
+            rightsVersion: try await rightsVersion(for: actions, of: sender))
+        var request = try connection.request(Routes.build)
+        request.post(API.json(intent), as: "application/json")
+        let built: BuildJSON = try await answer(to: request)
+        guard built.simulation.code == ReceiptStatus.ok.code else {
+            throw NodeClientError.wouldFail(built.simulation)
+        }
+        var wanted = Transaction(
+            chainID: genesis.chainID, sender: sender, sequence: built.sequence.value, lane: lane,
+            validUntil: built.validUntil, maxFee: built.maxFee, gasLimit: built.gasLimit.value,
+            feePayer: feePayer, actions: actions, memo: Array(memo.utf8))
+        wanted.expiresAt = expiresAt
+        wanted.rightsVersion = intent.rightsVersion
+        guard built.unsigned == wanted.encoded().hex else { throw NodeClientError.otherTransaction }
+        guard wanted.maxFee <= feeLimit else { throw NodeClientError.feeTooHigh(wanted.maxFee) }
+        return wanted
+    }
+
+    private func rightsVersion(for actions: [Action], of sender: Address) async throws -> UInt64? {
+        guard actions.contains(where: \.changesRights),
+            Revision(version: try await get(Routes.upgrade).version)?.checksPreconditions != false
+        else { return nil }
+        return try await get(Routes.account, sender.text(prefix: genesis.prefix)).rightsVersion?
+            .value ?? 0
+    }
+
+    private struct Intent: Encodable {
+        let sender: String
+        let actions: [ActionJSON]
+        let memo: String
+        let lane: UInt16
+        let feePayer: String?
+        let expiresAtMs: Timestamp?
+        let rightsVersion: UInt64?
+    }
+
+    public func sign(_ transaction: Transaction, with key: borrowing SigningKey)
+        -> SignedTransaction
+    {
+        let signature = key.sign(transaction.signBytes(genesisHash: genesisHash))
+        return SignedTransaction(
+            transaction: transaction,
+            signatures: [TransactionSignature(key: key.publicKey, signature: signature)])
+    }
+
+    /// - Parameter signers: no more than needed, in the ledger's order: the sender's by ascending
+    ///   key, then the fee payer's.
+    public func sign(_ transaction: Transaction, with signers: [any TransactionSigner]) async throws
+        -> SignedTransaction
+    {
+        var signatures: [TransactionSignature] = []
+        for signer in signers where !signatures.contains(where: { $0.key == signer.key }) {
+            signatures.append(try await signer.sign(transaction, genesisHash: genesisHash))
+        }
+        return SignedTransaction(transaction: transaction, signatures: signatures)
+    }
+
+    /// What the node says that a transaction would do now. It needs no signatures.
+    public func simulate(_ transaction: Transaction) async throws -> SimulationJSON {
+        try await answer(
+            to: post(Routes.simulate, SignedTransaction(transaction: transaction, signatures: [])))
+    }
+
+    /// Sends a transaction without waiting. A node can execute it despite returning an error.
+    public func broadcast(_ transaction: SignedTransaction) async throws {
+        _ = try await Self.body(of: post(Routes.submit, transaction), connection)
+    }
+
+    /// Sends a transaction and waits until it is final. The same one happens once however often it
+    /// is sent, so that after any error it can be sent again.
+    public func submit(_ transaction: SignedTransaction) async throws -> TransactionJSON {
+        try await answer(to: post(Routes.submit, transaction, [("wait", "final")]))
+    }
+
+    /// What became of a transaction, whichever keys signed it. Ask before you repeat a payment.
+    public func status(of transaction: Transaction) async throws -> TransactionStatusJSON {
+        let unsigned = SignedTransaction(transaction: transaction, signatures: [])
+        return try await answer(to: post(Routes.statusOfCopies, unsigned))
+    }
+
+    private func post<Answer>(
+        _ route: Route<Answer>, _ transaction: SignedTransaction, _ query: [(String, String)] = []
+    ) throws -> URLRequest {
+        var request = try connection.request(route, [], query)
+        request.post(transaction.encoded(), as: "application/octet-stream")
+        return request
+    }
+}

@@ -1,0 +1,144 @@
+import API
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import LightClient
+import StateTree
+import Synchronization
+
+/// A response that the client derived from records that the validators have signed.
+public struct VerifiedResponse<Value: Sendable>: Sendable {
+    public let value: Value
+    /// The block whose state the value describes.
+    public let header: Header
+    /// Each list item is proven, but the node may have left some out, also from totals.
+    public let mayOmitItems: Bool
+    /// The timeline, effects and ballots of an archived proposal are not verified.
+    public let usesArchive: Bool
+}
+
+extension NodeClient {
+    /// Reads any state route, and ignores everything in the node's response but its proof.
+    ///
+    /// - Parameters:
+    ///   - names: what stands for each parameter of the path, in order.
+    ///   - height: nil for the newest state.
+    ///   - maxAge: how old the newest state may be; by default ten minutes, or any age on a devnet.
+    /// - Throws: `NodeClientError.refused` with status 404 only if the absence is proven.
+    public func verified<Answer: ProvableResponse>(
+        _ route: Route<Answer>, _ names: String..., query: [(String, String)] = [],
+        at height: Height? = nil, maxAge: Duration? = nil
+    ) async throws -> VerifiedResponse<Answer> {
+        let query = query + (height.map { [("at", "\($0)")] } ?? [])
+        let floor = light.height
+        let (status, body) = try await connection.reply(
+            to: connection.request(route, names, query + [("proof", "1")]))
+        guard let proof = try? JSONDecoder().decode(Proven.self, from: body).proof else {
+            let problem = try? JSONDecoder().decode(ProblemJSON.self, from: body)
+            guard let problem, status != 404, problem.status != 404 else {
+                throw NodeClientError.unproven
+            }
+            throw NodeClientError.refused(problem)
+        }
+        let (state, header) = try await trustedState(proof)
+        try header.check(answers: query, floor: floor)
+        let limit = maxAge ?? (isDevnet ? nil : .milliseconds(Header.ageMax))
+        if let limit, !query.contains(where: { $0.0 == "at" }),
+            .milliseconds(Self.now.lowered(by: header.timestamp.value).value) > limit
+        {
+            throw BlockTrustError.staleBlock(header.height)
+        }
+        let derived = await StateRequest(route, names, query).derive(
+            from: state, after: header, archived: proof.archived)
+        guard let derived else { throw NodeClientError.unproven }
+        switch derived.outcome {
+        case .problem(let problem): throw NodeClientError.refused(problem)
+        case .value(let value):
+            return VerifiedResponse(
+                value: value, header: header, mayOmitItems: derived.hasLists,
+                usesArchive: derived.usesArchive)
+        }
+    }
+
+    /// What a finalized transaction did. An error does not prove that it was not executed.
+    public func verifiedReceipt(of hash: Digest) async throws -> VerifiedReceipt {
+        let given = try await get(Routes.receiptProof, hash.hex)
+        let header = try await trustedState(given.proof).after
+        guard let receipt = VerifiedReceipt(given, of: hash, in: header) else {
+            throw NodeClientError.unproven
+        }
+        return receipt
+    }
+
+    /// The validators as far as they were followed, for the next run.
+    public var light: LightClient { followed.withLock { $0 } }
+
+    /// What an account has, as the validators have signed it.
+    @available(*, deprecated, message: "ignores the trusting period; use verified(_:)")
+    public func balance(
+        of account: Address, in asset: AssetID = .native
+    ) async throws -> (amount: Amount, after: Header) {
+        let (state, header) = try await proven(
+            Routes.account, account.text(prefix: genesis.prefix))
+        let key = StateKey.balance(account, asset)
+        guard let entry = state.entry(for: key.bytes) else { throw NodeClientError.unproven }
+        return (try entry.value.map { try Amount(decoding: $0) } ?? .zero, header)
+    }
+
+    /// The records of the state that a path's answer is made of, and the final block that they are
+    /// after. The node chooses the block: its time tells whether it is recent.
+    @available(*, deprecated, message: "ignores the trusting period; use verified(_:)")
+    public func proven<Answer>(
+        _ route: Route<Answer>, _ names: String...
+    ) async throws -> (state: ProvenState, after: Header) {
+        let given: Proven = try await answer(to: connection.request(route, names, [("proof", "1")]))
+        return try await state(given.proof, at: Self.now, allowsExpiry: true)
+    }
+
+    private struct Proven: Decodable {
+        let proof: ProofJSON
+    }
+
+    /// A devnet's stake unbonds within minutes and its clock can be warped, so times say nothing.
+    private var isDevnet: Bool { genesis.kind == .development }
+
+    private static var now: Timestamp {
+        Timestamp(UInt64(clamping: Int64(Date().timeIntervalSince1970 * 1_000)))
+    }
+
+    private func trustedState(_ proof: ProofJSON) async throws -> (
+        state: ProvenState, after: Header
+    ) {
+        guard light.genesisHash == genesisHash else {
+            throw LightClientError.otherChain(light.genesisHash)
+        }
+        let block = try proof.block()
+        let now =
+            isDevnet ? max(Self.now, (block.descendants.last ?? block.header).timestamp) : Self.now
+        return try await state(proof, at: now, allowsExpiry: isDevnet)
+    }
+
+    private func state(_ proof: ProofJSON, at now: Timestamp, allowsExpiry: Bool) async throws -> (
+        state: ProvenState, after: Header
+    ) {
+        var light = light
+        let block = try await light.check(try proof.block(), at: now) {
+            try await epochProofs(from: $0)
+        }
+        guard allowsExpiry || !light.isForgeable else {
+            throw BlockTrustError.trustingPeriodExpired
+        }
+        let state = try light.state(of: try proof.stateRecords(), after: block)
+        // Another request may have come further meanwhile.
+        followed.withLock { if light.height >= $0.height { $0 = light } }
+        return (state, block.header)
+    }
+
+    func epochProofs(from epoch: Epoch, limit: Int = EpochProofs.countMax) async throws
+        -> [EpochProof]
+    {
+        let request = try connection.request(Routes.epochProof, [epoch], [("limit", "\(limit)")])
+        return try EpochProofs(decoding: Array(await Self.body(of: request, connection))).items
+    }
+}

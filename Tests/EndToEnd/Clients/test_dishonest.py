@@ -1,0 +1,155 @@
+"""A dishonest node cannot make a verifying CLI pay twice, or sign or store what it chooses."""
+
+import json
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from addresses import address
+from cli import ProxyTestCase, net, quiet, relay, run, value
+
+TOKEN = 10**6
+
+
+def balance(account):
+    return sum(int(each["amount"]) for each in net.get(f"accounts/{account}")["balances"]) // TOKEN
+
+
+def route(request):
+    return request.path.partition("?")[0]
+
+
+def reply(request, status, /, **body):
+    request.reply(status, json.dumps(body).encode())
+
+
+def execute_and_refuse(request, code):
+    request.path = "/v1/txs?wait=final"
+    with request.forward(net.node) as response:
+        response.read()
+    reply(request, 422, code=code, status=422, detail="No.")
+
+
+def claim(request, status, transaction):
+    reply(request, 200, status=status, hash=transaction, unused=False, queued=False, detail="")
+
+
+class DishonestNode(ProxyTestCase):
+    def account(self, name):
+        run("keys new --unencrypted", name)
+        run("send --from alice", name, "100alt")
+        return quiet("send alice 1alt --from", name)
+
+    def test_a_false_error_pays_once(self):
+        earlier = self.account("once")
+        for number, (code, status, named) in enumerate(
+            [
+                ("tx.sequence_too_low", "replaced", earlier),
+                ("pool.replacement_underpriced", "expired", None),
+                ("tx.bad_signature", "unknown", None),
+            ],
+            start=7900,
+        ):
+
+            def respond(request, code=code, status=status, named=named):
+                if route(request) == "/v1/txs":
+                    return execute_and_refuse(request, code)
+                if route(request) == "/v1/txs/status":
+                    return claim(request, status, named)
+                return relay(request)
+
+            command = f"send {address(number)} 2alt --from once --verify --timeout 1s --node"
+            result = run(command, self.serve(respond), code=1)
+            self.assertRegex(result.stderr, r"tx status \w{64}")
+            self.assertEqual(balance(address(number)), 2)
+
+    def test_a_proven_rival_frees_the_actions(self):
+        self.account("raced")
+        rivals = []
+
+        def respond(request):
+            if route(request) == "/v1/txs" and not rivals:
+                rivals.append(quiet("send alice 1alt --from raced"))
+            relay(request)
+
+        result = run(f"send {address(7910)} 2alt --from raced --verify --node", self.serve(respond))
+        self.assertIn("retrying with the next", result.stderr)
+        self.assertEqual(balance(address(7910)), 2)
+
+    def test_concurrent_commands_reserve_sequences(self):
+        self.account("busy")
+        run("keys new --unencrypted busy-bot")
+        run("account grant busy-bot --may pay --until 1d --daily 50alt --from busy")
+        send = f"send {address(7911)} 1alt --from busy --verify --key"
+        with ThreadPoolExecutor(8) as pool:
+            results = list(pool.map(lambda key: run(send, key), ["busy", "busy-bot"] * 4))
+        self.assertEqual(balance(address(7911)), 8)
+        self.assertNotIn("retrying", "".join(result.stderr for result in results))
+
+    def test_a_list_is_not_paid_again_on_the_nodes_word(self):
+        earlier = self.account("payroll")
+        Path("once.csv").write_text(f"address,amount\n{address(7912)},3\n")
+        for status, named in [("failed", earlier), ("replaced", earlier), ("expired", None)] * 2:
+
+            def respond(request, status=status, named=named):
+                if route(request) == "/v1/txs":
+                    return execute_and_refuse(request, "tx.expired")
+                if route(request) == "/v1/txs/status":
+                    return claim(request, status, named)
+                return relay(request)
+
+            result = net.attempt(
+                "send --csv once.csv --from payroll --verify --node", self.serve(respond)
+            )
+            self.assertEqual(balance(address(7912)), 3, result)
+        self.assertIn("bulk.unknown", result.stderr)
+
+    def test_a_receipt_cannot_choose_an_address_or_a_result(self):
+        self.account("founder")
+
+        def forge(body):
+            answer = json.loads(body)
+            for event in answer.get("events", []):
+                if event["type"] == "accountCreated":
+                    event["account"] = address(7913)
+            return json.dumps(answer).encode()
+
+        for withholds in (False, True):
+
+            def respond(request, withholds=withholds):
+                if withholds and request.path.startswith("/v1/txs/") and "/proof" in request.path:
+                    return reply(request, 404)
+                return relay(request, edit=forge if route(request) == "/v1/txs" else bytes)
+
+            name = f"joint{withholds:d}"
+            create = f"account create --keys founder,bob --threshold 2 --from founder --name {name}"
+            result = run(create, "--verify", "--node", self.serve(respond))
+            self.assertEqual(value("account show", name)["authority"]["threshold"], 2)
+            self.assertEqual(address(7913) in result.stdout, withholds)
+            self.assertEqual("not verified: the result" in result.stderr, withholds)
+
+    def test_an_older_state_is_refused(self):
+        old = net.height()
+        self.account("later")
+
+        def respond(request):
+            if request.path.startswith("/v1/accounts/") and "proof=1" in request.path:
+                request.path += f"&at={old}"
+            relay(request)
+
+        result = net.attempt("account show alice --verify --node", self.serve(respond))
+        self.assertIn("proof.stale", result.stderr)
+
+    def test_withholding_proofs_cannot_change_an_amount(self):
+        self.account("exact")
+
+        def respond(request):
+            request.path = request.path.removeprefix("http://node.test").replace("proof=1", "")
+            request.headers.replace_header("Host", request.server.host)
+            relay(request, edit=lambda body: body.replace(b'"decimals":6', b'"decimals":7'))
+
+        # Through a proxy, the mock counts as a remote node, which is verified by default.
+        proxy = {"http_proxy": self.serve(respond), "no_proxy": "", "ALTHING_NODE": "node.test"}
+        self.assertIn("warning: not verified", run("account show exact", **proxy).stderr)
+        result = net.attempt(f"send {address(7914)} 1alt --from exact", env=proxy)
+        self.assertIn("proof.missing", result.stderr)
+        self.assertEqual(balance(address(7914)), 0)

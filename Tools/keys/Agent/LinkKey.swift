@@ -1,0 +1,61 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import Terminal
+
+struct LinkKey: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "link", abstract: "Use a key in a smart card or HSM, through an SSH agent.",
+        discussion: """
+            The agent must hold an Ed25519 or P-256 key. Anyone who can reach its socket can \
+            request signatures, so start a separate agent for this key and never forward it.
+
+            Example: althing keys link card --agent ~/.althing/agent
+            """)
+
+    @Argument(help: "A name for the key.") var name: String
+    @Option(help: ArgumentHelp("The SSH agent's socket.", valueName: "path")) var agent: String
+    @Option(help: "Which key, if the agent has several, as `ssh-add -l` prints it.")
+    var fingerprint: String?
+    @OptionGroup var keystore: KeystoreOptions
+    @OptionGroup var output: OutputOptions
+
+    func run() throws {
+        let store = try keystore.keystore()
+        try store.checkIsFree(name)
+        let socket = URL(fileURLWithPath: Home.expanded(agent))
+        let agent = SSHAgent(socket: socket.path)
+        let key = try choose(from: agent.identities())
+        if let login = ProcessInfo.processInfo.environment["SSH_AUTH_SOCK"],
+            URL(fileURLWithPath: login).resolvingSymlinksInPath()
+                == socket.resolvingSymlinksInPath()
+        {
+            Console.note(
+                "warning: this agent is your $SSH_AUTH_SOCK, so any server to which you forward "
+                    + "it can sign your transactions")
+        }
+        _ = try agent.sign(Digest(.message, SecureRandom.bytes(count: 32)).bytes, with: key)
+        let view = KeyView(
+            try store.add(KeyFile(key, agent: agent.socket), as: name), prefix: keystore.prefix)
+        try output.deliver(view, id: view.id, fields: view.fields)
+        output.note([
+            "add it to an account with `account authority`, together with a backup key: a "
+                + "device has no recovery phrase"
+        ])
+    }
+
+    private func choose(from all: [SSHIdentity]) throws -> AccountKey {
+        let matches = all.filter { fingerprint == nil || $0.fingerprint == fingerprint }
+        if matches.count == 1 { return matches[0].key }
+        let choices = all.map { "\n  \($0.fingerprint)  \($0.comment)" }.joined()
+        let hint =
+            all.isEmpty ? "add one with ssh-add" : "pass --fingerprint with one of:" + choices
+        throw matches.isEmpty
+            ? CommandError(
+                "agent.key_missing", "the agent has no matching Ed25519 or P-256 key", hint: hint,
+                exit: .refused)
+            : CommandError(
+                "agent.several_keys", "the agent has several keys", hint: hint, exit: .usage)
+    }
+}
