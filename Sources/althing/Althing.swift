@@ -59,7 +59,7 @@ import Terminal
     }
 
     /// Runs the command of the arguments; the exit code is its result
-    /// (<doc:RunANetwork#Exit-codes>).
+    /// (<doc:NodeReference#Exit-codes>).
     @MainActor private static func runCommand() async {
         // A reader that goes away ends a pipe, not the program with a signal.
         signal(SIGPIPE, SIG_IGN)

@@ -14,7 +14,9 @@ struct DocumentedExample: Hashable {
     private static let guides: [String] = [
         "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
         "RunADAO", "Records", "HideAValidator", "RunInAContainer",
-        "RunANetwork", "RunInProduction", "Stake", "UseCommittees", "UseContracts",
+        "NodeReference", "ServeAnAPI", "RecoverAChain", "FundWork", "ElectABoard", "Notifications",
+        "ListFiles", "CLIReference", "HardwareKeys", "RunInProduction", "Stake", "UseCommittees",
+        "UseContracts",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 
     /// The examples in the READMEs, the guides and every command's help.

@@ -4,7 +4,7 @@ import HomeDirectory
 import KeyTool
 import Terminal
 
-/// The folder of one node (<doc:RunANetwork#Home-directory-layout>): `althing.toml genesis.json
+/// The folder of one node (<doc:NodeReference#Home-directory-layout>): `althing.toml genesis.json
 /// network.json signer/ data/`.
 public struct NodeHome: Sendable {
     /// A key that the node itself holds, `{"publicKey": …, "seed": …}` in hexadecimal digits in a

@@ -1,7 +1,7 @@
 import Foundation
 
 /// What a command could not do, for a person and for a script: `error[keys.exists]: …` on one line
-/// of standard error, then `hint: …` (<doc:RunANetwork#Exit-codes>).
+/// of standard error, then `hint: …` (<doc:NodeReference#Exit-codes>).
 public struct CommandError: Error, Equatable, Sendable {
     /// The exit codes of every program.
     public enum Exit: Int32, Sendable {
@@ -16,7 +16,7 @@ public struct CommandError: Error, Equatable, Sendable {
         /// A disk that cannot be read, written or trusted (EX_IOERR of sysexits.h).
         case storage = 74
         /// A node stopped for safety: it, or the chain, is wrong
-        /// (<doc:OperateAValidator#Exit-code-70>).
+        /// (<doc:Troubleshooting#Exit-code-70>).
         case halted = 70
         /// The reader of the result has left, as `head` does: what a shell says of a program that
         /// SIGPIPE ended.

@@ -2,10 +2,10 @@
     #error("Mutants are for the debug configuration alone: no release build has any.")
 #endif
 
-/// Deliberate bugs, to see that the simulator finds them (<doc:Mutants>). Each stands at its place
-/// in the code as `Mutant.isActive(.name)`, and one at a time can be switched on, in builds that
-/// define MUTANTS: the debug configuration alone. In every other build `isActive` is the constant
-/// false, and nothing of them remains.
+/// Deliberate bugs, to see that the simulator finds them (<doc:Simulator#Mutation-testing>). Each
+/// stands at its place in the code as `Mutant.isActive(.name)`, and one at a time can be switched
+/// on, in builds that define MUTANTS: the debug configuration alone. In every other build
+/// `isActive` is the constant false, and nothing of them remains.
 public enum Mutant: String, CaseIterable, Sendable {
     // Consensus: votes.
     /// R6: finalizes a view that was given up.

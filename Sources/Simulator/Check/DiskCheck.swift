@@ -5,7 +5,8 @@ import Host
 import Replica
 import StateTree
 
-/// Holds the disk of a node that prunes against the rules K1 to K3 of <doc:CheckedRules>.
+/// Holds the disk of a node that prunes against the rules K1 to K3 of
+/// <doc:SimulatedWorld#Checked-invariants>.
 struct DiskCheck {
     let node: SimulatedNode
     let genesis: Genesis
@@ -67,7 +68,7 @@ struct DiskCheck {
 }
 
 extension DiskState {
-    /// Verifies rule K4 of <doc:CheckedRules>.
+    /// Verifies rule K4 of <doc:SimulatedWorld#Checked-invariants>.
     ///
     /// - Parameter samples: how many keys to prove at most, each with a prefix of it, which is
     ///   usually absent.

@@ -1,4 +1,5 @@
-/// A rule of <doc:CheckedRules>, or another that every simulation must keep, that was broken.
+/// A rule of <doc:SimulatedWorld#Checked-invariants>, or another that every simulation must keep,
+/// that was broken.
 public struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
     public let rule: String
     public let detail: String

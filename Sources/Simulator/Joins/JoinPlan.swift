@@ -1,6 +1,7 @@
 import Chain
 
-/// A node that joins a chain whose peers have pruned its beginning (<doc:SimulatedJoins>).
+/// A node that joins a chain whose peers have pruned its beginning
+/// (<doc:SimulatedWorld#State-sync>).
 public struct JoinPlan: Sendable {
     /// What a peer does with the questions of the joining node.
     enum Conduct: CaseIterable, Sendable {

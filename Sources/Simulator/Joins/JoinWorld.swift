@@ -8,7 +8,7 @@ import Replica
 import StateTree
 
 /// One node that fetches a snapshot in virtual time, makes its database of it and executes the
-/// blocks behind it, among peers that lie (<doc:SimulatedJoins>).
+/// blocks behind it, among peers that lie (<doc:SimulatedWorld#State-sync>).
 public final class JoinWorld {
     private typealias Sync = SnapshotSync<NodeDisk>
 

@@ -1,8 +1,8 @@
 import Codec
 import Discovery
 
-/// Holds all that one node sends against the rules D1 to D5 of <doc:SimulatedPeers>. It goes by the
-/// bytes alone, and asks the book nothing.
+/// Holds all that one node sends against the rules D1 to D5 of <doc:SimulatedWorld#Peer-discovery>.
+/// It goes by the bytes alone, and asks the book nothing.
 struct PeerChecker {
     /// When each dead address was asked.
     private var asked: [IPEndpoint: [UInt64]] = [:]

@@ -1,7 +1,8 @@
 import Cryptography
 import Discovery
 
-/// A network whose nodes know one address and have to find each other (<doc:SimulatedPeers>).
+/// A network whose nodes know one address and have to find each other
+/// (<doc:SimulatedWorld#Peer-discovery>).
 public struct PeerPlan: Sendable {
     /// What happens once it has formed.
     public enum Event: CaseIterable, Sendable {

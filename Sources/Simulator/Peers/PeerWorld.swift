@@ -1,8 +1,9 @@
 import Cryptography
 import Discovery
 
-/// Books of peers in virtual time, with lost packets, NAT and liars (<doc:SimulatedPeers>). There
-/// is no chain in it: a block is news that spreads over the connections from one node.
+/// Books of peers in virtual time, with lost packets, NAT and liars
+/// (<doc:SimulatedWorld#Peer-discovery>). There is no chain in it: a block is news that spreads
+/// over the connections from one node.
 public final class PeerWorld {
     private enum Arrival {
         case datagram([UInt8], from: IPEndpoint)

@@ -1,11 +1,11 @@
 import Chain
 
 /// A named simulation: what happens, and what must come out of it beside the rules that hold for
-/// all (<doc:Scenarios>).
+/// all (<doc:Simulator#Scenarios>).
 ///
 /// One entry in `ScenarioTable` for each; a seed varies what the plan leaves to chance.
 public struct Scenario: Sendable {
-    /// As in <doc:Scenarios>: `S15`.
+    /// As in <doc:Simulator#Scenarios>: `S15`.
     public let name: String
     /// What it proves, in one sentence.
     public let title: String

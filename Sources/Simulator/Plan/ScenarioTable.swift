@@ -4,7 +4,7 @@ public enum ScenarioTable {
         [swarm, soak, scale, CompactScenarios.compact] + scenarios + directed
         + WithholdingScenarios.all
 
-    /// Those of <doc:Scenarios>, in order.
+    /// Those of <doc:Simulator#Scenarios>, in order.
     public static let scenarios: [Scenario] = [
         LivenessScenarios.all, PartitionScenarios.all, CrashScenarios.all, EpochScenarios.all,
         LoadScenarios.all, ByzantineScenarios.all, OutlierScenarios.all, IdlerScenarios.all,

@@ -59,7 +59,8 @@ public enum ByzantineScenarios {
 
     // MARK: S28
 
-    /// The behaviours of <doc:Adversaries> by number (B18 is unused), with the adversaries of each.
+    /// The behaviours of <doc:SimulatedWorld#Byzantine-behaviours> by number (B18 is unused), with
+    /// the adversaries of each.
     public static let behaviours: [(number: Int, adversaries: [String])] = [
         (1, ["equivocator"]), (2, ["double-voter"]), (3, ["conflicter"]), (4, ["silent", "idler"]),
         (5, ["nullifier"]), (6, ["selective"]),

@@ -34,7 +34,7 @@ public struct TwinTotals: Sendable {
     }
 }
 
-/// The campaigns of <doc:Twins>.
+/// The campaigns of <doc:SimulatedWorld#Twins>.
 public enum TwinCampaign {
     /// Which partitions of the five endpoints a view may have.
     public enum Width: Sendable {

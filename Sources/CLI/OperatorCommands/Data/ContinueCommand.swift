@@ -20,7 +20,7 @@ package struct GenesisCommands: ParsableCommand {
     package init() {}
 }
 
-/// `althing genesis continue` (<doc:Recovery#Restart-the-chain-from-a-snapshot>).
+/// `althing genesis continue` (<doc:RecoverAChain#Restart-the-chain-from-a-snapshot>).
 struct ContinueCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "continue",

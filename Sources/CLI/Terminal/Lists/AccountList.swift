@@ -1,7 +1,7 @@
 import Chain
 import Cryptography
 
-/// A spreadsheet export of accounts and amounts (<doc:RunADAO#List-files>).
+/// A spreadsheet export of accounts and amounts (<doc:ListFiles>).
 ///
 /// Every cell that could change who receives how much of what is understood, or the list is
 /// refused. The web app's `client/lists` follows the same rules.

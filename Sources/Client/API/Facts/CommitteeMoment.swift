@@ -1,7 +1,7 @@
 import Chain
 
 /// Something that happens to a committee or motion, as notifications, the feed and the calendar
-/// word it (<doc:Records#Notifications>).
+/// word it (<doc:RecordsReference#Notification-types>).
 package struct CommitteeMoment: Sendable {
     package enum Kind: String, Sendable {
         case motionOpened, motionEnded, committeeChanged, termEnding

@@ -2,7 +2,7 @@ import Chain
 import Texts
 
 /// Something that happens to a proposal. Notifications, the feed and the calendar all derive from
-/// `ProposalJSON.moments` (<doc:Records#Notifications>).
+/// `ProposalJSON.moments` (<doc:RecordsReference#Notification-types>).
 package struct ProposalMoment: Sendable {
     package enum Kind: String, Sendable {
         case draftPublished, awaitingVote, voteOpened, voteExtended, secondCall, voteClosing

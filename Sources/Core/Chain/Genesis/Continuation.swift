@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// What a genesis says in the place of accounts and validators when it founds a chain anew from the
-/// last final state of another (<doc:Recovery#Restart-the-chain-from-a-snapshot>).
+/// last final state of another (<doc:RecoverAChain#Restart-the-chain-from-a-snapshot>).
 ///
 /// Heights and epochs go on, since the state is full of them. The genesis itself takes the next
 /// height, and ends the epoch that the old chain could not.

@@ -5,7 +5,7 @@ import Ledger
 import StateTree
 
 /// What a node permanently keeps of proposals, outside the state and beyond block pruning
-/// (<doc:Records#Governance-archive>).
+/// (<doc:RecordsReference#Governance-archive>).
 ///
 /// Comments and revisions are written with the commit of their block, and everything else with the
 /// commit that removes it from the state. So a crash leaves no gap, and voting costs nothing extra.

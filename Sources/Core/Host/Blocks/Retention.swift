@@ -1,7 +1,7 @@
 import Chain
 import Cryptography
 
-/// Which blocks a node keeps (<doc:OperateAValidator#Manage-pruning-and-disk-space>).
+/// Which blocks a node keeps (<doc:NodeReference#Pruning>).
 public enum Retention: String, CaseIterable, Sendable {
     /// All of them.
     case archive

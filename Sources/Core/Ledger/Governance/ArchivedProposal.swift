@@ -1,7 +1,7 @@
 import Chain
 import Codec
 
-/// A part of an archived proposal (<doc:Records#Governance-archive>).
+/// A part of an archived proposal (<doc:RecordsReference#Governance-archive>).
 public enum ArchivePart: UInt8, CanonicalCodable, CaseIterable, Sendable {
     case text, timeline, effects, ballots, comments, revisions, documents
 }

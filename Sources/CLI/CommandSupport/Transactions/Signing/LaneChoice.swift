@@ -3,7 +3,7 @@ import Chain
 import Foundation
 import Terminal
 
-/// The lane for a long-lived transaction (<doc:KeepAnAccount#Collect-multisig-signatures>).
+/// The lane for a long-lived transaction (<doc:CLIReference#Transaction-files>).
 struct LaneChoice {
     private(set) var lane: UInt16
     private(set) var sequence: UInt64 = 0

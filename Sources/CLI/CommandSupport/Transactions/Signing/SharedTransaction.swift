@@ -7,7 +7,7 @@ import Foundation
 import Terminal
 
 /// A transaction that collects the signatures of several keys, in one home or as a file that goes
-/// from signer to signer (<doc:KeepAnAccount#Collect-multisig-signatures>).
+/// from signer to signer (<doc:CLIReference#Transaction-files>).
 package struct SharedTransaction {
     private static let format = "althing-transaction-1"
     private static let fileBytesMax = 256 << 10
