@@ -68,11 +68,15 @@ import Testing
 extension NodeClientTests {
     @Test(.timeLimit(.minutes(10)))
     func `a verified read refuses a genesis that is older than the trusting period`() async throws {
-        var network = try TestNetwork(validators: 1)
+        var network = try TestNetwork(validators: 4)
         defer { network.remove() }
         network.genesis.parameters = Parameters(kind: .test)
         network.genesis.time = network.genesis.time.lowered(by: 60 * Milliseconds.day)
         try await withThrowingTaskGroup(of: Void.self) { group in
+            for index in 1..<4 {
+                let (peer, _) = try network.node(index)
+                group.addTask { try await peer.run() }
+            }
             let (running, port) = try network.node(0)
             group.addTask { try await running.run() }
             let node = try await NodeClient(

@@ -102,7 +102,7 @@ struct DeleteKey: ParsableCommand {
             Console.confirmOnLine(
                 isLinked
                     ? "Unlink \(name)?"
-                    : "Without its recovery phrase or a backup, \(name) is lost permanently. Delete?"
+                    : "Without its recovery phrase or a backup, \(name) is lost forever. Delete?"
             )
         else {
             throw CommandError("confirm.declined", "nothing was deleted", exit: .refused)

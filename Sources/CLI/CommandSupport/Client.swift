@@ -100,22 +100,26 @@ package final class Client: Sendable {
         _ route: Route<Answer>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = []
     ) async throws -> Unverified<Answered<Answer>> {
-        wrap(try Answered(try await trusting.answer(route, names, query)), from: route)
+        wrap(try Answered(try await trusting.answer(route, names, query)), from: route, names)
     }
 
     package func unverifiedList<List: Listing>(
         _ route: Route<List>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = [], from cursor: String? = nil, limit: Int
     ) async throws -> Unverified<[Answered<List.Item>]> {
-        wrap(try await trusting.items(route, names, query, from: cursor, limit: limit), from: route)
+        wrap(
+            try await trusting.items(route, names, query, from: cursor, limit: limit), from: route,
+            names)
     }
 
-    private func wrap<Value, Answer>(_ value: Value, from route: Route<Answer>) -> Unverified<Value>
-    {
-        Unverified(value) { self.noteUnverified(route.description.path) }
+    private func wrap<Value, Answer>(
+        _ value: Value, from route: Route<Answer>, _ names: [any CustomStringConvertible] = []
+    ) -> Unverified<Value> {
+        let path = route.path(names.map(\.description))
+        return Unverified(value) { self.noteUnverified(path) }
     }
 
-    func noteUnverified(_ subject: String) { check?.say("not verified: \(subject)") }
+    func noteUnverified(_ subject: String) { check?.say("not verified: \(printable(subject))") }
 
     private func items<List: Listing>(
         _ route: Route<List>, _ names: [any CustomStringConvertible], _ query: [(String, String)],
@@ -135,16 +139,21 @@ package final class Client: Sendable {
     }
 
     /// What a transaction would do now; nobody needs to have signed it.
-    package func simulate(_ transaction: Transaction) async throws -> Answered<SimulationJSON> {
+    package func simulate(_ transaction: Transaction) async throws
+        -> Unverified<Answered<SimulationJSON>>
+    {
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        return try Answered(try await call(request(Routes.simulate, carrying: unsigned)))
+        let json = try await call(request(Routes.simulate, carrying: unsigned))
+        return wrap(try Answered(json), from: Routes.simulate)
     }
 
     /// What a motion that is not yet open would do if it were executed now.
-    package func simulate(_ motion: MotionDraftJSON) async throws -> Answered<SimulationJSON> {
+    package func simulate(_ motion: MotionDraftJSON) async throws
+        -> Unverified<Answered<SimulationJSON>>
+    {
         var request = try request(Routes.motionDraftDryRun)
         request.post(API.json(motion), as: "application/json")
-        return try Answered(try await call(request))
+        return wrap(try Answered(try await call(request)), from: Routes.motionDraftDryRun)
     }
 
     /// What became of a transaction or of any copy with other signatures.
@@ -161,7 +170,7 @@ package final class Client: Sendable {
     ) async throws -> Answered<QueryResultJSON> {
         var request = try request(Routes.contractQuery, [contract])
         request.post(API.json(query), as: "application/json")
-        noteUnverified(Routes.contractQuery.description.path)
+        noteUnverified(Routes.contractQuery.path([contract]))
         return try Answered(try await call(request))
     }
 

@@ -58,7 +58,7 @@ public final class NodeClient: Sendable {
         followed = Mutex(try light ?? LightClient(genesis))
     }
 
-    /// Starts from a checkpoint, as a client must once the genesis is older than the trusting period.
+    /// Starts from a checkpoint, which is required once the genesis is past the trusting period.
     ///
     /// - Parameter checkpoint: from `althing node status` on a node that you trust.
     public convenience init(_ address: String, genesisHash: Digest, checkpoint: Checkpoint)

@@ -1,6 +1,7 @@
 """A dishonest node cannot make a verifying CLI pay twice, or sign or store what it chooses."""
 
 import json
+import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -58,7 +59,7 @@ class DishonestNode(ProxyTestCase):
                 return relay(request)
 
             command = f"send {address(number)} 2alt --from once --verify --timeout 1s --node"
-            result = run(command, self.serve(respond), code=1)
+            result = run(command, self.serve(respond), code=1 if "signature" in code else 4)
             self.assertRegex(result.stderr, r"tx status \w{64}")
             self.assertEqual(balance(address(number)), 2)
 
@@ -153,3 +154,57 @@ class DishonestNode(ProxyTestCase):
         result = net.attempt(f"send {address(7914)} 1alt --from exact", env=proxy)
         self.assertIn("proof.missing", result.stderr)
         self.assertEqual(balance(address(7914)), 0)
+
+    def test_an_invented_success_stores_nothing(self):
+        receipt = net.get(f"txs/{self.account('dropped')}")
+        hashes = net.home / "unconfirmed"
+
+        def respond(request):
+            if route(request) != "/v1/txs":
+                return relay(request)
+            newest = max(hashes.iterdir(), key=lambda path: path.stat().st_mtime_ns)
+            return reply(request, 200, **receipt | {"hash": newest.name})
+
+        Path("dropped.csv").write_text(f"address,amount\n{address(7915)},3\n")
+        pay = "send --csv dropped.csv --from dropped --verify"
+        create = "account create --keys dropped,bob --threshold 2 --name lost --from dropped"
+        for command in (pay, f"{create} --verify"):
+            self.assertIn(
+                "tx.unconfirmed", run(command, "--node", self.serve(respond), code=4).stderr
+            )
+        net.expect_error("account show lost", "keys.not_found")
+        run(pay)
+        self.assertEqual(balance(address(7915)), 3)
+
+    def test_an_executed_file_is_not_reported_as_cancelled(self):
+        self.account("saver")
+        run("send bob 1alt --from saver --save spent.json")
+        run("tx wait", quiet("tx submit spent.json"))
+
+        def respond(request):
+            relay(request, edit=lambda body: re.sub(rb'"validUntil":\d+', b'"validUntil":1', body))
+
+        result = run("tx cancel spent.json --verify --node", self.serve(respond), code=1)
+        self.assertIn("was sent, and succeeded", result.stderr)
+
+    def test_urgent_fee_raises_do_not_compound(self):
+        self.account("hurried")
+        run("account grant bob --may vote --until 1d --from hurried")
+        fees = [10_000_000, 15_000]
+        taken = {"code": "pool.replacement_underpriced", "error": "Taken.", "hint": None}
+
+        def forge(body):
+            pool = taken | {"leastFee": str(fees[-1]), "facts": None, "mayBeCuredByWaiting": False}
+            return json.dumps(json.loads(body) | {"pool": pool}).encode()
+
+        def respond(request):
+            if route(request) == "/v1/txs" and len(fees) > 1:
+                fees.pop()
+                return reply(request, 422, **taken)
+            return relay(request, edit=forge if route(request) == "/v1/txs/simulate" else bytes)
+
+        result = net.attempt(
+            "account revoke bob --from hurried --verify --node", self.serve(respond)
+        )
+        self.assertEqual(len(fees), 1, result)
+        self.assertGreater(balance(net.address("hurried")), 97)

@@ -94,7 +94,7 @@ class HardwareKeys(unittest.TestCase):
         self.assertEqual((linked["address"], linked["publicKey"][:5]), (None, "p256:"))
         run("keys new --unencrypted paper")
         self.move_account("holder", "card,paper")
-        self.assertIn("may need a touch", run("send bob 1alt --from holder").stderr)
+        self.assertIn("may need a touch", run("send bob 1alt --from holder --key card").stderr)
         # About half of all signatures have a high s.
         for _ in range(8):
             run("send bob 1alt --from holder --key card --write-to -")
@@ -103,8 +103,9 @@ class HardwareKeys(unittest.TestCase):
         net.expect_error("keys export card", "keys.linked")
         net.expect_error("send card 1alt --from alice", "keys.no_address")
         net.expect_error("account authority --keys card --from holder", "confirm.required")
-        self.stop_agent()
+        Path("tokens").rename("unplugged")
         self.assertNotIn("may need a touch", run("send bob 1alt --from holder").stderr)
+        self.stop_agent()
         net.expect_error("send bob 1alt --from holder --key card", "agent.unreachable")
 
     def test_an_ed25519_key_among_several_signs_a_file(self):

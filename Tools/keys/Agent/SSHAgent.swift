@@ -61,7 +61,8 @@ public struct SSHAgent: Sendable {
         guard reply[0] == type else {
             throw CommandError(
                 "agent.refused", "the agent at \(socket) refused the request",
-                hint: "unlock the agent and the device, and confirm its prompt", exit: .refused)
+                hint: "connect and unlock the device, or select another key with --key",
+                exit: .refused)
         }
         return SSHFields(Array(reply.dropFirst()))
     }
@@ -109,7 +110,7 @@ public struct SSHAgent: Sendable {
             "agent.unreachable",
             "cannot reach an SSH agent at \(socket): \(String(cString: strerror(code)))",
             hint:
-                "start it with `ssh-agent -a \(Shell.quoted(socket))`, then add the key with ssh-add",
+                "start it with `ssh-agent -a \(Shell.quoted(socket))`, then run ssh-add",
             exit: .refused)
     }
 

@@ -112,14 +112,16 @@ extension AccountCommand {
 
         func run() async throws {
             let keystore = try Keystore.open(home: options.client.home)
-            let action = AccountAction.create(Custody(try signers.require(keystore)))
+            let custody = Custody(try signers.require(keystore))
             let isTold = options.sends && options.wait == .final
             guard name == nil || isTold || options.dryRun || options.save ?? "-" != "-" else {
                 throw ValidationError("--name requires --save FILE or --wait final")
             }
             try name.map(keystore.checkIsFree)
-            let builder = try await RightsDesk(options, hasOtherID: true).builder
-            try await builder.send(rights: [action])
+            let desk = try await RightsDesk(options, hasOtherID: true)
+            try desk.confirmLockout(custody)
+            let builder = desk.builder
+            try await builder.send(rights: [.create(custody)])
             var groups = builder.finalized.flatMap(\.createdAccounts)
             for group in groups { builder.report("account", builder.chain.text(group), isID: true) }
             guard let name, !options.dryRun else { return }

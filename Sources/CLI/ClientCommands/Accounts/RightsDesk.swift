@@ -59,7 +59,7 @@ struct RightsDesk {
     }
 
     /// A device has no recovery phrase, and the ledger cannot tell that a key is in one.
-    private func confirmLockout(_ custody: Custody) throws {
+    func confirmLockout(_ custody: Custody) throws {
         let keys = custody.signers.keys.map(\.key)
         let essential = try builder.keystore.readableEntries().first { entry in
             entry.agent != nil

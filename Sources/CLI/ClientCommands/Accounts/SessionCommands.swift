@@ -139,7 +139,7 @@ extension AccountCommand {
             if all, desk.builder.client.isChecked {
                 Console.note(
                     "warning: the node could hide a session key. Name the keys that you know, "
-                        + "or end all of them by changing the account's key with `account authority`"
+                        + "or end all of them by a key change with `account authority`"
                 )
             }
             guard !ended.isEmpty else {

@@ -44,16 +44,10 @@ extension CommitteeCommand {
                     "`\(name)` already names another account; use the new committee's address"
                 ])
             }
-            // An address from the node's events could redirect later payments to the contact.
-            var created: Address?
-            builder.willRelease = {
-                created = Address(
-                    creator: $0.sender, lane: $0.lane, sequence: $0.sequence, actionIndex: 0)
-            }
-            let results = try await builder.send(
+            try await builder.send(
                 [.committee(.create(name: name, roster))],
                 summary: "create the self-governed committee \(name)", effects: lines)
-            guard !results.isEmpty, let address = created else { return }
+            guard let address = builder.finalized.first?.createdCommittees.first else { return }
             builder.report("committee", builder.chain.text(address), isID: true)
             guard isFree else { return }
             try builder.keystore.contacts.add(Contacts.Contact(name: name, address: address))

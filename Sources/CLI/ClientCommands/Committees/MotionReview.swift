@@ -40,7 +40,7 @@ struct MotionReview {
     mutating func add(draft content: MotionContent, by author: Address) async throws {
         dryRun = try await client?.simulate(
             MotionDraftJSON(content, executor: author, chain.description)
-        ).value
+        ).marked.value
         try await add(content)
     }
 

@@ -95,7 +95,18 @@ struct ContractRequest {
         }
         for event in results.flatMap(\.events) {
             // Only the receipt knows the address of a contract that a motion creates.
-            if case .contractCreated(let contract, _, _) = event, builder.planner.acting != nil {
+            if case .contractCreated(let contract, _, _) = event,
+                let acting = builder.planner.acting
+            {
+                let found = try await builder.client.get(Routes.contract, contract.text)
+                guard found.code == code.digest,
+                    found.creator.text == builder.chain.text(acting.address)
+                else {
+                    throw CommandError(
+                        "proof.refused",
+                        "the node named a contract that this motion did not create",
+                        hint: "the motion may have executed; check it on another node")
+                }
                 builder.report("contract", printable(contract), isID: true)
             } else if case .tokenCreated(_, let symbol, _, _) = event {
                 builder.report("token", printable(symbol))

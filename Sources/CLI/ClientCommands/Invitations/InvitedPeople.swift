@@ -1,3 +1,4 @@
+import API
 import Chain
 import CommandSupport
 import Cryptography
@@ -53,6 +54,18 @@ struct InvitedPeople {
         guard hasInvited else { return }
         let ended = try await InviteCommand.List.ended(of: funder, builder.client)
         refunded = Set(ended.filter { $0.member == nil }.map(\.key))
+        guard builder.client.isChecked, !refunded.isEmpty else { return }
+        // The state proves that an invitation has ended, but not how.
+        for key in refunded {
+            do {
+                _ = try await builder.client.get(Routes.invitation, funder, key.hex)
+                refunded.remove(key)
+            } catch let error as CommandError where error.exit == .notFound {}
+        }
+        builder.warn([
+            "only the node says which earlier invitations were refunded. Before you invite "
+                + "anyone again, check that they have not joined"
+        ])
     }
 
     /// For each guest, the file of another link of theirs that is funded or may still be.

@@ -54,8 +54,9 @@ package struct TransactionPlanner {
     private static let validityHeights: ClosedRange<UInt64> = 1_000...9_999
     /// Another process may take the same sequence between the question and the answer.
     static let attemptsMax = 50
-    /// How many times its usual fee an urgent transaction offers without being told to.
+    /// How many times the minimum fee an urgent transaction offers without being told to.
     private static let outbidFactor: UInt64 = 1_000
+    private static let outbidGasMax: UInt64 = 1_000_000
     static let takenSequence: Set = ["tx.sequence_too_low", "pool.replacement_underpriced"]
 
     let options: WriteOptions
@@ -107,7 +108,8 @@ package struct TransactionPlanner {
         guard let acting else { return try await planTransaction(actions, of: sender, named: name) }
         let content = try acting.content(actions(.zero, acting.balance))
         let simulation = try await client.simulate(
-            MotionDraftJSON(content, executor: acting.member, chain.description))
+            MotionDraftJSON(content, executor: acting.member, chain.description)
+        ).unmarked(.ledgerChecksIt)
         try await check(simulation.value, of: content.actions, hint: simulation.hint)
         let opening = Action.committee(.open(content, lifetime: acting.lifetime))
         var plan = try await planTransaction(
@@ -175,7 +177,7 @@ package struct TransactionPlanner {
         if transaction.actions.contains(where: \.changesRights) {
             transaction.rightsVersion = rightsVersion
         }
-        let simulation = try await client.simulate(transaction)
+        let simulation = try await client.simulate(transaction).unmarked(.ledgerChecksIt)
         try await check(
             simulation.value, of: transaction.actions, hint: hint(for: simulation.value, standing))
         var plan = TransactionPlan(
@@ -253,7 +255,8 @@ package struct TransactionPlanner {
 
     /// Asks whether the node's pool would take a transaction as it would be sent.
     private func checkPool(for transaction: Transaction) async throws {
-        guard let pool = try await client.simulate(transaction).pool else { return }
+        guard let pool = try await client.simulate(transaction).unmarked(.ledgerChecksIt).pool
+        else { return }
         throw CommandError(
             printable(pool.code), printable(pool.error),
             hint: (pool.hint.map { printable($0) + " " } ?? "") + "Nothing was sent.",
@@ -326,13 +329,9 @@ package struct TransactionPlanner {
                     + "\(WhenText.print(at: account.recovery?.atMs))",
                 hint: "until then, use the account's current keys", exit: .refused)
         }
-        // An unplugged device must not block a session key.
-        let usable =
-            account.sessions?.isEmpty == false
-            ? standing.keys.filter(\.isAvailable).map(\.accountKey) : own
         let session =
             session(for: draft, of: account, among: own)
-            ?? fittingSession(for: draft, of: account, among: usable)
+            ?? fallbackSession(for: draft, of: account, among: standing.keys)
         standing.parties.session = session?.accountKey
         let isShared = options.save != nil || standing.parties.choose(from: own, for: draft) == nil
         if options.valid != nil || isShared && options.file != nil {
@@ -384,10 +383,15 @@ package struct TransactionPlanner {
         return fitting ?? (own.isEmpty && options.file == nil ? sessions.first : nil)
     }
 
-    private func fittingSession(
-        for draft: Transaction, of account: AccountJSON, among keys: [AccountKey]
+    /// An absent agent must not block a session key that may sign this.
+    private func fallbackSession(
+        for draft: Transaction, of account: AccountJSON, among keys: [KeyEntry]
     ) -> SessionJSON? {
-        session(for: draft, of: account, among: keys).flatMap { $0.permits(draft) ? $0 : nil }
+        guard account.sessions?.contains(where: { $0.permits(draft) }) == true else { return nil }
+        let usable = keys.filter(\.isAvailable).map(\.accountKey)
+        return session(for: draft, of: account, among: usable).flatMap {
+            $0.permits(draft) ? $0 : nil
+        }
     }
 
     /// Gives a file the time to go from signer to signer, and a lane of its own.
@@ -471,10 +475,14 @@ package struct TransactionPlanner {
 
     /// Offers what it takes to replace the transaction that waits with the same sequence.
     private func outbid(_ plan: inout TransactionPlan) async throws {
-        guard let pool = try await client.simulate(plan.transaction).pool,
+        guard let pool = try await client.simulate(plan.transaction).unmarked(.ledgerChecksIt).pool,
             pool.code == "pool.replacement_underpriced", let fee = pool.leastFee
         else { return }
-        let most = plan.transaction.maxFee.value.multipliedReportingOverflow(by: Self.outbidFactor)
+        // From the minimum fee, so that neither repeated raises nor a false dry run inflate it.
+        let gas = min(plan.transaction.gasLimit, Self.outbidGasMax)
+        let least = try FeeOffer(named: nil, floor: chain.parameters.priceFloor).fee(
+            forGas: gas, chain.text)
+        let most = least.value.multipliedReportingOverflow(by: Self.outbidFactor)
         guard options.fee == nil, !most.overflow, fee.value > most.partialValue else {
             plan.replaces = true
             if options.fee == nil { try plan.offer(fee) }
@@ -490,7 +498,7 @@ package struct TransactionPlanner {
         let taken = try await liveLanes(of: sender).map(\.lane) + (sessions ?? []).map(\.lane)
         var beside = plan.transaction
         (beside.lane, beside.sequence) = (Self.freeLane(beside: taken), 0)
-        let trial = try await client.simulate(beside)
+        let trial = try await client.simulate(beside).unmarked(.ledgerChecksIt)
         guard trial.code == "ok", trial.pool == nil else {
             throw CommandError(
                 pool.code,

@@ -85,7 +85,10 @@ struct TransactionSender {
                     }
                     open = []
                 }
-                Console.note("sequence \(transaction.sequence) is taken; retrying with the next")
+                if next.sequence != transaction.sequence {
+                    Console.note(
+                        "sequence \(transaction.sequence) is taken; retrying with the next")
+                }
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
                 Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
                 try builder.confirm()
@@ -176,19 +179,23 @@ struct TransactionSender {
         }
         throw CommandError(
             "tx.sequence_taken",
-            "the node reports that another transaction took the sequence, but does not prove it")
+            "the sequence is taken, and nothing proves that this transaction cannot execute",
+            exit: .timedOut)
     }
 
     /// A node that has a signed transaction can execute it, whatever it replies.
     private func doubting(_ error: CommandError, about open: [SignedTransaction]) -> CommandError {
-        guard client.isChecked, !open.isEmpty, error.exit != .timedOut else { return error }
+        guard client.isChecked, !open.isEmpty, error.exit != .timedOut || error.hint == nil else {
+            return error
+        }
         let commands = Set(open.map(\.id.hex)).sorted().map {
             "\n  althing tx status \($0) --node URL"
         }
         return CommandError(
             error.code, error.message,
-            hint: "the node could still execute the transaction. Before you send it again, ask a "
-                + "node that you trust:" + commands.joined(),
+            hint: (error.hint.map { $0 + "\n" } ?? "")
+                + "The node could still execute the transaction. Before you send it again, "
+                + "ask a node that you trust:" + commands.joined(),
             exit: error.exit)
     }
 
@@ -200,7 +207,8 @@ struct TransactionSender {
     private func tooFew(_ shared: SharedTransaction, _ plan: TransactionPlan) -> CommandError {
         CommandError(
             "tx.signatures_missing",
-            "the local keys are not enough; more signatures are needed \(builder.missing(shared, plan))",
+            "the local keys are not enough; more signatures are needed "
+                + builder.missing(shared, plan),
             hint: "use --save FILE to create a file for the other signers. Revoked or expired "
                 + "session keys cannot sign", exit: .refused)
     }
@@ -280,8 +288,9 @@ struct TransactionSender {
                         }
                     }
                     guard let claimed else { return }
-                    results.append(
-                        (one.sender, try await client.confirm(claimed, of: signed.id, chain)))
+                    let result = try await client.confirm(
+                        claimed, of: signed.id, sent: signed.transaction, chain)
+                    results.append((one.sender, result))
                     builder.finalized.append(signed.transaction)
                 } catch let error as CommandError {
                     throw doubting(error, about: [signed])

@@ -93,6 +93,10 @@ extension Transaction {
         addresses { if case .account(.create) = $0 { true } else { false } }
     }
 
+    package var createdCommittees: [Address] {
+        addresses { if case .committee(.create) = $0 { true } else { false } }
+    }
+
     package var createdContracts: [Address] {
         addresses { if case .contract(.create) = $0 { true } else { false } }
     }

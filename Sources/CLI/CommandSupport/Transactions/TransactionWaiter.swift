@@ -107,6 +107,9 @@ package struct TransactionWaiter {
         return next.flatMap { $0 < transaction.sequence.value ? $0 : nil }
     }
 
+    private static let unproven =
+        "this is not verified; confirm it with `tx status` on a node that you trust"
+
     /// What a node says of a transaction that it takes again.
     private static let curable: Set = ["tx.dropped", "tx.not_found"]
     /// What a node says of a transaction that no block can contain any more.
@@ -115,7 +118,8 @@ package struct TransactionWaiter {
     /// - Throws: what the node says if that is certain.
     private func checkFate(_ error: CommandError) throws {
         guard TransactionWaiter.certain.contains(error.code) else { return }
-        throw CommandError(error.code, error.message, hint: error.hint)
+        throw CommandError(
+            error.code, error.message, hint: client.isChecked ? Self.unproven : error.hint)
     }
 
     private func checkExpiry(of sent: SignedTransaction) async throws {
@@ -135,6 +139,6 @@ package struct TransactionWaiter {
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",
-            hint: "it was not executed; send it again")
+            hint: client.isChecked ? Self.unproven : "it was not executed; send it again")
     }
 }

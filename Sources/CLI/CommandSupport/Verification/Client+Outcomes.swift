@@ -35,7 +35,12 @@ extension Client {
     }
 
     /// The proven result of a finalized transaction, or else the node's with a warning.
-    package func confirm(_ claimed: Answered<TransactionJSON>, of hash: Digest, _ chain: ChainInfo)
+    ///
+    /// - Throws: `tx.unconfirmed` if the state does not bear out an unproven result.
+    package func confirm(
+        _ claimed: Answered<TransactionJSON>, of hash: Digest, sent: Transaction?,
+        _ chain: ChainInfo
+    )
         async throws -> Answered<TransactionJSON>
     {
         guard isChecked else { return claimed }
@@ -45,9 +50,49 @@ extension Client {
             guard let proven = try await verifiedReceipt(of: hash) else { continue }
             return try Answered(JSON(sent: await result(proven, chain)))
         }
+        var isPlausible = claimed.hash == hash
+        if isPlausible, let sent {
+            isPlausible = try await hasLeftTraces(sent, succeeded: claimed.status == "ok", chain)
+        }
+        guard isPlausible else {
+            throw CommandError(
+                "tx.unconfirmed", "the node reports \(hash) as final, but does not prove it",
+                hint: "before you send it again, ask a node that you trust: "
+                    + "althing tx status \(hash) --node URL", exit: .timedOut)
+        }
         Console.note(
             "warning: not verified: the result of \(hash); check it on a node that you trust")
         return claimed
+    }
+
+    /// Whether the state shows a used sequence and, after a success, every created account.
+    package func hasLeftTraces(_ transaction: Transaction, succeeded: Bool, _ chain: ChainInfo)
+        async throws -> Bool
+    {
+        guard let check else { return true }
+        let sender = chain.text(transaction.sender)
+        if transaction.lane == 0 {
+            guard try await get(Routes.account, sender).sequence.value > transaction.sequence else {
+                return false
+            }
+        } else {
+            let lane = try await list(Routes.lanes, sender, limit: Limits.allLanesMax).first {
+                $0.lane == transaction.lane
+            }
+            let mayBeForgotten = await check.newest?.height ?? .genesis >= transaction.validUntil
+            guard mayBeForgotten || lane?.sequence.value ?? 0 > transaction.sequence else {
+                return false
+            }
+        }
+        guard succeeded else { return true }
+        for address in transaction.createdAccounts + transaction.createdCommittees {
+            let account = try await get(Routes.account, chain.text(address)).value
+            guard account.authority.signers != nil || account.isCommittee else { return false }
+        }
+        for address in transaction.createdContracts {
+            guard try await find(Routes.contract, chain.text(address)) != nil else { return false }
+        }
+        return true
     }
 
     /// Whether a transaction's actions can be signed again without the risk that both take effect.

@@ -1,7 +1,7 @@
 /// A response without a proof. Code can use it only by marking it, or by saying why it need not.
 package struct Unverified<Value> {
     package enum Reason {
-        /// A false value can only make a transaction fail, wait or pay the fee that the user saw.
+        /// A false value can only make a transaction fail, wait, or cost what the review shows.
         case ledgerChecksIt
         /// The caller compares it with a hash or a proof.
         case checkedLocally

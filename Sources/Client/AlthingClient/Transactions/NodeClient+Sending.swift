@@ -25,7 +25,9 @@ extension NodeClient {
         _ actions: [Action], from sender: Address, lane: UInt16 = 0, feeLimit: Amount,
         memo: String = ""
     ) async throws -> Transaction {
-        try await build(actions, from: sender, lane: lane, feeLimit: feeLimit, memo: memo)
+        let version = try await rightsVersion(for: actions, of: sender, isVerified: false)
+        return try await build(
+            actions, sender, lane, nil, feeLimit, memo, nil, rightsVersion: version)
     }
 
     /// Like `prepare`, with a fee payer, who must also sign, and an expiry time.
@@ -33,12 +35,21 @@ extension NodeClient {
         _ actions: [Action], from sender: Address, lane: UInt16 = 0, feePayer: Address? = nil,
         feeLimit: Amount, memo: String = "", expiresAt: Timestamp? = nil
     ) async throws -> Transaction {
+        let version = try await rightsVersion(for: actions, of: sender, isVerified: true)
+        return try await build(
+            actions, sender, lane, feePayer, feeLimit, memo, expiresAt, rightsVersion: version)
+    }
+
+    private func build(
+        _ actions: [Action], _ sender: Address, _ lane: UInt16, _ feePayer: Address?,
+        _ feeLimit: Amount, _ memo: String, _ expiresAt: Timestamp?, rightsVersion: UInt64?
+    ) async throws -> Transaction {
         let chain = ChainDescription(genesis)
         let intent = Intent(
             sender: sender.text(prefix: genesis.prefix),
             actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane,
             feePayer: feePayer?.text(prefix: genesis.prefix), expiresAtMs: expiresAt,
-            rightsVersion: try await rightsVersion(for: actions, of: sender))
+            rightsVersion: rightsVersion)
         var request = try connection.request(Routes.build)
         request.post(API.json(intent), as: "application/json")
         let built: BuildJSON = try await answer(to: request)
@@ -56,12 +67,17 @@ extension NodeClient {
         return wanted
     }
 
-    private func rightsVersion(for actions: [Action], of sender: Address) async throws -> UInt64? {
-        guard actions.contains(where: \.changesRights),
-            Revision(version: try await get(Routes.upgrade).version)?.checksPreconditions != false
-        else { return nil }
-        return try await get(Routes.account, sender.text(prefix: genesis.prefix)).rightsVersion?
-            .value ?? 0
+    /// - Parameter isVerified: false for `prepare`, which must work without a current checkpoint.
+    private func rightsVersion(for actions: [Action], of sender: Address, isVerified: Bool)
+        async throws -> UInt64?
+    {
+        guard actions.contains(where: \.changesRights) else { return nil }
+        let upgrade = try await isVerified ? verified(Routes.upgrade).value : get(Routes.upgrade)
+        guard Revision(version: upgrade.version)?.checksPreconditions != false else { return nil }
+        let name = sender.text(prefix: genesis.prefix)
+        let account =
+            try await isVerified ? verified(Routes.account, name).value : get(Routes.account, name)
+        return account.rightsVersion?.value ?? 0
     }
 
     private struct Intent: Encodable {

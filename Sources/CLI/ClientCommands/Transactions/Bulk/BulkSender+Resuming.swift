@@ -173,19 +173,31 @@ extension TransactionBuilder {
             let copy = SignedTransaction(transaction: attempt, signatures: [])
             guard let found = try? await client.status(of: copy).marked.value,
                 found.status == .succeeded,
-                let hash = found.hash, let id = try? await openedMotion(by: attempt, hash),
-                let motion = try? await client.get(Routes.motion, id).value
+                let hash = found.hash,
+                let id = try? await client.unverified(Routes.transaction, hash).unmarked(
+                    .checkedLocally
+                ).value.openedMotion,
+                let motion = try? await client.get(Routes.motion, id).value,
+                motion.contentHash == attempt.openedMotion?.hash,
+                motion.author.text == chain.text(attempt.sender)
             else { continue }
+            if motion.wasDiscarded, client.isChecked,
+                (try? await provenMotion(of: attempt, hash)) != id
+            {
+                warn([
+                    "motion \(id) was discarded, but the node cannot prove that it held these "
+                        + "rows. To submit them again, use --no-verify with a node that you trust"
+                ])
+                continue
+            }
             return motion
         }
         return nil
     }
 
     /// A false number could make a paid list look discarded.
-    private func openedMotion(by attempt: Transaction, _ hash: Digest) async throws -> MotionID? {
-        guard client.isChecked else {
-            return try await client.unverified(Routes.transaction, hash).marked.value.openedMotion
-        }
+    private func provenMotion(of attempt: Transaction, _ hash: Digest) async throws -> MotionID? {
+
         guard let proven = try await client.verifiedReceipt(of: hash),
             proven.signed.transaction == attempt
         else { return nil }
@@ -205,7 +217,9 @@ extension TransactionBuilder {
                 statuses.append(try await client.status(of: copy).marked.value)
             }
         }
-        if statuses.contains(where: { $0.status == .succeeded }) { return .paid }
+        for (attempt, status) in zip(batch.attempts, statuses) where status.status == .succeeded {
+            return try await client.hasLeftTraces(attempt, succeeded: true, chain) ? .paid : .signed
+        }
         guard !statuses.contains(where: { $0.status == .unknown && !$0.unused }) else {
             throw CommandError(
                 "bulk.unknown", "the node cannot tell whether earlier rows of this list were paid",

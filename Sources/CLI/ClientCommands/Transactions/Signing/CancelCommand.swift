@@ -34,14 +34,16 @@ extension TransactionCommand {
             else { throw ValidationError("only the file's sender can cancel it; leave out --from") }
             options.sender = options.sender ?? chain.text(target.sender)
             let builder = try await TransactionBuilder(options, isUrgent: true)
-            let lanes = try await builder.planner.liveLanes(of: target.sender)
+            let lanes = try await client.list(
+                Routes.lanes, chain.text(target.sender), limit: Limits.allLanesMax)
             // A used sequence becomes free again if its lane expires before the file does.
             if let lane = lanes.first(where: { $0.lane == target.lane }),
                 lane.validUntil < target.validUntil
             {
                 target.sequence = max(target.sequence, lane.sequence.value)
             }
-            try await client.checkIsUsable(target, dryRun: try await client.simulate(target).code)
+            try await client.checkIsUsable(
+                target, dryRun: try await client.simulate(target).unmarked(.ledgerChecksIt).code)
             if let error = await client.orderError(for: target) { throw error }
             builder.planner.cancelled = target
             try await builder.send(

@@ -87,7 +87,7 @@ struct SignerView {
         let review = try await ActionReview(transaction.actions, names, client, chain)
         await review.lines().forEach(Console.note)
         let motionWarnings = try await showMotions(in: transaction)
-        let trial = try await client?.simulate(transaction)
+        let trial = try await client?.simulate(transaction).marked
         var lookAlikes = LookAlikes(chain, home: home, client)
         var warnings = await lookAlikes.warnings(about: transaction) + motionWarnings
         if let client, let trial {

@@ -23,9 +23,10 @@ package struct OpenKeys {
                     && $0.isAvailable
         }
         let open = Array(builder.openKeys.keys)
-        // Devices need no password. If an absent one is needed to send, its own error is reported.
+        // Key files come first, because an agent still lists an unplugged device. If an absent
+        // device is needed to send, its own error is reported.
         let choices =
-            [available.filter { $0.agent != nil }, available]
+            [available.filter { $0.agent == nil }, available]
             + (builder.options.save == nil ? [plan.keys] : [])
         let needed =
             choices.lazy.compactMap {
