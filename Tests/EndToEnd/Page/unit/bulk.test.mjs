@@ -181,3 +181,15 @@ test('a list of release 0.3 resumes beside a finished one with other amounts', a
   await pay(await open(), 1);
   assert.deepEqual(await stagesOf(id), ['paid', 'paid']);
 });
+
+test('the fee may rise to the reviewed ceiling, and no further', async () => {
+  await clearSiteData();
+  const id = await open();
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
+  responses.txs = { status: 'ok', hash: 'bb' };
+  responses['txs/simulate'].gasUsed = 6_000;
+  await assert.rejects(sendBatch(id, 0, reviewed), { code: 'page.changed' });
+  responses['txs/simulate'].gasUsed = 5_000;
+  await sendBatch(id, 0, reviewed);
+  assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
+});

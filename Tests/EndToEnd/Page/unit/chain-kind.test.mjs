@@ -97,3 +97,18 @@ test('a checkpoint that is still the newest block is verified, also after a relo
   for (const tab of [reloaded, seal]) assert.equal((await tab.blockOf(proof)).header.epoch, 0);
   assert.equal(`0:${stored().next.base}`, vectors.checkpoint);
 });
+
+test('the node’s clock is signed only for a genesis of kind dev', async (context) => {
+  const { signingTime } = await module('client/transactions/transaction');
+  const { readIdentity } = await module('client/light/genesis');
+  context.mock.method(Date, 'now', () => 2_000);
+  const timeOn = async (signedFor, served) => {
+    Object.assign(chain, { kind: 'dev', genesisHash: (await readIdentity(signedFor)).genesisHash });
+    globalThis.fetch = async ({ pathname }) =>
+      pathname === '/v1/genesis' ? new Response(served) : Response.json({ timeMs: 9_000 });
+    return signingTime();
+  };
+  assert.equal(await timeOn(devGenesis, devGenesis), 9_000);
+  assert.equal(await timeOn(mainGenesis, mainGenesis), 2_000);
+  assert.equal(await timeOn(mainGenesis, devGenesis), 2_000);
+});

@@ -7,7 +7,7 @@ import test from 'node:test';
 import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
 
-const { addressText, createdCommittee, electedAddress } = await module('client/address');
+const { addressText, createdAccount, electedAddress } = await module('client/address');
 const { savedRun } = await module('client/bulk/journal');
 const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
 const { concat, fromHex } = await module('client/bytes');
@@ -178,19 +178,23 @@ for (const [status, stage, shown = status] of [
   });
 }
 
-test('a receipt links to the committee that the signed transaction creates', async () => {
-  const actions = [pay(1), { type: 'createCommittee' }];
-  const created = await createdCommittee({ sender, lane: 2, sequence: 3, actions }, 'alth');
-  const hash = createHash('sha256')
-    .update('alt.address.v1\0\0')
-    .update(`${'c8'.repeat(32)}020003000000000000000100`, 'hex');
-  assert.equal(created, addressText(hash.digest(), 'alth'));
-  const events = [{ type: 'membersChanged', committee: impostor }];
-  const shown = markup(
-    receipt({ ...opened, height: 1, fee: '1', events, createdCommittee: created }, {}),
-  );
-  assert.deepEqual([shown.includes(created), shown.includes(impostor)], [true, false]);
-});
+for (const type of ['createCommittee', 'createAccount'])
+  test(`the receipt of ${type} links to the address that was signed for`, async () => {
+    const actions = [pay(1), { type }];
+    const created = await createdAccount({ sender, lane: 2, sequence: 3, actions }, 'alth');
+    const hash = createHash('sha256')
+      .update('alt.address.v1\0\0')
+      .update(`${'c8'.repeat(32)}020003000000000000000100`, 'hex');
+    assert.equal(created.address, addressText(hash.digest(), 'alth'));
+    const events = [
+      { type: 'membersChanged', committee: impostor },
+      { type: 'accountCreated', account: impostor },
+    ];
+    const shown = markup(receipt({ ...opened, height: 1, fee: '1', events, created }, {}));
+    assert.deepEqual([shown.includes(created.address), shown.includes(impostor)], [true, false]);
+    const injected = receipt({ ...opened, height: 1, fee: '1', events }, { next: ['', 'Home'] });
+    assert.ok(!markup(injected).includes(impostor));
+  });
 
 test('a list needs another review if a colleague has opened the same payments', async () => {
   const batch = await reviewedList();

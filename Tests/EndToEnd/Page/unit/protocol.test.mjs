@@ -89,11 +89,7 @@ test('only version 3 binds changes of rights to a version', () => {
 
 test('a file expires after seven days, within the lifetime of a lane', () => {
   const expiry = (interval) =>
-    protocol.fileExpiry(
-      chainWith({ 'consensus.blockInterval': interval }),
-      { height: 1, timeMs: 9 },
-      5,
-    );
+    protocol.fileExpiry(chainWith({ 'consensus.blockInterval': interval }), 1, 9);
   assert.deepEqual(expiry('500'), { expiresAtMs: 604_800_009, validUntil: 1_210_601 });
   assert.equal(expiry('20').validUntil, 1_999_001);
 });

@@ -52,14 +52,16 @@ export const numberedAccount = (module, id) =>
   digest('alt.module.v1', integer(module, 2), integer(id, 8));
 
 /**
- * The address of the first committee that a transaction creates, or null.
- * @type {(transaction: Record<string, any>, prefix: string) => Promise<string | null>}
+ * The first committee or multisig that a transaction creates, or null.
+ * @type {(transaction: Record<string, any>, prefix: string) =>
+ *   Promise<{type: string, address: string} | null>}
  */
-export async function createdCommittee({ sender, lane, sequence, actions }, prefix) {
-  const index = [...actions].findIndex(({ type }) => type === 'createCommittee');
+export async function createdAccount({ sender, lane, sequence, actions }, prefix) {
+  const index = [...actions].findIndex(({ type }) => /^create(Account|Committee)$/.test(type));
   if (index < 0) return null;
   const slot = [integer(lane, 2), integer(sequence, 8), integer(index, 2)];
-  return addressText(await digest('alt.address.v1', addressBytes(sender), ...slot), prefix);
+  const bytes = await digest('alt.address.v1', addressBytes(sender), ...slot);
+  return { type: actions[index].type, address: addressText(bytes, prefix) };
 }
 
 /**

@@ -42,14 +42,14 @@ export const needsRightsVersion = (chain, actions) =>
 /**
  * The expiry of a version 3 transaction file. The height allows for blocks at the maximum rate.
  * @param {Chain} chain
- * @param {{height: number, timeMs: number}} head
+ * @param {number} height
  * @param {number} nowMs
  */
-export function fileExpiry(chain, { height, timeMs }, nowMs) {
+export function fileExpiry(chain, height, nowMs) {
   const intervalMs = Math.max(1, Number(chain.parameter('consensus.blockInterval')));
   const blocks = Math.floor(FILE_LIFETIME_MS / intervalMs) + 1_000;
   return {
-    expiresAtMs: Math.max(nowMs, timeMs) + FILE_LIFETIME_MS,
+    expiresAtMs: nowMs + FILE_LIFETIME_MS,
     validUntil: height + Math.min(blocks, FILE_BLOCKS_MAX),
   };
 }

@@ -3,7 +3,7 @@
 import { eligibleVotes } from '../client/governance/governance.js';
 import { chain } from '../client/session.js';
 import { duration } from '../client/text/format.js';
-import { splitStorageCosts } from '../client/transactions/fees.js';
+import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { bold, inFull, terms, userText } from './parts.js';
 import { sure } from './verification.js';
 
@@ -19,7 +19,7 @@ export function acceptanceTerms(invitation, { transaction, simulation }, staking
   const unbonding = duration(Number(chain.parameter('staking.unbonding')));
   const profile = actions.find(({ type }) => type === 'setProfile');
   const kept =
-    BigInt(invitation.amount) - BigInt(stake?.amount ?? 0) - deposit - transaction.maxFee;
+    BigInt(invitation.amount) - BigInt(stake?.amount ?? 0) - deposit - feeCeiling(transaction);
   return terms([
     profile && [
       'Public name',
@@ -50,7 +50,7 @@ export function acceptanceTerms(invitation, { transaction, simulation }, staking
       inFull(representative),
       'On all topics, replacing any earlier choice. Your own vote overrides theirs.',
     ],
-    ['Fee', `${chain.exact(transaction.maxFee)} at most`, 'Paid from the invitation.'],
+    ['Fee', `${chain.exact(feeCeiling(transaction))} at most`, 'Paid from the invitation.'],
     deposit > 0n && ['Storage deposit', chain.exact(deposit), 'Refundable.'],
     ['Signing account', inFull(transaction.sender)],
   ]);

@@ -66,15 +66,16 @@ export function outcomeNotice({ state, hash, detail }) {
 }
 
 /** @type {(result: Fields, next: [string, string]) => unknown} */
-function nextLink({ events = [], createdCommittee }, next) {
+function nextLink({ events = [], created }, next) {
   // The user will fund this address, so it must not come from the node's events.
-  if (createdCommittee) return link(`committees/${createdCommittee}`, 'See the committee');
-  for (const { type, account, proposal, motion, committee } of events) {
+  if (created) {
+    return created.type === 'createCommittee'
+      ? link(`committees/${created.address}`, 'See the committee')
+      : link(`keys/use?account=${created.address}`, 'Add the multisig to your wallet');
+  }
+  for (const { type, proposal, motion } of events) {
     if (type === 'motionOpened') return link(`motions/${motion}`, 'See the motion');
     if (type === 'committeeDissolved') return link('committees', 'See all committees');
-    if (type === 'membersChanged') return link(`committees/${committee}`, 'See the committee');
-    if (type === 'accountCreated')
-      return link(`keys/use?account=${account}`, 'Add the multisig to your wallet');
     if (type === 'proposalSubmitted') return link(`proposals/${proposal}`, 'See the proposal');
   }
   return link(...next);

@@ -462,3 +462,16 @@ export function happened({ code, actions, events: all, sender }) {
   return [paragraphs(events.slice(0, 5).map(eventText)),
     events.length > 5 && small(`and ${events.length - 5} more`)];
 }
+
+/**
+ * An event of a dry run. The user may fund a new account, so its address is not taken from here.
+ * @param {{type: string}} event
+ * @param {Record<string, any>} deed
+ */
+export function previewText(event, { action, actions = [action] }) {
+  const created = event.type === 'accountCreated' ? 'multisig account'
+    : event.type === 'membersChanged' && actions.some(({ type }) => type === 'createCommittee')
+      && 'committee';
+  return created ? `A ${created} is created. You get its address once the transaction is final.`
+    : eventText(event);
+}

@@ -11,7 +11,7 @@ import { chain } from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
 import { exactDuration, inUnits } from '../client/text/format.js';
 import { loadLabels } from '../client/text/labels.js';
-import { splitStorageCosts } from '../client/transactions/fees.js';
+import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { totalAmount } from '../client/treasury/streams.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
@@ -89,11 +89,12 @@ async function dryRun(run, statuses) {
   const unsigned = run.batches.filter((_, at) => statuses[at].stage === 'unsigned');
   await withStorageLock(() => refuseRepeats(run, rowsOf(unsigned)));
   const plans = [];
-  let [fee, deposit] = [0n, 0n];
+  let [fee, ceiling, deposit] = [0n, 0n, 0n];
   for (const batch of unsigned) {
     const planned = await planBatch(run, batch);
     plans[run.batches.indexOf(batch)] = planned;
     fee += planned.transaction.maxFee;
+    ceiling += feeCeiling(planned.transaction);
     deposit += splitStorageCosts(planned.simulation.events, planned.transaction, chain).deposit;
   }
   if (!unsigned.length) return { plans };
@@ -103,7 +104,7 @@ async function dryRun(run, statuses) {
   const payments = paymentsIn(actionsOf(unsigned));
   return {
     plans,
-    fee,
+    fee: ceiling,
     deposit,
     motions,
     warning: [await contractWarning(payments), motions.map(motionWarnings)],

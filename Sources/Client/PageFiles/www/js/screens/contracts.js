@@ -9,6 +9,7 @@ import { gather, get, list, post } from '../client/node.js';
 import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
   from '../client/text/numbers.js';
 import { chain, me } from '../client/session.js';
+import { signingTime } from '../client/transactions/transaction.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';
@@ -104,7 +105,7 @@ async function assetFrom(text) {
 /** A u64 argument: an integer, a time, a duration, or an amount with its unit. */
 async function numberFrom(text) {
   const span = text === 'now' ? 0 : parseDuration(text.replace(/^\+/, ''));
-  if (span != null) return /^(\+|now)/.test(text) ? span + (await get('status')).timeMs : span;
+  if (span != null) return /^(\+|now)/.test(text) ? span + await signingTime() : span;
   const [, day] = /^(\d{4}-\d\d-\d\d)(T[\d:.]+Z)?$/.exec(text) ?? [];
   // Browsers take 31 February for a day in March.
   if (day) return new Date(text).toJSON()?.startsWith(day) ? Date.parse(text) : null;
@@ -142,7 +143,8 @@ async function settled(field, index) {
   if (!parse) return field;
   const value = await parse(text).catch(refuse);
   if (value == null || value < 0 || value >= 2n ** 64n) refuse({ message: 'Invalid value.' });
-  return { ...field, text, value: String(value) };
+  const isTime = field.type === 'u64' && /^(\+|now$|\d{4}-)/.test(text);
+  return { ...field, text, value: String(value), isTime };
 }
 
 const answerTerms = ({ failure, result, values = [{ type: 'bytes', value: result }] }) => (failure

@@ -90,8 +90,9 @@ export async function call() {
   const back = [`contracts/${contract}`, 'Back to the contract'];
   return {
     back, next: back, title: `Call “${method}”`,
-    terms: [['Contract', inFull(contract)], ...given.map(({ label, value, text = value }) =>
-      [`“${label}”`, value, text !== value && `You typed “${text}”.`]),
+    terms: [['Contract', inFull(contract)], ...given.map(({ label, value, text = value, isTime }) =>
+      [`“${label}”`, isTime ? `${value} (${date(Number(value))})` : value,
+        text !== value && `You typed “${text}”.`]),
       ['Payment', fill('{payments}, and up to {depositMax} for storage', action)]],
     after: [['Irreversible', 'The result may differ from the dry run below.']],
     action: { ...action, type: 'callContract', arguments: argumentBytes(given) },

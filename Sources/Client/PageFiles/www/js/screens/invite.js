@@ -25,6 +25,7 @@ import {
   learnValidators,
   me,
 } from '../client/session.js';
+import { feeCeiling } from '../client/transactions/fees.js';
 import { send, signed } from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
@@ -326,7 +327,7 @@ async function accept({ invite, invitation, account, name, validator, representa
     validator,
     representative,
   });
-  if (fresh.transaction.maxFee > planned.transaction.maxFee)
+  if (fresh.transaction.maxFee > feeCeiling(planned.transaction))
     throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
   const votes = eligibleVotes(chain, await get('staking'));
   const outcome = validator

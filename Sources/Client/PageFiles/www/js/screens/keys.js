@@ -16,6 +16,7 @@ import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
 import { among, idOf, keyText, signersOf } from '../client/accounts/signers.js';
+import { signingTime } from '../client/transactions/transaction.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
@@ -158,7 +159,7 @@ export const forms = {
       return { title: 'Confirm session key',
         command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
         actions: [{ type: 'grantSession', key: own, may, lane,
-          untilMs: (await get('status')).timeMs + lasts,
+          untilMs: await signingTime() + lasts,
           daily: ascending(daily, ({ asset }) => asset) }] };
     },
   },

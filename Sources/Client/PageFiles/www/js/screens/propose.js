@@ -7,7 +7,7 @@ import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import { provenProposal } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
-import { canActAs, chain } from '../client/session.js';
+import { canActAs, chain, refreshParameters } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
 import { costNotice } from '../components/costs.js';
@@ -62,8 +62,8 @@ async function initialForm({ id, query }, data) {
 
 export async function load(page) {
   if (page.data) return page.data;
-  const [kinds, assets, now] = await Promise.all([get('gov/kinds'), list('assets'), get('chain')]);
-  Object.assign(chain, now);
+  const [kinds, assets] =
+    await Promise.all([get('gov/kinds'), list('assets'), refreshParameters()]);
   const data = { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items),
     committees: seatsCommittee(page.id) && hasCommittees(chain)

@@ -1,9 +1,9 @@
 // The moment of signing: what will happen, what it costs, until when it can be changed and what can
 // not be undone, in this order, every time.
 
-import { createdCommittee } from '../client/address.js';
+import { createdAccount } from '../client/address.js';
 import { upload } from '../client/governance/attachments.js';
-import { splitStorageCosts } from '../client/transactions/fees.js';
+import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { date } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
 import { lie } from '../client/light/seal.js';
@@ -24,7 +24,7 @@ import { outcomeNotice, receipt } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, icon, inFull, instant, link, note,
   paragraph, paragraphs, select, senderFlags, small, terminal, trouble }
   from '../components/parts.js';
-import { eventText } from '../components/say.js';
+import { previewText } from '../components/say.js';
 
 /** Matches `MotionContent.titleBytesMax`. */
 const TITLE_BYTES_MAX = 256;
@@ -70,7 +70,7 @@ export async function prepareReview(outline, query) {
 async function replan(reviewed, texts) {
   const fresh = await planOf(reviewed.deed, texts);
   const [now, before] = [fresh.transaction, reviewed.transaction];
-  const change = (now.maxFee > before.maxFee && ['fee_rose', 'The fee has risen.'])
+  const change = (now.maxFee > feeCeiling(before) && ['fee_rose', 'The fee has risen.'])
     || (fresh.isWhole !== reviewed.isWhole
       && ['keys_changed', 'The number of signatures needed has changed.'])
     || (hasMotionChanged(fresh, reviewed)
@@ -105,7 +105,7 @@ async function submit(page, texts, isRetry) {
   const bytes = await signed(planned);
   if (!payment) {
     const result = await send(bytes, onSilence);
-    result.createdCommittee = await createdCommittee(planned.transaction, chain.prefix);
+    result.created = await createdAccount(planned.transaction, chain.prefix);
     return await executeAtOnce(planned.motion, result) ?? result;
   }
   const attempt = await recordAttempt(payment, { ...planned, bytes }, earlier?.attempt);
@@ -244,18 +244,6 @@ function form(page) {
     : 'More signatures are required. You get a file and a link for the other signers.')}</form>`;
 }
 
-/**
- * A new account's address depends on the lane and sequence, which are only chosen at signing.
- * @param {{type: string}} event
- * @param {Record<string, any>} deed
- */
-function previewText(event, { action, actions = [action] }) {
-  const created = event.type === 'accountCreated' ? 'multisig account'
-    : event.type === 'membersChanged' && actions[0].type === 'createCommittee' && 'committee';
-  return created ? `A ${created} is created. You get its address once the transaction is final.`
-    : eventText(event);
-}
-
 /** By the events of the dry run: what the chain does, and not what this page believes. */
 const tried = ({ events }, deed) => ['Dry run',
   [small('Simulated result:'),
@@ -263,7 +251,7 @@ const tried = ({ events }, deed) => ['Dry run',
   [icon('seal', 'good'), ' The dry run succeeded.']];
 
 const costs = ({ deed, transaction, simulation, isFeeCapped }, storage) => [
-  ['Fee', html`<b>${chain.exact(transaction.maxFee)}</b> at most`, deed.costRemark],
+  ['Fee', html`<b>${chain.exact(feeCeiling(transaction))}</b> at most`, deed.costRemark],
   isFeeCapped && ['Fee cap', 'The node asks for a higher fee than this wallet offers.',
     'The transaction may be delayed or rejected. To offer more, use the CLI with --fee.'],
   !isFeeCapped && simulation.congestion && ['Congestion',

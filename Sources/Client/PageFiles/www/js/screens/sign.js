@@ -1,7 +1,7 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
-import { createdCommittee } from '../client/address.js';
+import { createdAccount } from '../client/address.js';
 import { learnKeys, rightsOf } from '../client/accounts/authority.js';
 import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
 import { atPrice, splitStorageCosts } from '../client/transactions/fees.js';
@@ -28,7 +28,7 @@ import { bold, button, caution, column, copy, field, folded, form, heading, icon
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
-import { eventText, totals } from '../components/say.js';
+import { previewText, totals } from '../components/say.js';
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {
@@ -118,7 +118,7 @@ async function submit({ state, data }, bytes) {
   if (simulation.code !== 'ok') throw pageProblem('dry_run', 'Not submitted: the dry run failed.');
   try {
     state.result = { ...await send(bytes),
-      createdCommittee: await createdCommittee(state.transaction, chain.prefix) };
+      created: await createdAccount(state.transaction, chain.prefix) };
   } catch (problem) {
     // Another signer may have submitted a copy in the meantime.
     Object.assign(data, await standing(state.transaction));
@@ -226,7 +226,7 @@ export function view(page) {
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
     ['Dry run', simulation.code === 'ok' ? [small('Simulated result:'),
-      paragraphs(storage.events.map(eventText)),
+      paragraphs(storage.events.map((each) => previewText(each, transaction))),
       simulation.proposals.map(({ dryRun }, index) => changes(dryRun, proposed[index]?.actions))]
       : trouble(explainShortfall({ ...simulation, message: simulation.error }, [sender, feePayer])),
     simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']],

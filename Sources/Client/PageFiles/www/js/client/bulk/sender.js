@@ -6,6 +6,7 @@ import { encoded } from '../codec.js';
 import { Problem, pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
 import { withStorageLock } from '../storage.js';
+import { feeCeiling } from '../transactions/fees.js';
 import { reserveLane } from '../transactions/lanes.js';
 import {
   bytesOf,
@@ -82,7 +83,7 @@ async function signBatch(run, batch, reviewed) {
     !reviewed ||
     hasMotionChanged(fresh, reviewed) ||
     reviewed.isWhole !== isWhole ||
-    transaction.maxFee > reviewed.transaction.maxFee ||
+    transaction.maxFee > feeCeiling(reviewed.transaction) ||
     actionsHex(transaction) !== actionsHex(reviewed.transaction)
   ) {
     throw changedProblem();

@@ -49,6 +49,13 @@ export function automaticFee(gas, floor, { admission, congestion }) {
 }
 
 /**
+ * The fee that a review shows and the user approves. Other transactions can add gas before the user
+ * signs, so it is half above the estimate. The signed fee is only what is needed then.
+ * @param {{maxFee: bigint}} transaction
+ */
+export const feeCeiling = ({ maxFee }) => (3n * BigInt(maxFee)) / 2n;
+
+/**
  * Separates the sender's storage costs from a dry run's other events, so that a review shows each
  * payment once.
  * @param {ChainEvent[]} events

@@ -3,11 +3,12 @@
 import { keyOf, keysOf } from '../accounts/authority.js';
 import { concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
+import { readIdentity } from '../light/genesis.js';
 import { atPrice, automaticFee } from './fees.js';
 import { duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
-import { Problem, get, list, post, sleep } from '../node.js';
+import { Problem, get, getBytes, list, post, sleep } from '../node.js';
 import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
@@ -65,6 +66,17 @@ export const sessionFor = ({ sessions }, keys, actions) => sessions?.find((each)
  */
 export const defaultExpiry = (height) => height + 1_000 + Math.floor(Math.random() * 9_000);
 
+/**
+ * The time that signed dates count from: this computer's, unless the genesis that signatures commit
+ * to is a devnet's, whose clock can be warped.
+ * @returns {Promise<number>}
+ */
+export async function signingTime() {
+  const genesis = chain.kind === 'dev' && await readIdentity(await getBytes('genesis'));
+  const isDevnet = genesis.kind === 'dev' && genesis.genesisHash === chain.genesisHash;
+  return isDevnet ? (await get('status')).timeMs : Date.now();
+}
+
 /** The expected time between blocks. A burst of faster blocks does not last. */
 export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)) || 0,
   Number(chain.parameter('consensus.blockInterval')));
@@ -107,7 +119,7 @@ export async function plan(sender, actions, options = {}) {
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
     if (protocolVersion(chain) >= 3) {
-      Object.assign(transaction, fileExpiry(chain, head, Date.now()));
+      Object.assign(transaction, fileExpiry(chain, height, await signingTime()));
     } else {
       const blocks = Math.round(FILE_LIFETIME_MS / await blockTime());
       transaction.validUntil = height + Math.min(FILE_BLOCKS_MAX, blocks);
