@@ -71,9 +71,6 @@ static const struct PageFile files[] = {
     {"js/client/governance/ballot-csv.js", (const unsigned char[]){
 #embed "www/js/client/governance/ballot-csv.js" suffix(, 0)
     }},
-    {"js/client/governance/debate.js", (const unsigned char[]){
-#embed "www/js/client/governance/debate.js" suffix(, 0)
-    }},
     {"js/client/governance/delegates.js", (const unsigned char[]){
 #embed "www/js/client/governance/delegates.js" suffix(, 0)
     }},
@@ -197,6 +194,9 @@ static const struct PageFile files[] = {
     {"js/client/transactions/actions.js", (const unsigned char[]){
 #embed "www/js/client/transactions/actions.js" suffix(, 0)
     }},
+    {"js/client/transactions/attempts.js", (const unsigned char[]){
+#embed "www/js/client/transactions/attempts.js" suffix(, 0)
+    }},
     {"js/client/transactions/fees.js", (const unsigned char[]){
 #embed "www/js/client/transactions/fees.js" suffix(, 0)
     }},
@@ -211,9 +211,6 @@ static const struct PageFile files[] = {
     }},
     {"js/client/transactions/transaction.js", (const unsigned char[]){
 #embed "www/js/client/transactions/transaction.js" suffix(, 0)
-    }},
-    {"js/client/treasury/payments.js", (const unsigned char[]){
-#embed "www/js/client/treasury/payments.js" suffix(, 0)
     }},
     {"js/client/treasury/statement-csv.js", (const unsigned char[]){
 #embed "www/js/client/treasury/statement-csv.js" suffix(, 0)
@@ -259,6 +256,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/downloads.js", (const unsigned char[]){
 #embed "www/js/components/downloads.js" suffix(, 0)
+    }},
+    {"js/components/drafts.js", (const unsigned char[]){
+#embed "www/js/components/drafts.js" suffix(, 0)
     }},
     {"js/components/earlier-lists.js", (const unsigned char[]){
 #embed "www/js/components/earlier-lists.js" suffix(, 0)
@@ -457,6 +457,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/send.js", (const unsigned char[]){
 #embed "www/js/screens/send.js" suffix(, 0)
+    }},
+    {"js/screens/sent.js", (const unsigned char[]){
+#embed "www/js/screens/sent.js" suffix(, 0)
     }},
     {"js/screens/sign.js", (const unsigned char[]){
 #embed "www/js/screens/sign.js" suffix(, 0)

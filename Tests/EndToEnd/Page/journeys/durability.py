@@ -267,7 +267,7 @@ class Treasurer:
         self.choose_payroll(7, "June")
         race(driver.current_url, [PAID, PAID])
         equal(self.paid(7), Counter(self.payees))
-        race(self.page + payment, ["Transfer complete", "already signed the same payment"])
+        race(self.page + payment, ["Transfer complete", "already signed the same transaction"])
         equal(self.paid(8), {self.payees[0]: 1})
 
     def showing(self, texts):

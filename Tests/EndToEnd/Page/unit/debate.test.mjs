@@ -6,7 +6,9 @@ import { mainText, markup, module, responses } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
 const { Reader, Writer, fromHex } = await module('client/bytes');
-const { commentCharge, defaultAllowance, depositTopUp } = await module('client/governance/debate');
+const { commentCharge, defaultAllowance, depositTopUp } = await module(
+  'client/governance/governance',
+);
 const { textDiff } = await module('client/text/diff');
 const { Lie } = await module('client/light/answers');
 const { loadArchive } = await module('client/light/archive');

@@ -11,6 +11,7 @@ import { accounts, actAs, begin, chain, community, electedNames, me, nameOf, off
   refreshActiveAccount, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
+import { restoreDraft, saveDraft } from './components/drafts.js';
 import { bdi, button, caution, heading, icon, identicon, link, paragraph, paragraphs, trouble }
   from './components/parts.js';
 import { seal, warning } from './components/verification.js';
@@ -24,6 +25,7 @@ export const pages = {
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
   ballots: [null, 'ballots'], committees: ['committees', 'committee'], motions: [null, 'motion'],
+  sent: [null, 'sent'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
@@ -43,7 +45,7 @@ let hasSession = false;
 function parse(hash) {
   const [path, query] = hash.replace('#sign=', 'sign?file=').replace(/^#\/?/, '').split('?');
   const [section = '', id] = path.split('/').map(decodeURIComponent);
-  return { section, id, query: new URLSearchParams(query) };
+  return { section, id, path: hash.slice(2), query: new URLSearchParams(query) };
 }
 
 /** Keeps an answer of a visit for a while, or until something of a topic happens. */
@@ -151,7 +153,12 @@ function show(own) {
     draw(places.main, [heading('Cannot load this page'), trouble(own.problem),
       mayBeTemporary(own.problem) && paragraph(button('Reload', () => location.reload(), ''))]);
   } else if (own.data !== undefined) {
+    // Reused elements would keep the previous screen's typed or translated text.
+    const isFirstDraw = !own.isDrawn;
+    if (isFirstDraw) draw(places.main, null);
+    own.isDrawn = true;
     draw(places.main, own.module.view(own));
+    if (isFirstDraw) restoreDraft(own);
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
     document.title = `${title} · ${siteName()}`;
     loadShown().then((hasLoaded) => hasLoaded && show(own));
@@ -323,6 +330,10 @@ for (const type of ['click', 'submit']) {
   places.main.addEventListener(type, ({ target }) => {
     if (target.matches('button, form')) visit.unsaved = null;
   });
+}
+
+for (const type of ['input', 'click', 'submit']) {
+  places.main.addEventListener(type, (event) => saveDraft(visit, event));
 }
 
 // Anybody can send a link, so its checkpoint only fills in the form.

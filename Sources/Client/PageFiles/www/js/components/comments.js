@@ -2,7 +2,7 @@
 // keeps each proposal's unsent text until it is posted.
 
 import { utf8 } from '../client/bytes.js';
-import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/debate.js';
+import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/governance.js';
 import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain, isMine, me } from '../client/session.js';

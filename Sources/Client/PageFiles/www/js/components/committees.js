@@ -44,15 +44,13 @@ export function readRoster(typed) {
 }
 
 /**
- * Starts from the action under review, if the user has come back from there.
  * @param {Fields} page
  * @param {Roster} initial
  * @param {(roster: Roster, typed: FormData) => void} review
- * @param {(draft: Fields) => unknown} lead what precedes the members
+ * @param {() => unknown} lead what precedes the members
  */
 export function rosterForm({ state, redraw }, initial, review, lead) {
-  const saved = JSON.parse(sessionStorage.getItem('actions') ?? 'null');
-  state.draft ??= saved?.back?.[0] === location.hash.slice(2) ? saved.actions[0] : initial;
+  state.draft ??= initial;
   const { members, threshold } = state.draft;
   state.counts ??= { '0.members': members.length };
   const typed = Object.fromEntries([
@@ -61,7 +59,7 @@ export function rosterForm({ state, redraw }, initial, review, lead) {
   ]);
   const submit = reading((/** @type {FormData} */ data) => review(readRoster(data), data));
   return form(submit, 'Review', [
-    lead(state.draft),
+    lead(),
     inputs(ROSTER_FIELDS, '0', { typed, counts: state.counts, redraw }),
   ]);
 }

@@ -4,7 +4,7 @@
 
 import { toHex } from '../client/bytes.js';
 import { decoded, encoded } from '../client/codec.js';
-import { isDraftable } from '../client/governance/debate.js';
+import { isDraftable } from '../client/governance/governance.js';
 import {
   OPTIONS_MAX,
   OPTIONS_MIN,

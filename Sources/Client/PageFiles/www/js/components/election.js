@@ -189,9 +189,6 @@ const REFUND = `Claim your deposit after the election. You lose a fifth if other
 const isFull = ({ election }) => election.candidates.length >= CANDIDATES_MAX;
 
 /** @param {Fields} proposal */
-const formKey = ({ contentHash }) => `candidacy.${contentHash}.${me.address}`;
-
-/** @param {Fields} proposal */
 export const loadOwnProfile = ({ status }) => status === 'draft' && me && profileOf(me.address);
 
 /** @type {(proposal: Fields, deed: Fields) => void} */
@@ -228,7 +225,7 @@ function standForm(page) {
   const { proposal, ownProfile } = page.data;
   const minimum = minimumDeposit(proposal.election);
   // Set once, so that a refresh cannot overwrite what is being typed.
-  page.state.candidacy ??= JSON.parse(sessionStorage.getItem(formKey(proposal)) ?? 'null') ?? {
+  page.state.candidacy ??= {
     'stand.name': ownProfile.name,
     'stand.statement': ownProfile.statement,
     'stand.deposit': inputText(minimum, chain.decimals),
@@ -242,12 +239,10 @@ function standForm(page) {
       deed.actions.push({ type: 'setProfile', name, statement, link: ownProfile.link });
       deed.command += ` --name ${quoted(name)} --statement ${quoted(statement)}`;
     }
-    sessionStorage.setItem(formKey(proposal), JSON.stringify(Object.fromEntries(typed)));
     review(proposal, {
       ...deed,
       title: 'Stand for election',
       done: 'You are a candidate',
-      formKey: formKey(proposal),
     });
   };
   return form(reading(submit), 'Review candidacy', [

@@ -1,10 +1,16 @@
 // Shows a transaction's status or receipt, with advice on what to do next.
 
+import { toBase64, utf8 } from '../client/bytes.js';
+import { lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
-import { bold, link, note, numbered, paragraphs, small } from './parts.js';
+import { bold, caution, instant, link, note, numbered, paragraphs, small } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
+
+/** A node that lies about a failure gets the user to pay twice. */
+const UNVERIFIED =
+  'This status is unverified. If in doubt, check on another node before you retry.';
 
 /** The tone, icon, label and advice of each state. */
 export const states = {
@@ -62,7 +68,38 @@ export function outcomeNotice({ state, hash, detail }) {
   // The node may add that the transaction was dropped, or can become valid again.
   const text = (['pending', 'replaced'].includes(state) && detail) || advice;
   const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
-  return note(tone, icon, paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]));
+  return note(tone, icon, [
+    paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]),
+    ['failed', 'expired', 'replaced'].includes(state) && small(UNVERIFIED),
+  ]);
+}
+
+/** @param {Fields} earlier an attempt with its status */
+const isOpen = ({ state }) => ['unsent', 'queued', 'pending'].includes(state);
+
+/** @type {(earlier: any, noun?: string) => unknown} */
+export function attemptNotice(earlier, noun = 'transaction') {
+  const { attempt, state, hash } = earlier;
+  const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
+  if (state === 'succeeded')
+    return caution('care', `You have already made this ${noun}.`, [
+      when,
+      hash && link(`txs/${hash}`, 'Details'),
+    ]);
+  if (!isOpen(earlier)) return [outcomeNotice(earlier), small(when)];
+  return caution('care', `This ${noun} is signed, but not confirmed.`, [
+    when,
+    attempt.isShared ? 'It needs more signatures.' : 'Resending it cannot execute it twice.',
+  ]);
+}
+
+/** @type {(earlier: Fields, step: string | null, resend: () => void) => unknown} */
+export function resumeButton(earlier, step, resend) {
+  const { isShared, file } = earlier.attempt;
+  if (!isOpen(earlier)) return null;
+  if (isShared) return link(`sign?file=${toBase64(utf8(file))}`, 'Open the file', 'button');
+  return html`<button class="button" ?disabled="${step || lie}" @click="${resend}">
+    ${step ? 'Waiting for finality…' : 'Resend'}</button>`;
 }
 
 /** @type {(result: Fields, next: [string, string]) => unknown} */
@@ -83,8 +120,9 @@ function nextLink({ events = [], created }, next) {
 
 /** @type {(result: Fields, deed: Fields & {next: [string, string]}) => unknown} */
 export function receipt(result, deed) {
-  const place = html`<p>Finalized in ${numbered('block', result.height)}, after
-    ${result.seconds}. The transaction fee was ${chain.exact(result.fee)}.
+  const delay = result.seconds && `, after ${result.seconds}`;
+  const place = html`<p>Finalized in ${numbered('block', result.height)}${delay}.
+    The transaction fee was ${chain.exact(result.fee)}.
     ${link(`txs/${result.hash}`, 'Details')}</p>`;
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
@@ -93,7 +131,7 @@ export function receipt(result, deed) {
           'bad',
           'cross',
           html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
-      ${place}${small(result.code)}`,
+      ${place}${small(UNVERIFIED)}${small(result.code)}`,
         )
   }</div>`;
 }

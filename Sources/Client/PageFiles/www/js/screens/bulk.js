@@ -17,6 +17,7 @@ import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
+import { clearDraft } from '../components/drafts.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
 import {
   likenesses,
@@ -140,6 +141,7 @@ async function sendAll(page) {
       page.set({ progress: `Transaction ${index + 1} of ${run.batches.length}…`, problem: null });
       if (page.isOpen() && !lie) await sendBatch(run.id, index, plans[index]);
     }
+    if (page.isOpen()) clearDraft(page);
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     page.set({ problem });

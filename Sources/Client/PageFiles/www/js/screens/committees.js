@@ -74,15 +74,10 @@ const creation = (page) =>
       'A self-governed committee chooses its own members.',
       link('committees', 'Back to the committees'),
     ),
-    rosterForm(
-      page,
-      { members: [personalAddress(), '', ''], threshold: 2 },
-      reviewCreation,
-      ({ name }) => [
-        costNotice(page, { ...storageCost(DEPOSIT_BYTES), payer: personalAddress() }),
-        field({ name: 'name', label: 'Name', value: name, required: true, hint: NAME_RULE }),
-      ],
-    ),
+    rosterForm(page, { members: [personalAddress(), '', ''], threshold: 2 }, reviewCreation, () => [
+      costNotice(page, { ...storageCost(DEPOSIT_BYTES), payer: personalAddress() }),
+      field({ name: 'name', label: 'Name', required: true, hint: NAME_RULE }),
+    ]),
   );
 
 /** @param {Fields[]} committees */

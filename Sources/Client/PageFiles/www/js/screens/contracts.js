@@ -172,7 +172,7 @@ function methodForm(page, method) {
   const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
   const cost = costNotice(page, { text: 'any payments and storage deposit', isFeeOpen: true });
   return [form(act, 'Review call', html`${cost}${inputs(fields, '0',
-    { typed, assets, redraw, counts: state })}<button class="button plain"
+    { typed, assets, redraw, counts: state.counts ??= {} })}<button class="button plain"
     name="ask">Query</button> `),
   html`<div class="narrow" role="status">${state.answer && answerTerms(state.answer)}</div>`];
 }

@@ -6,9 +6,9 @@ import { addressBytes } from '../client/address.js';
 import { held } from '../client/governance/attachments.js';
 import { learnKeys } from '../client/accounts/authority.js';
 import { utf8 } from '../client/bytes.js';
-import { commentCharge } from '../client/governance/debate.js';
 import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/text/format.js';
-import { candidateRefund, eligibleVotes, withdrawalCost } from '../client/governance/governance.js';
+import { candidateRefund, commentCharge, eligibleVotes, withdrawalCost }
+  from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';

@@ -3,7 +3,7 @@
 import { addressBytes } from '../client/address.js';
 import { hashOf, homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
 import { random, toHex } from '../client/bytes.js';
-import { defaultAllowance } from '../client/governance/debate.js';
+import { defaultAllowance } from '../client/governance/governance.js';
 import { asTyped, spanText } from '../client/text/format.js';
 import { renameKey } from '../client/keys.js';
 import { loadLabels } from '../client/text/labels.js';
@@ -181,13 +181,8 @@ export async function load({ id, data, state, query }) {
   const account = await rightsOf(me.address);
   const found = { account, set: await keysOf(account, keyring) };
   const first = forms[id].first(found, query);
-  // What one wrote is there again on the way back from the review, unless the account's rights have
-  // changed: an old draft could then bring back a removed key.
-  const before = JSON.parse(sessionStorage.getItem('rights'));
-  Object.assign(state, before?.back?.[0] === location.hash.slice(2) && before.sender === me.address
-    && before.rightsVersion === account.rightsVersion
-    ? before.state : { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
-      Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });
+  Object.assign(state, { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
+    Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });
   return found;
 }
 
@@ -241,9 +236,7 @@ export function view(page) {
     const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
     handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
       rightsVersion: data.account.rightsVersion,
-      back: [location.hash.slice(2), 'Back to the form'],
-      state: { counts: state.counts, typed: Object.fromEntries(typed),
-        may: typed.getAll('may') } });
+      back: [location.hash.slice(2), 'Back to the form'] });
   });
   return asking(title, lead, review, [
     costNotice(page, storage && recordCost(storage, 'for storage')),
@@ -256,6 +249,6 @@ export function view(page) {
     id === 'grant'
       && html`<fieldset class="answers"><legend>Permissions</legend>${Object.entries(uses)
       .map(([name, text]) => html`<label><input type="checkbox" name="may" value="${name}"
-        ?checked="${(state.may ?? ['vote']).includes(name)}"><span>${text}</span></label>`)}
+        ?checked="${name === 'vote'}"><span>${text}</span></label>`)}
       </fieldset>`]);
 }

@@ -27,12 +27,9 @@ const FIELDS = [
 export async function load({ data }) {
   requireCommunity();
   if (data || !me) return data;
-  // Returning from the review keeps what was typed.
-  const draft = JSON.parse(sessionStorage.getItem('actions') ?? '{}');
   const published = await profileOf(me.address);
-  const isResumed = draft.sender === me.address && draft.actions[0].type === 'setProfile';
   const isPublished = Boolean(published.name || published.statement || published.link);
-  return { ...(isResumed ? draft.actions[0] : published), isPublished };
+  return { ...published, isPublished };
 }
 
 /** @param {FormData} typed */

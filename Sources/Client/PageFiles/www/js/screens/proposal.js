@@ -4,10 +4,10 @@ import { held } from '../client/governance/attachments.js';
 import { rightsOf } from '../client/accounts/authority.js';
 import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
-import { REVISIONS_MAX, isRevisable } from '../client/governance/debate.js';
 import { capital, date, duration, left, ratioPercent } from '../client/text/format.js';
-import { canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart, isLive,
-  isReopenable, outflowWaitEnd, withdrawalCost } from '../client/governance/governance.js';
+import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart,
+  isLive, isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
+  from '../client/governance/governance.js';
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
 import { isRanked, slatesIn } from '../client/governance/ranking.js';

@@ -2,7 +2,7 @@
 
 import { attach, isLoaded, requireLoaded } from '../client/governance/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { depositTopUp, isDraftable, isRevisable } from '../client/governance/debate.js';
+import { depositTopUp, isDraftable, isRevisable } from '../client/governance/governance.js';
 import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import { provenProposal } from '../client/governance/proposals.js';

@@ -1,26 +1,29 @@
 // The moment of signing: what will happen, what it costs, until when it can be changed and what can
 // not be undone, in this order, every time.
 
+import { choose, readFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
 import { upload } from '../client/governance/attachments.js';
+import { earlierAttempt, isRepeatable, recordAttempt, sendAttempt }
+  from '../client/transactions/attempts.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { date } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
-import { earlierAttempt, recordAttempt, sendAttempt } from '../client/treasury/payments.js';
 import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn }
   from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
-import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, send, signWith, signed,
-  useful } from '../client/transactions/transaction.js';
+import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, signWith, useful }
+  from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
+import { clearDraft, formPath } from '../components/drafts.js';
 import { linkTo, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
-import { outcomeNotice, receipt } from '../components/outcome.js';
+import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, icon, inFull, instant, link, note,
   paragraph, paragraphs, select, senderFlags, small, terminal, trouble }
   from '../components/parts.js';
@@ -41,25 +44,25 @@ function planOf(deed, { reason, title }) {
 /** The account that signs and pays the fee. */
 const signerOf = ({ sender = me.address }) => membershipIn(sender)?.member ?? sender;
 
-/**
- * Only payments are recorded, so that a full disk cannot keep a user from stopping a thief. A
- * committee's are recorded on the chain.
- */
-const paymentOf = ({ sender = me.address, action, actions = [action], memo }) =>
-  paymentsIn(actions).length > 0 && !membershipIn(sender) && { sender, actions, memo };
+/** @param {Record<string, any>} deed */
+const intentOf = ({ sender = me.address, action, actions = [{ ...action, reason: '' }], memo }) =>
+  ({ sender, actions, memo });
 
 /** @type {(outline: object, query: URLSearchParams) => Promise<Record<string, any>>} */
 export async function prepareReview(outline, query) {
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     ...outline, feePayer: accounts.find(({ id }) => id === query.get('payer'))?.address };
+  deed.back = [formPath(deed.back[0]), deed.back[1]];
   // Without its terms, the transaction must not be signable even if a second dry run succeeds.
   if (deed.problem) return { deed, problem: deed.problem };
   // The cost is that of the longest reason and title, so that none makes it higher.
   const longest = { reason: ' '.repeat(deed.reason ?? 0),
     title: membershipIn(deed.sender ?? me.address) && '-'.repeat(TITLE_BYTES_MAX) };
   const trial = await planOf(deed, longest).catch((problem) => ({ problem }));
-  const payment = paymentOf(deed);
-  return { deed, ...trial, payment, earlier: payment && await earlierAttempt(payment) };
+  // Actions that cannot be encoded have no journal entry, and the dry run has said why.
+  const intent = intentOf(deed);
+  const isMalformed = trial.problem && !(trial.problem instanceof Problem);
+  return { deed, ...trial, intent, earlier: isMalformed ? null : await earlierAttempt(intent) };
 }
 
 /**
@@ -96,29 +99,40 @@ async function uploadAttachments(page, documents) {
       `${message} Do not propose it again. Upload the attachments on the proposal’s page.`)));
 }
 
-/** Signs and sends. A payment is stored first, or resent if the user resumes an earlier attempt. */
-async function submit(page, texts, isRetry) {
-  const { payment, earlier } = page.data;
-  const onSilence = () => page.set({ isSilent: true });
-  if (isRetry) return sendAttempt(earlier.attempt, { isRetry, onSilence });
-  const planned = await replan(page.data, texts);
-  const bytes = await signed(planned);
-  if (!payment) {
-    const result = await send(bytes, onSilence);
-    result.created = await createdAccount(planned.transaction, chain.prefix);
-    return await executeAtOnce(planned.motion, result) ?? result;
+/** Signs the reviewed transaction, and journals it before it can leave this browser. */
+async function signAttempt(page, texts) {
+  const { data, data: { deed, intent, earlier } } = page;
+  const planned = await replan(data, texts);
+  const { transaction, sets, head, isWhole, motion } = planned;
+  const keys = useful(keyring, sets);
+  const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
+  if (!isWhole) await reserveLane(transaction, head);
+  const labels = { title: textOf(deed.title) || 'Motion', next: deed.next,
+    done: motion ? 'Motion opened' : deed.done };
+  const attempt = await recordAttempt(intent, { ...planned, signatures, labels }, earlier?.attempt);
+  page.state.signed = { attempt, state: 'unsent' };
+  return { ...planned, signatures, attempt };
+}
+
+/** Sends a new or an earlier attempt. Whatever the node answers, this signs no replacement. */
+async function submit(page, { attempt, motion }) {
+  // A motion's screen shows the outcome itself.
+  if (page.section === 'do' && page.isOpen()) {
+    history.replaceState(null, '', `#/sent/${attempt.id}`);
   }
-  const attempt = await recordAttempt(payment, { ...planned, bytes }, earlier?.attempt);
-  return sendAttempt(attempt, { isRetry, onSilence });
+  const result = await sendAttempt(attempt, () => page.set({ isSilent: true }));
+  result.created = await createdAccount(readFile(attempt.file, chain).transaction, chain.prefix);
+  return await executeAtOnce(motion, result) ?? result;
 }
 
 async function act(page, typed, isRetry = false) {
   const texts = { reason: typed.get('reason')?.trim() ?? '', title: typed.get('title')?.trim() };
   const isSending = isRetry || page.data.isWhole;
-  page.set({ step: 'sending', problem: null });
+  page.set({ step: 'sending', problem: null, signed: isRetry && page.data.earlier });
   try {
     if (isSending) {
-      const result = await submit(page, texts, isRetry);
+      const result =
+        await submit(page, isRetry ? page.data.earlier : await signAttempt(page, texts));
       if (result.events?.some(({ committee }) => committee)) await learnCommittees(0);
       page.set({ step: 'done', result });
       const { documents } = page.data.deed;
@@ -127,19 +141,22 @@ async function act(page, typed, isRetry = false) {
       }
     } else {
       await withStorageLock(async () => {
-        const { transaction, sets, head } = await replan(page.data, texts);
-        const signatures = await signWith(useful(keyring, sets), transaction);
-        await reserveLane(transaction, head);
-        location.href = linkTo(bytesOf(transaction), signatures);
+        const { transaction, signatures } = await signAttempt(page, texts);
+        location.replace(linkTo(bytesOf(transaction), signatures));
       });
     }
     // A transaction that fails in its block must not cost the user their text.
     if (!isSending || page.state.result.status === 'ok') {
+      clearDraft(page);
       sessionStorage.removeItem(page.id);
       sessionStorage.removeItem(page.data.deed.formKey ?? `${page.id}.form`);
     }
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
+    if (page.state.signed) {
+      page.data.earlier = { ...page.state.signed, ...problem.outcome };
+      page.state.isRepeating = false;
+    }
     page.set({ step: null, problem, isSilent: false });
   }
   document.getElementById('result')?.focus();
@@ -175,24 +192,17 @@ function signer({ sender }) {
 const silence = () => caution('care', 'Submission is not confirmed yet.', `The node is busy or
   not responding. The app keeps resending this transaction, which can execute only once.`);
 
-/** Replaces the sign button while the same payment has been made, or may have been. */
+/** Replaces the sign button while a new signature could execute the same actions twice. */
 function repetition(page) {
-  const { data: { earlier: { attempt, ...outcome }, payment }, state } = page;
-  const isOpen = ['unsent', 'queued', 'pending'].includes(outcome.state);
-  const isBusy = state.step === 'sending';
-  const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
-  const notice = outcome.state === 'succeeded'
-    ? caution('care', 'You have already made this payment.',
-      [when, outcome.hash && link(`txs/${outcome.hash}`, 'Details')])
-    : isOpen ? caution('care', 'This payment is signed, but not confirmed.',
-      [when, 'Resending the same transaction cannot pay twice.'])
-      : [caution('care', 'You may have made this payment already.', when), outcomeNotice(outcome)];
-  return html`<div id="result" class="stack" tabindex="-1">${notice}</div>
-    <p class="row">${isOpen ? html`<button class="button" ?disabled="${isBusy || lie}"
-      @click="${() => act(page, new FormData(), true)}">${isBusy ? 'Waiting for finality…'
-    : 'Resend'}</button>`
-    : link(`accounts/${payment.sender}`, 'See the account’s history', 'button')}
-    ${!isBusy && button('Make another payment', () => page.set({ isRepeating: true }))}</p>
+  const { data: { earlier, intent, motion }, state } = page;
+  const noun = paymentsIn(intent.actions).length && !motion ? 'payment' : 'transaction';
+  return html`<div id="result" class="stack" tabindex="-1">
+    ${state.problem && !state.problem.outcome && trouble(state.problem)}
+    ${attemptNotice(earlier, noun)}</div>
+    <p class="row">${resumeButton(earlier, state.step, () => act(page, new FormData(), true))
+      ?? link(`accounts/${intent.sender}`, 'See the account’s history', 'button')}
+    ${!state.step && button(`Make another ${noun}`,
+    () => page.set({ isRepeating: true, problem: null }))}</p>
     ${state.isSilent && silence()}`;
 }
 
@@ -203,22 +213,16 @@ function suggestedTitle({ memo, title, action }) {
 }
 
 function form(page) {
-  const { data: { deed, problem, isWhole, sets, earlier, motion }, state } = page;
+  const { data: { deed, problem, isWhole, sets, earlier, intent, motion }, state } = page;
   const back = link(...deed.back, 'button plain');
   const retry = (text) => button(text, () => location.reload(), '');
-  // Signing again would create a second transaction.
-  if (state.problem?.outcome) {
-    return html`<div id="result" tabindex="-1">${outcomeNotice(state.problem.outcome)}</div>
-      <p class="row">${page.data.payment && retry('Check again')}
-      ${link(`accounts/${deed.sender ?? me.address}`, 'See the account’s history')}</p>`;
-  }
   if (state.problem?.code === 'page.repeated') {
     return html`<div id="result" tabindex="-1">${trouble(state.problem,
       'Nothing was sent from this tab.')}</div>${paragraph(retry('Check its status'))}`;
   }
-  if (earlier && !['failed', 'expired'].includes(earlier.state) && !state.isRepeating) {
-    return repetition(page);
-  }
+  // The dry run of a motion warns of duplicates that are already on the chain.
+  const isHarmless = earlier?.state === 'succeeded' && (motion || isRepeatable(intent));
+  if (earlier && !isHarmless && !state.isRepeating) return repetition(page);
   if (problem) {
     const payers = [deed.sender ?? me.address, signerOf(deed), deed.feePayer];
     return html`${trouble(explainShortfall(problem, payers, deed.remedy),
@@ -235,7 +239,9 @@ function form(page) {
     ${deed.reason && field({ name: 'reason', label: 'Reason', max: deed.reason, isProse: true,
     disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
-    'Nothing was sent.')}</div>`}
+    state.signed ? '' : 'Nothing was sent.')}</div>`}
+    ${isHarmless && small(['You sent the same transaction on ', instant(earlier.attempt.atMs), '. ',
+    link(`sent/${earlier.attempt.id}`, 'See its result')])}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
     ? 'Waiting for finality…' : isWhole ? label : useful(keyring, sets)[0]
       ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>

@@ -1,9 +1,8 @@
 // The review of a new proposal or a revision.
 
 import { requireLoaded } from '../client/governance/attachments.js';
-import { REVISIONS_MAX, depositTopUp } from '../client/governance/debate.js';
 import { proposalFile } from '../client/governance/draft.js';
-import { mayGetSecondCall } from '../client/governance/governance.js';
+import { REVISIONS_MAX, depositTopUp, mayGetSecondCall } from '../client/governance/governance.js';
 import { isRanked, optionsOf } from '../client/governance/ranking.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { chain, me } from '../client/session.js';

@@ -1,8 +1,8 @@
 // The transaction that accepts an invitation.
 
 import { addressText, numberedAccount } from '../address.js';
-import { commentCharge } from '../governance/debate.js';
 import { representEverywhere } from '../governance/delegates.js';
+import { commentCharge } from '../governance/governance.js';
 import { INVITATION_MODULE } from '../light/community.js';
 import { pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';

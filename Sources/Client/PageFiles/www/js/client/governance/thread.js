@@ -3,7 +3,7 @@
 import { loadArchive } from '../light/archive.js';
 import { isMine } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
-import { REVISIONS_MAX } from './debate.js';
+import { REVISIONS_MAX } from './governance.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import { Archive } from '../light/archive.js' */

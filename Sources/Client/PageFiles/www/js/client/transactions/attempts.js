@@ -1,0 +1,125 @@
+// This browser's journal of signed transactions, so that a reload, a crash or a second tab does not
+// repeat one unnoticed. An error never removes an entry: the node may have relayed it anyway.
+
+import { fileText, readFile, withSignatures } from '../accounts/signers.js';
+import { concat, fromHex, sha256, toHex, utf8 } from '../bytes.js';
+import { encoded } from '../codec.js';
+import { get, pageProblem } from '../node.js';
+import { chain } from '../session.js';
+import { loadRecords, readRecord, updateRecord } from '../storage.js';
+import * as wire from '../wire.js';
+import { outcomeOfFile } from './outcome.js';
+import { bytesOf, send } from './transaction.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {{sender: string, actions: Fields[], memo?: string}} Intent what the user asked for */
+/**
+ * @typedef {object} Attempt
+ * @property {string} id the same for all attempts at one intent
+ * @property {string} file the transaction file
+ * @property {string} signed its signed bytes in hexadecimal
+ * @property {number} atMs when it was signed, by this computer's clock
+ * @property {string} [paidBy] its hash, once it has succeeded
+ * @property {boolean} [isShared] whether it needs other people's signatures
+ * @property {Fields} [labels] the texts and links of its result screen; release 0.4 stored none
+ */
+
+/** After this long, the same payment is more likely a recurring one than a mistake. */
+const PAID_MEMORY_MS = 86_400_000;
+const ATTEMPTS_MAX = 200;
+
+/** Release 0.4 journaled only payments, under this key. */
+const storageKey = () => `payments.${chain.genesisHash}`;
+
+/**
+ * Whether a duplicate costs no more than its fee. The journal never blocks these, so that a full
+ * disk or a stuck transaction cannot keep a user from voting or from stopping a thief.
+ * @param {Intent} intent
+ */
+export const isRepeatable = ({ actions }) =>
+  actions.every(({ type }) =>
+    /^(cast|claim|set|stop|revoke|recover|sign|approve|reject|execute|withdraw|close)/.test(type),
+  );
+
+/** @param {Intent} intent */
+async function idOf({ sender, actions, memo = '' }) {
+  // A proposal's deposit comes from a dry run, and may differ between two reviews.
+  const asked = actions.map((each) => (each.conditions ? { ...each, deposit: 0 } : each));
+  return toHex(await sha256(concat(utf8(sender), encoded(wire.actions, asked), utf8(memo))));
+}
+
+/** @param {Attempt} attempt */
+const isRelevant = ({ paidBy, atMs }) => !paidBy || Date.now() - atMs < PAID_MEMORY_MS;
+
+/** @param {(attempts: Attempt[]) => Attempt[]} change */
+const updateAttempts = (change) =>
+  updateRecord(storageKey(), (attempts = []) =>
+    change(attempts.filter(isRelevant)).slice(-ATTEMPTS_MAX),
+  );
+
+/**
+ * @param {string} id
+ * @returns {Promise<{attempt: Attempt, state: string, hash?: string | null} | undefined>} `state`
+ *   is that of an outcome, or `unsent` if the node has not seen the transaction
+ */
+export async function attemptStatus(id) {
+  await loadRecords();
+  /** @type {Attempt[]} */
+  const attempts = readRecord(storageKey()) ?? [];
+  const attempt = attempts.find((each) => each.id === id && isRelevant(each));
+  if (!attempt) return undefined;
+  if (attempt.paidBy) return { attempt, state: 'succeeded', hash: attempt.paidBy };
+  const { transaction } = readFile(attempt.file, chain);
+  const outcome = await outcomeOfFile(transaction, await get('status'));
+  return { attempt, state: 'unsent', ...outcome };
+}
+
+/** @type {(intent: Intent) => (error: unknown) => undefined} */
+const ignoreIfRepeatable = (intent) => (error) => {
+  if (!isRepeatable(intent)) throw error;
+};
+
+/** @param {Intent} intent */
+export const earlierAttempt = async (intent) =>
+  attemptStatus(await idOf(intent)).catch(ignoreIfRepeatable(intent));
+
+/**
+ * Commits a signed transaction, which may then be sent or shared.
+ * @param {Intent} intent
+ * @param {{transaction: Fields, signatures: Fields[], isWhole: boolean, labels?: Fields}} signed
+ * @param {Attempt} [reviewed] the earlier attempt that the user's review accounted for
+ * @returns {Promise<Attempt>}
+ */
+export async function recordAttempt(intent, signed, reviewed) {
+  const { transaction, signatures, isWhole, labels } = signed;
+  const attempt = {
+    id: await idOf(intent),
+    file: fileText(chain.genesisHash, bytesOf(transaction), signatures),
+    signed: toHex(withSignatures(bytesOf(transaction), signatures)),
+    atMs: Date.now(),
+    isShared: !isWhole,
+    labels,
+  };
+  let isDuplicate = false;
+  await updateAttempts((all) => {
+    const latest = all.find(({ id }) => id === attempt.id);
+    isDuplicate = Boolean(latest && latest.signed !== reviewed?.signed && !isRepeatable(intent));
+    return isDuplicate ? all : [...all.filter((each) => each !== latest), attempt];
+  }).catch(ignoreIfRepeatable(intent));
+  if (!isDuplicate) return attempt;
+  throw pageProblem('repeated', 'This browser has already signed the same transaction.');
+}
+
+/**
+ * Sends a recorded attempt, and records its success.
+ * @type {(attempt: Attempt, onSilence?: () => void) => Promise<Fields>}
+ */
+export async function sendAttempt({ signed }, onSilence) {
+  const result = await send(fromHex(signed), onSilence);
+  if (result.status !== 'ok') return result;
+  // If this write fails, the next review asks the node instead.
+  await updateAttempts((all) =>
+    all.map((each) => (each.signed === signed ? { ...each, paidBy: result.hash } : each)),
+  ).catch(() => {});
+  return result;
+}

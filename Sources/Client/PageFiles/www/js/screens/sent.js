@@ -1,0 +1,62 @@
+// The outcome of a journaled transaction. It replaces the review in the browser's history, so that
+// Reload and Back never offer to sign again.
+
+import { readFile } from '../client/accounts/signers.js';
+import { createdAccount } from '../client/address.js';
+import { Problem, get, pageProblem } from '../client/node.js';
+import { chain } from '../client/session.js';
+import { attemptStatus, sendAttempt } from '../client/transactions/attempts.js';
+import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
+import { column, heading, link, paragraph, small, trouble, who } from '../components/parts.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** @param {Fields} page */
+export async function load({ id, data }) {
+  if (data?.result) return data;
+  const earlier = await attemptStatus(id);
+  if (!earlier) {
+    throw pageProblem(
+      'no_record',
+      'This browser has no record of this transaction.',
+      'It may have executed. Check the account’s history before you repeat it.',
+    );
+  }
+  const { transaction } = readFile(earlier.attempt.file, chain);
+  const isFinal = ['succeeded', 'failed'].includes(earlier.state) && earlier.hash;
+  const found = isFinal && (await get(`txs/${earlier.hash}`).catch(() => null));
+  const created = await createdAccount(transaction, chain.prefix);
+  return { earlier, transaction, result: found?.height && { ...found, created } };
+}
+
+/** @param {Fields} page */
+async function resend({ data, set, reload }) {
+  set({ step: 'sending', problem: null });
+  await sendAttempt(data.earlier.attempt).catch((problem) => {
+    if (!(problem instanceof Problem)) throw problem;
+    set({ problem });
+  });
+  await reload();
+  set({ step: null });
+}
+
+/** @param {Fields} page */
+export function view(page) {
+  const { earlier, transaction, result } = page.data;
+  const { problem, step } = page.state;
+  /** @type {[string, string]} */
+  const next = [`accounts/${transaction.sender}`, 'See the account’s history'];
+  const labels = { title: 'Payment', done: 'Transfer complete', next, ...earlier.attempt.labels };
+  return column(
+    heading(labels.title, ['Signed by ', who(transaction.sender)]),
+    result
+      ? receipt(result, labels)
+      : [
+          attemptNotice(earlier),
+          problem && trouble(problem),
+          paragraph([resumeButton(earlier, step, () => resend(page)), link(...next)], 'row'),
+        ],
+    transaction.actions[0].documents?.length > 0 &&
+      small('If attachments are missing on the proposal’s page, upload them there.'),
+  );
+}
