@@ -265,6 +265,8 @@ class Tour:
             self.audit.inspect(file_name(f"review {route}"), "Signing account")
         sign(self.browser, "Proposal submitted")
         self.audit.inspect("receipt")
+        self.browser.driver.refresh()
+        self.audit.inspect("sent", "Signed by")
 
         file = self.net.directory / "payroll.csv"
         file.write_text(f"name,address,amount\nN. Nyberg,{nora},310\nP. Pereira,{paul},4000\n")

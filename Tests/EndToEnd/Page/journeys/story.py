@@ -168,8 +168,8 @@ def decide(browser, net, name, value, period, timelock):
     browser.wait("With your Yes vote, it would")
     browser.press("Review vote")
     browser.wait("Vote Yes")
-    sign(browser, "Vote recorded")
     proposal = browser.run("return location.hash").split("id=")[1].split("&")[0]
+    sign(browser, "Vote recorded")
     net.output("gov", "vote", proposal, "yes", "--from", "@validators", "-y")
     browser.press("See the proposal")
     browser.wait("Currently passing")

@@ -42,7 +42,9 @@
     const found = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
-      const { data, parentElement: parent } = walker.currentNode;
+      const { data, parentElement } = walker.currentNode;
+      // A literal has no box, so it never counts as visible.
+      const parent = parentElement.closest(':not(.literal)');
       for (const [, start, end = ''] of data.matchAll(IDENTIFIERS)) {
         // The search screen repeats what the user typed.
         if (location.hash === `#/search?q=${start}` && parent.closest('.head')) continue;

@@ -190,3 +190,26 @@ test('dates follow the browser’s first valid locale', async () => {
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });
+
+test('a German reader sees amounts that parse back, and machine formats stay', async () => {
+  const text = '../../../../Sources/Client/PageFiles/www/js/client/text';
+  const format = await import(`${text}/format.js`);
+  const { amountCell } = await import(`${text}/export.js`);
+  const amounts = ['1250000000', '1125000', '125000', '1250125000', '1000000000000'];
+  const shown = () => amounts.map((each) => format.inUnits(each, alt));
+  const machine = () => [
+    shown().map(format.localeNeutral),
+    amounts.map((each) => [format.asTyped(each, alt), amountCell(each, 6, '.')]),
+  ];
+  const [english, before] = [shown(), machine()];
+  navigator.languages = ['de-DE'];
+  assert.deepEqual(shown(), english, 'the SDK ignores the locale');
+  format.useReaderLocale();
+  assert.deepEqual(shown().slice(0, 2), ['1\u202f250 ALT', '1.1250 ALT']);
+  assert.deepEqual(
+    shown().map((each) => parseAmount(each, alt)),
+    amounts,
+  );
+  assert.deepEqual(english.map(format.localized), shown());
+  assert.deepEqual(machine(), before);
+});

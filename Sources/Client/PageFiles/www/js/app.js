@@ -2,7 +2,7 @@
 // says about itself.
 
 import { chainNow, syncClock } from './client/clock.js';
-import { date, duration } from './client/text/format.js';
+import { date, duration, useReaderLocale } from './client/text/format.js';
 import { beginScreen, loadShown } from './client/text/labels.js';
 import { beginSeal, lie } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
@@ -107,6 +107,7 @@ async function open() {
   visit = own;
   beginSeal(() => show(visit));
   beginScreen();
+  useReaderLocale();
   places.switcher.open = false;
   for (const link of document.querySelectorAll('nav a')) {
     link.ariaCurrent = parse(link.hash).section === own.section ? 'page' : null;
@@ -217,8 +218,9 @@ const switcherEntry = (account) => html`<li><button type="button"
   ?disabled="${visit.state.step === 'sending'}" aria-current="${account.id === me.id}"
   @click="${() => switchAccount(account.id)}">${identicon(account.address)}<span>
     <span class="hear">Switch to </span>${accountName(account)}
-    <span class="code soft">${short(account.address)}</span>
-    ${account.member && html`<br><span class="soft">Committee, as ${nameOf(account.member)}</span>`}
+    <span class="code soft" translate="no">${short(account.address)}</span>
+    ${account.member && html`<br><span class="soft">Committee, as
+      ${bdi(nameOf(account.member))}</span>`}
   </span>${account.id === me.id && icon('check')}</button></li>`;
 
 const switcher = () => html`<summary><span class="hear">Active account: </span>${

@@ -122,6 +122,23 @@ function attribute(element, name, parts) {
   };
 }
 
+/** A word with a digit, such as a number, an address or a hash, or else an asset's symbol. */
+const VALUE = /\b(?:[a-z]*\d[\w…]*(?:[.,:\u202f]\d+)*%?|[A-Z][A-Z\d-]+\b)/.source;
+const VALUES = new RegExp(`(${VALUE}(?: ${VALUE})*)`);
+
+/**
+ * Hides the values in a text from the browser's translator, which may reformat them.
+ * @type {(text: string, parent: Element | null) => Node[]}
+ */
+function textNodes(text, parent) {
+  const parts = text.split(VALUES);
+  // These cannot contain elements.
+  if (parts.length > 1 && parent?.matches('option, title')) parent.setAttribute('translate', 'no');
+  if (parts.length === 1 || parent?.closest('[translate=no]')) return [new Text(text)];
+  return parts.map((part, index) => (index % 2 ? Object.assign(document.createElement('span'),
+    { className: 'literal', translate: false, textContent: part }) : new Text(part)));
+}
+
 class Slot {
   constructor(start, end) {
     Object.assign(this, { start, end, slots: [] });
@@ -134,9 +151,14 @@ class Slot {
     else this.showText(value == null || typeof value === 'boolean' ? '' : printable(String(value)));
   }
 
+  /** A translator detaches or edits text nodes, so a changed text always gets new ones. */
   showText(text) {
-    if (!(this.node instanceof Text)) this.replace(new Text(text));
-    else if (this.node.data !== text) this.node.data = text;
+    if (text === this.text) return;
+    const content = new DocumentFragment();
+    for (const node of textNodes(text, this.end.parentElement)) content.append(node);
+    const elements = [...content.children];
+    this.replace(content);
+    Object.assign(this, { text, elements });
   }
 
   showTemplate({ strings, values }) {
@@ -173,7 +195,10 @@ class Slot {
   }
 
   clear() {
+    // A translator that reorders a sentence can move its values past the markers.
+    this.elements?.forEach((element) => element.remove());
     while (this.start.nextSibling !== this.end) this.start.nextSibling.remove();
-    Object.assign(this, { shown: null, node: null, isList: false, slots: [] });
+    Object.assign(this, { shown: null, node: null, text: null, elements: null, isList: false,
+      slots: [] });
   }
 }

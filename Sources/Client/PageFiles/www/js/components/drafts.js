@@ -5,8 +5,12 @@ import { me } from '../client/session.js';
 /** @typedef {Record<string, any>} Fields */
 
 /** A list, so that no screen with a recovery phrase or a password is stored by accident. */
-const SCREENS =
-  /^(send|token|validators|leave|move|represent|profile|payroll|invitations|committees|(contracts|streams|proposals)\/|keys\/(?!use)|do\/[\w-]+\?)/;
+const SCREENS = [
+  /^(send|token|validators|leave|move|represent|profile|payroll|invitations|committees)/,
+  /^(contracts|streams|proposals|keys)\/(?!use)/,
+  // A review's link must say what it signs, or its title and reason could reach another review.
+  /^do\/[\w-]+\?/,
+];
 /** Comments and election ballots have their own drafts. The two account menus navigate. */
 const SKIPPED =
   '[type=file], [type=radio], #comment, [type=checkbox]:not([name=may]), #signer, #payer';
@@ -33,7 +37,7 @@ const write = (key, value) => sessionStorage.setItem(key, JSON.stringify(value))
  * @param {Fields} page
  */
 export function restoreDraft(page) {
-  if (!SCREENS.test(page.path)) return;
+  if (!SCREENS.some((each) => each.test(page.path)) || page.draftKey) return;
   // An older draft of a key form could bring back a key that was removed since.
   const key = `draft.${me?.id}.${page.data?.account?.rightsVersion}.${page.path}`;
   const { values = [], counts } = read(key);

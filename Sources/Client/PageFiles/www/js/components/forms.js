@@ -3,7 +3,7 @@
 
 import { addressBytes } from '../client/address.js';
 import { utf8 } from '../client/bytes.js';
-import { capital } from '../client/text/format.js';
+import { capital, localized } from '../client/text/format.js';
 import { pageProblem } from '../client/node.js';
 import { NumberError, inputText, parseAmount, parseInteger, parsePeriod, parseRatio }
   from '../client/text/numbers.js';
@@ -152,7 +152,7 @@ function choices({ type, choices: names, labels, min = 0 }, { assets }) {
     case 'asset': return assets.filter(({ asset }) => asset >= Number(min))
       .map(({ asset, symbol }) => [String(asset), symbol.toUpperCase()]);
     case 'parameter': return chain.parameters.map(({ name, text }) =>
-      [name, `${name} (currently ${text})`]);
+      [name, `${name} (currently ${localized(text)})`]);
     default: return null;
   }
 }

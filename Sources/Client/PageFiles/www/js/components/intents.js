@@ -11,7 +11,7 @@ import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, link, mono, note, paragraph, paragraphs, plainText, rankingText,
-  userText } from './parts.js';
+  untranslated, userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
   whileUnbonding } from './say.js';
@@ -67,7 +67,8 @@ const words = {
     isValid(ranks, ranks.length - 1) ? rankingText(ranks) : `with the invalid ranks ${ranks}`,
     fill(' on {proposal}', each)], each.reason && userText(each.reason)]],
   addDeposit: 'Deposits {amount} for {proposal}',
-  castBallot: (each) => [['Votes', [answerText(each.weights), fill(' on {proposal}', each)],
+  castBallot: (each) => [['Votes',
+    [untranslated(answerText(each.weights)), fill(' on {proposal}', each)],
     each.reason && userText(each.reason)]],
   cancelProposal: 'Withdraws {proposal}',
   claimDeposit: 'Claims its deposit for {proposal}',

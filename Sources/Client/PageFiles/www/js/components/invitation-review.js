@@ -4,7 +4,7 @@ import { eligibleVotes } from '../client/governance/governance.js';
 import { chain } from '../client/session.js';
 import { duration } from '../client/text/format.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
-import { bold, inFull, terms, userText } from './parts.js';
+import { bold, inFull, terms, untranslated, userText } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -23,7 +23,7 @@ export function acceptanceTerms(invitation, { transaction, simulation }, staking
   return terms([
     profile && [
       'Public name',
-      userText(profile.name),
+      untranslated(userText(profile.name)),
       'You can change it later, but it stays in the chain’s history.',
     ],
     ['You receive', bold(sure(invitation, chain.exact(invitation.amount)))],

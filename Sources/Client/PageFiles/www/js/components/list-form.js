@@ -15,6 +15,7 @@ import {
   paragraphs,
   select,
   trouble,
+  untranslated,
   userText,
 } from './parts.js';
 
@@ -97,7 +98,8 @@ export async function reportingList(page, task) {
             'bad',
             'Cannot use this list.',
             'Nothing was sent. Change the list options, or fix the file and choose it again.',
-            paragraphs(error.message.split('\n').map(capital)),
+            // These quote the file's names and e-mail addresses.
+            paragraphs(error.message.split('\n').map(capital).map(untranslated)),
           );
     page.set({ listProblem: html`<div role="alert">${notice}</div>` });
   }

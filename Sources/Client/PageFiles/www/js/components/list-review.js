@@ -1,7 +1,7 @@
 // The rows of a payment list in its review, and the largest payments among them.
 
 import { html } from './dom.js';
-import { bdi, icon, inFull, listed, section, small, userText } from './parts.js';
+import { bdi, icon, inFull, listed, section, small, untranslated, userText } from './parts.js';
 import { amountOf } from './say.js';
 
 /** @import { BulkRow } from '../client/bulk/journal.js' */
@@ -15,7 +15,7 @@ const sizeOf = ({ action }) => BigInt(action.amount);
 
 /** @type {(row: BulkRow, remark?: unknown) => unknown} */
 export const rowView = ({ label, name, action: { to, amount, asset } }, remark) =>
-  html`<span class="soft">${bdi(label)}${name && [': ', userText(name)]}</span>
+  html`<span class="soft">${bdi(label)}${name && [': ', untranslated(userText(name))]}</span>
     <div><p>${to && inFull(to)}</p>${remark}</div>
     <span>${amountOf(amount, asset)}</span>`;
 

@@ -9,6 +9,7 @@ import {
   paragraph,
   paragraphs,
   rankingText,
+  untranslated,
   userText,
   who,
 } from './parts.js';
@@ -79,7 +80,7 @@ export function rankingRows(ranks, options) {
   const names = (indexes) =>
     indexes.length ? series(indexes.map((index) => userText(options[index].label))) : 'No option';
   return [
-    ['Ranking', rankingText(ranks, options)],
+    ['Ranking', rankingText(ranks, options), untranslated(rankingText(ranks))],
     ['You accept', names(order.slice(0, none))],
     ['You reject', names(order.slice(none + 1))],
   ];

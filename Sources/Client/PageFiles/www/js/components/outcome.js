@@ -3,6 +3,7 @@
 import { toBase64, utf8 } from '../client/bytes.js';
 import { lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
+import { localized } from '../client/text/format.js';
 import { html } from './dom.js';
 import { bold, caution, instant, link, note, numbered, paragraphs, small } from './parts.js';
 
@@ -130,7 +131,7 @@ export function receipt(result, deed) {
       : note(
           'bad',
           'cross',
-          html`<h2>Failed</h2><p>${result.error} ${result.hint}</p>
+          html`<h2>Failed</h2><p>${localized(result.error)} ${localized(result.hint)}</p>
       ${place}${small(UNVERIFIED)}${small(result.code)}`,
         )
   }</div>`;

@@ -1,6 +1,6 @@
 // Parts that pages have in common.
 
-import { date, moment } from '../client/text/format.js';
+import { date, localized, moment } from '../client/text/format.js';
 import { sleep } from '../client/node.js';
 import { rankGroups } from '../client/governance/ranking.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn, short }
@@ -67,7 +67,7 @@ export const avatarAndName = ({ address, name, kind, isDeclared }) => [
 export function accountTag(identity, path = `accounts/${identity.address}`) {
   const { address, name, kind, isDeclared, warning } = identity;
   const content = [avatarAndName(identity), kind !== 'module' && [name && ' ',
-    html`<span class="code ${name ? 'beside' : ''}">${short(address)}</span>`]];
+    html`<span class="code ${name ? 'beside' : ''}" translate="no">${short(address)}</span>`]];
   const title = isDeclared ? `Self-declared name of ${address}` : address;
   return html`<span class="who">${path
     ? html`<a class="quiet" href="#/${path}" title="${title}">${content}</a>` : content}${
@@ -114,13 +114,18 @@ export const inFull = (address) => live(() => {
     lookalikeWarning(identity.address)}`;
 });
 
-export const bdi = (text) => html`<bdi>${text}</bdi>`;
+/** A name, which the browser must not translate or send to a translation service. */
+export const bdi = (text) => html`<bdi translate="no">${text}</bdi>`;
+/** @param {unknown} text a user's title or label, which the browser may translate */
+export const prose = (text) => html`<bdi>${text}</bdi>`;
+/** @param {unknown} content */
+export const untranslated = (content) => html`<span translate="no">${content}</span>`;
 /**
  * User text within a sentence. It cannot close its own quotation marks.
  * @param {string} text
  */
 export const userText = (text) => html`“<bdi class="user">${text.replace(/[“”]/g, "'")}</bdi>”`;
-export const mono = (text) => html`<span class="code">${text}</span>`;
+export const mono = (text) => html`<span class="code" translate="no">${text}</span>`;
 export const bold = (text) => html`<b>${text}</b>`;
 export const paragraph = (text, tone) => text && html`<p class="${tone}">${text}</p>`;
 export const soft = (text) => paragraph(text, 'soft');
@@ -133,7 +138,8 @@ export const folded = (summary, ...content) =>
   html`<details class="terminal"><summary>${summary}</summary>${content}</details>`;
 
 export const shell = (...lines) =>
-  html`<div class="terminal">${lines.map((line) => html`<code>${line}</code>`)}</div>`;
+  html`<div class="terminal">${lines.map((line) =>
+    html`<code translate="no">${line}</code>`)}</div>`;
 
 export const terminal = (...commands) =>
   folded('CLI equivalent', shell(...commands.map((command) => `althing ${command}`)));
@@ -160,7 +166,7 @@ export const caution = (tone, head, text, rest) =>
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
 export const trouble = ({ message, hint, code }, consequence = '') =>
-  caution('bad', message, `${consequence} ${hint ?? ''}`.trim(), small(code));
+  caution('bad', localized(message), localized(`${consequence} ${hint ?? ''}`.trim()), small(code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
@@ -237,6 +243,7 @@ export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...
 export const select = (name, label, options, chosen, change) => html`<div class="field">
   <label for="${name}">${label}</label><select id="${name}" name="${name}" @change="${change}">
   ${options.map(([value, text]) => html`<option value="${value}"
+    translate="${/^[a-z]+1\w{58}$/.test(value) && 'no'}"
     .selected="${String(value) === chosen}">${text}</option>`)}</select></div>`;
 
 export const column = (...content) => html`<div class="narrow stack">${content}</div>`;
@@ -266,7 +273,7 @@ export function answered({ weights, ranks, options, allocation }) {
   if (ranks) return bold(rankingText(ranks, options));
   return allocation?.map(({ candidate, weight }, index) =>
     [index > 0 && ', ', bold(`${weight / 100}%`), ' for ', who(candidate)])
-    ?? html`<b class="${mainAnswer(weights)}">${answerText(weights)}</b>`;
+    ?? html`<b class="${mainAnswer(weights)}" translate="no">${answerText(weights)}</b>`;
 }
 
 /**

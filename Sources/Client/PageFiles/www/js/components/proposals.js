@@ -12,8 +12,8 @@ import { accounts, chain, me } from '../client/session.js';
 import { streamFundings } from '../client/treasury/streams.js';
 import { answerText, verdict } from '../client/governance/tally.js';
 import { html } from './dom.js';
-import { bdi, caution, futureAccount, icon, link, listed, paragraph, rankingText, small, soft, time,
-  userText, who } from './parts.js';
+import { bdi, caution, futureAccount, icon, link, listed, paragraph, prose, rankingText, small,
+  soft, time, untranslated, userText, who } from './parts.js';
 import { voteBar, voterCount } from './results.js';
 import { amountOf, effects, series } from './say.js';
 import { sure } from './verification.js';
@@ -63,7 +63,7 @@ export function phaseOf(proposal, status = proposal.status) {
 export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
 
 export const titled = (proposal, tone = 'quiet') =>
-  link(`proposals/${proposal.id}`, bdi(titleOf(proposal)), tone);
+  link(`proposals/${proposal.id}`, prose(titleOf(proposal)), tone);
 
 const TREASURY_ACTIONS =
   ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting', 'createContract', 'callContract',
@@ -182,7 +182,7 @@ function mine({ mine: weight, options, election }) {
   if (!weight || !me) return '';
   const text = (weights, ranks) =>
     (ranks ? sure(null, rankingText(ranks, options))
-      : election && weights.yes ? 'for candidates' : answerText(weights));
+      : election && weights.yes ? 'for candidates' : untranslated(answerText(weights)));
   const [voter, has] = accounts.length > 1 ? [bdi(me.name), 'has'] : ['You', 'have'];
   if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
   if (!canCastBallot(weight)) return [voter, ` ${has} no eligible stake`];

@@ -8,13 +8,13 @@ import { capital, grouped, part, percent } from '../client/text/format.js';
 import { html } from './dom.js';
 import {
   bar,
-  bdi,
   bold,
   caution,
   folded,
   icon,
   listed,
   paragraphs,
+  prose,
   small,
   userText,
 } from './parts.js';
@@ -69,7 +69,7 @@ export function results(proposal, { votes, lines }, explanation) {
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
   const mandate = thresholds.at(-1)?.id === 'mandate' && others.pop();
   const shares = [...SIDES, 'abstain'].map(
-    (option) => html`<div class="${option}"><dt>${capital(option)}
+    (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
       ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
       <dd>${sure(proposal, chain.staked(votes[option]))}</dd></div>`,
   );
@@ -128,7 +128,7 @@ function headToHead(proposal, { matrix }) {
   const all = [...matrix.keys()];
   const heads = all.map((index) => html`<th scope="col">${index < none ? index + 1 : 'None'}</th>`);
   const rows = all.map((row) => {
-    const name = row < none ? [`${row + 1}. `, bdi(proposal.options[row].label)] : 'None';
+    const name = row < none ? [`${row + 1}. `, prose(proposal.options[row].label)] : 'None';
     return html`<tr><th scope="row">${name}</th>${all.map((column) => cell(row, column))}</tr>`;
   });
   return html`<h3 id="pairs">Head to head</h3>

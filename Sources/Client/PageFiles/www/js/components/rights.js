@@ -80,7 +80,7 @@ export function formerKeyWarning(multisigs = []) {
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
 export function alerts(account, staking) {
   const { address, guardians, change, recovery, isWard } = account;
-  const name = whoText(address);
+  const name = bdi(whoText(address));
   const stop = !isWard && button('Stop this change', () =>
     review(account, 'Stop the key change', 'Change stopped', 'stop', { type: 'stopChange' }), '');
   const agreed = recovery?.authority && signersOf(recovery.authority);
@@ -91,16 +91,16 @@ export function alerts(account, staking) {
     isWard ? ['You are a guardian of ', who(address), '. Call its owner to confirm.'] : text,
     [content, paragraph(buttons, 'row')]);
   return [
-    change && alert(`${name} changes its keys or guardians on ${date(change.atMs)}.`,
+    change && alert(html`${name} changes its keys or guardians on ${date(change.atMs)}.`,
       `If this was not you, a key is compromised. Stop the change and call your guardians now.
         ${safety(staking)}`, [signersShown(signersOf(change.authority)),
         html`<div>New guardians: ${guardiansShown(change.guardians)}</div>`], stop),
-    agreed && alert(recovery.stopped ? `The recovery of ${name} was stopped.`
-      : `Guardians will give ${name} new keys on ${date(recovery.atMs)}.`, recovery.stopped
+    agreed && alert(recovery.stopped ? html`The recovery of ${name} was stopped.`
+      : html`Guardians will give ${name} new keys on ${date(recovery.atMs)}.`, recovery.stopped
       ? `The current keys can still accept the new keys until ${date(recovery.atMs)}.`
       : 'If you did not request this recovery, stop it.',
     signersShown(agreed), !recovery.stopped && stop, take),
-    recovery?.votes.length > 0 && alert(`Guardians are voting on new keys for ${name}.`,
+    recovery?.votes.length > 0 && alert(html`Guardians are voting on new keys for ${name}.`,
       'If you did not request a recovery, call them. Once they agree, you can stop it.',
       [paragraphs(recovery.votes.map(({ guardian, untilMs }) =>
         [who(guardian), ` has voted. The vote expires on ${date(untilMs)}.`])),

@@ -13,7 +13,7 @@ import { chain, short } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html, live } from './dom.js';
 import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
-  userText, who } from './parts.js';
+  untranslated, userText, who } from './parts.js';
 import { sure } from './verification.js';
 
 export const topics = {
@@ -271,7 +271,8 @@ const unspent = 'Unspent funds return to the treasury after {expires}.';
  * @param {Record<string, string>} profile
  */
 export const profileFields = (profile) => series(['name', 'statement', 'link']
-  .filter((name) => profile[name]).map((name) => [`the ${name} `, userText(profile[name])]));
+  .filter((name) => profile[name]).map((name) => [`the ${name} `,
+    name === 'name' ? untranslated(userText(profile.name)) : userText(profile[name])]));
 
 const decisions = {
   setParameter: ({ name, text, expectedText }) =>

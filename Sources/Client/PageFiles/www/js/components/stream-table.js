@@ -3,7 +3,7 @@
 import { percent } from '../client/text/format.js';
 import { labelOf, loadLabels, lookUp } from '../client/text/labels.js';
 import { streamKind } from '../client/treasury/streams.js';
-import { bdi, link, table, who } from './parts.js';
+import { link, prose, table, who } from './parts.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
@@ -18,7 +18,7 @@ export const unpaid = ({ total, claimed }) => BigInt(total) - BigInt(claimed);
  */
 export function streamName(kind, id) {
   const title = labelOf(id)?.name.match(/^\w+: (.+)/s)?.[1];
-  return [`${kind} ${id}`, title && [': ', bdi(title)]];
+  return [`${kind} ${id}`, title && [': ', prose(title)]];
 }
 
 /** @param {Stream[]} streams */

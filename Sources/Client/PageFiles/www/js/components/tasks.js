@@ -23,7 +23,7 @@ import {
   wardsOf,
 } from '../client/transactions/pending.js';
 import { html } from './dom.js';
-import { act, bdi, button, icon, listed, section, small, soft, userText, who } from './parts.js';
+import { act, button, icon, listed, prose, section, small, soft, userText, who } from './parts.js';
 import { titleOf } from './proposals.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
@@ -188,13 +188,14 @@ const TASK_KINDS = [
 /** @param {{owner: Fields, task: Task}} entry */
 function row({ owner, task: [subject, detail, label, path] }) {
   if (owners().length < 2)
-    return html`<b>${bdi(subject)}</b><p>${detail}</p>${act(label, path, subject)}`;
+    return html`<b>${prose(subject)}</b><p>${detail}</p>${act(label, path, subject)}`;
   // A button, because links can come from anyone and must not choose the signing account.
   const open = async () => {
     if (owner.id !== me.id) await actAs(owner.id);
     location.hash = `#/${path}`;
   };
-  return html`<b>${bdi(subject)}</b><div><p>${detail}</p>${small(['As ', who(owner.address)])}</div>
+  return html`<b>${prose(subject)}</b><div><p>${detail}</p>
+    ${small(['As ', who(owner.address)])}</div>
     ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
 }
 

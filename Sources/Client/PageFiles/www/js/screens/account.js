@@ -15,8 +15,8 @@ import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, 
 import { among, keyText } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { act, answered, avatarAndName, bdi, bold, button, column, copy, field, figures, folded,
-  form, heading, icon, instant, link, listed, lookalikeWarning, more, paragraph, paragraphs, quiet,
+import { act, answered, avatarAndName, bold, button, column, copy, field, figures, folded, form,
+  heading, icon, instant, link, listed, lookalikeWarning, more, paragraph, paragraphs, prose, quiet,
   section, small, soft, table, terminal, terms, userText, who, whoAt }
   from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
@@ -34,7 +34,7 @@ export const title = ({ id }) => whoText(id);
 function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,
-    ({ text, path, amount, asset }) => html`<span>${bdi(text)}</span>
+    ({ text, path, amount, asset }) => html`<span>${prose(text)}</span>
       <p>${amount ? amountOf(amount, asset) : 'Deposit refund'}</p>${act('Claim', path, text)}`));
 }
 
@@ -257,7 +257,7 @@ export function view(page, wallet) {
     lookalikeWarning(address),
     mine ? `Your ${me.member ? 'committee' : 'wallet'}`
       : `Account${identity.isDeclared ? ' with a self-declared name' : ''}`, html`
-      <p class="row"><span class="code soft">${address}</span>${copy(address)}</p>
+      <p class="row"><span class="code soft" translate="no">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
       ${module === 'committee' && link(`committees/${address}`, 'Members and motions', 'button')}
       ${stream && link(`streams/${stream}`, 'See its terms and payments', 'button')}

@@ -6,7 +6,8 @@ import { addressBytes } from '../client/address.js';
 import { held } from '../client/governance/attachments.js';
 import { learnKeys } from '../client/accounts/authority.js';
 import { utf8 } from '../client/bytes.js';
-import { asTyped, capital, date, exact, inUnits, ratioPercent } from '../client/text/format.js';
+import { asTyped, capital, date, decimal, inUnits, ratioPercent }
+  from '../client/text/format.js';
 import { candidateRefund, commentCharge, eligibleVotes, withdrawalCost }
   from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
@@ -110,7 +111,7 @@ export function token() {
     terms: [['Name', userText(name)], ['Mint authority', holder(minter)]],
     // The second event has an amount of an asset that nobody knows yet.
     eventsMax: 1, action, done: 'Token created',
-    command: `token create ${quoted(symbol)} ${exact(supply, decimals).replace(/,/g, '')} --name ${
+    command: `token create ${quoted(symbol)} ${decimal(supply, decimals)} --name ${
       quoted(name)} --decimals ${decimals}${minter ? ` --minter ${minter}` : ''}`,
   };
 }
@@ -167,9 +168,9 @@ async function risks(validator) {
   return {
     free: html`around ${time(staking.exit.free.atMs)}`,
     counts: date(staking.nextElection.expected.atMs),
-    risk: ['Slashing risk', `If ${whoText(validator)} double-signs, or an earlier offence is proven,
-      at least ${ratioPercent(cut)} of this stake is slashed. The loss grows with the offenders’
-      voting power: at a third, you lose all of it.`],
+    risk: ['Slashing risk', html`If ${bdi(whoText(validator))} double-signs, or an earlier
+      offence is proven, at least ${ratioPercent(cut)} of this stake is slashed. The loss grows
+      with the offenders’ voting power: at a third, you lose all of it.`],
   };
 }
 
@@ -193,7 +194,7 @@ export async function delegate({ validator, amount: text }) {
 export async function leave(query) {
   const [amount, { free, risk }] = [amountFrom(query), await risks(query.validator)];
   return {
-    title: `Unbond from ${whoText(query.validator)}`,
+    title: html`Unbond from ${bdi(whoText(query.validator))}`,
     lead: `Amount: ${amount === 'all' ? 'all stake' : chain.exact(amount)}.`,
     terms: [['Available', bold(free), whileUnbonding()]],
     after: [['Reversible', 'Until unbonding ends, you can rebond the stake from your wallet.'], risk],
@@ -224,8 +225,9 @@ export async function move(query) {
     lead: html`from ${who(validator)} to ${who(to)}.`,
     terms: [['To', inFull(to)], ['Rewards and votes', 'Continue without interruption']],
     after: [['Restricted', html`until ${free}`,
-      `Until then, you can only unbond this stake or return
-      it to ${whoText(validator)}, and it can be slashed for either validator’s offences.`], risk],
+      html`Until then, you can only unbond this stake or return
+      it to ${bdi(whoText(validator))}, and it can be slashed for either validator’s offences.`],
+    risk],
     action: { type: 'redelegate', from: place(query), to, amount },
     command: `stake redelegate ${named(validator)} ${named(to)} ${sumOf(amount)}`,
     done: 'Stake redelegated',
@@ -300,7 +302,7 @@ async function voting(proposal, id, { isInFavour, rows = [], fields }) {
       isOpen && ['Changeable', html`until <b>${time(proposal.endsAtMs)}</b>`,
         proposal.rules.endsEarly ? 'The vote ends early if the proposal passes.'
           : 'Your latest vote counts.'],
-      ['Public', `The vote of ${whoText(me.address)} is permanently public.`],
+      ['Public', html`The vote of ${bdi(whoText(me.address))} is permanently public.`],
     ],
     reason: 280,
     fields: { contentHash: hash, ...fields }, done: 'Vote recorded',
@@ -315,7 +317,7 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
   const fields = { weights: ballot(answer) };
   return {
     ...await voting(proposal, id, { isInFavour: answer === 'yes', fields }),
-    title: html`Vote <span class="${answer}">${capital(answer)}</span>`,
+    title: html`Vote <span class="${answer}" translate="no">${capital(answer)}</span>`,
     command: `gov vote ${id} ${answer}`,
   };
 });

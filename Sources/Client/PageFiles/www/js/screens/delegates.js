@@ -14,6 +14,7 @@ import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
 import {
   answered,
+  bdi,
   bold,
   button,
   column,
@@ -117,7 +118,7 @@ function entry(delegate) {
         [
           address !== me?.address &&
             button(
-              html`Delegate votes<span class="hear"> to ${whoText(address)}</span>`,
+              html`Delegate votes<span class="hear"> to ${bdi(whoText(address))}</span>`,
               () => delegateVotes(address),
               'slim',
             ),

@@ -47,8 +47,9 @@ export function view(page) {
       <div role="status">${page.state.result}</div>` : !me && link('wallet', 'Set up a wallet'))}
     ${section('people', 'Test accounts', table([['Name', ([address]) => who(address)],
     ['Address', ([address]) => mono(address)]], [...common]),
-  html`<p>Their keys are in the devnet directory. Sign with <code>--from alice</code>.</p>`)}
+  html`<p>Their keys are in the devnet directory.
+    Sign with <code translate="no">--from alice</code>.</p>`)}
     ${section('faults', 'Fault injection', commands('kill 4', 'start 4', "partition '1,2 | 3,4'",
     'delay 200ms', 'heal', 'warp 7d', 'ps'), html`<p>Each command prints its expected effect.
-    <code>ps</code> shows the actual state.</p>`)}`;
+    <code translate="no">ps</code> shows the actual state.</p>`)}`;
 }

@@ -6,6 +6,7 @@ import { accounts, actAs, chain, personalAddress, refreshParameters } from '../c
 import { capital, date, left } from '../client/text/format.js';
 import { reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
+  bdi,
   bold,
   button,
   column,
@@ -162,7 +163,11 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
         steps.includes('reject') && link(`${path}?do=reject`, 'Reject', 'button plain slim'),
         steps.includes('withdraw') && link(`${path}?do=withdraw`, refund, 'button plain slim'),
         others.map(({ id, name }) =>
-          button(`Review as ${name}`, () => actAs(id).then(() => location.reload()), 'plain slim'),
+          button(
+            ['Review as ', bdi(name)],
+            () => actAs(id).then(() => location.reload()),
+            'plain slim',
+          ),
         ),
       ],
       'row',

@@ -46,7 +46,7 @@ function checks(page) {
   ${form((typed) => begin(page, typed), 'Trust this checkpoint', field({
     name: 'checkpoint', label: 'Checkpoint', value, wrong, required: true,
     pattern: '\\d+:[0-9a-f]{64}', hint: html`Get it from someone you trust:
-      <code>althing node status</code> prints it.` }), 'plain')}`,
+      <code translate="no">althing node status</code> prints it.` }), 'plain')}`,
   html`<p>The app verifies the node’s data against validator signatures, starting from a genesis or
     checkpoint. Compare that hash with an independent source.</p>`);
 }

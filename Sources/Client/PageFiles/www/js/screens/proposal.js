@@ -23,8 +23,8 @@ import { documentList } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
-import { answered, asked, bdi, button, caution, goTo, heading, icon, instant, link, listed,
-  numbered, paragraph, section, senderFlags, small, soft, terminal, times, userText, who }
+import { answered, asked, button, caution, goTo, heading, icon, instant, link, listed, numbered,
+  paragraph, prose, section, senderFlags, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
 import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
   petitionSizes, phaseOf, reducedTestText, secondCallNotice, titleOf }
@@ -92,7 +92,7 @@ export function load({ id, recall, state }) {
   }, 'gov');
 }
 
-const top = ({ proposal }) => heading(bdi(titleOf(proposal)), '',
+const top = ({ proposal }) => heading(prose(titleOf(proposal)), '',
   html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
       <span>${phaseOf(proposal).name}</span>
       ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}

@@ -7,7 +7,7 @@ import { upload } from '../client/governance/attachments.js';
 import { earlierAttempt, isRepeatable, recordAttempt, sendAttempt }
   from '../client/transactions/attempts.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
-import { date } from '../client/text/format.js';
+import { date, localeNeutral } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
@@ -128,7 +128,7 @@ async function submit(page, { attempt, motion }) {
 async function act(page, typed, isRetry = false) {
   const texts = { reason: typed.get('reason')?.trim() ?? '', title: typed.get('title')?.trim() };
   const isSending = isRetry || page.data.isWhole;
-  page.set({ step: 'sending', problem: null, signed: isRetry && page.data.earlier });
+  page.set({ step: 'sending', problem: null, texts, signed: isRetry && page.data.earlier });
   try {
     if (isSending) {
       const result =
@@ -157,6 +157,8 @@ async function act(page, typed, isRetry = false) {
       page.data.earlier = { ...page.state.signed, ...problem.outcome };
       page.state.isRepeating = false;
     }
+    // The plan may have changed, so no translated text of the old review may stay.
+    page.isDrawn = false;
     page.set({ step: null, problem, isSilent: false });
   }
   document.getElementById('result')?.focus();
@@ -209,7 +211,7 @@ function repetition(page) {
 /** @param {Record<string, any>} deed */
 function suggestedTitle({ memo, title, action }) {
   const subject = action?.proposal && !action.title ? ` (proposal ${action.proposal})` : '';
-  return memo || textOf(title) + subject;
+  return memo || localeNeutral(textOf(title)) + subject;
 }
 
 function form(page) {
@@ -233,11 +235,12 @@ function form(page) {
   const label = deed.label ?? openingLabel(motion) ?? 'Sign and send';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
     @input="${({ target }) => page.set({ [target.name]: target.value.trim() })}">
-    ${motion && field({ name: 'title', label: 'Motion title', value: suggestedTitle(deed),
-    max: TITLE_BYTES_MAX, required: true, isProse: true, disabled: isBusy,
+    ${motion && field({ name: 'title', label: 'Motion title', max: TITLE_BYTES_MAX,
+    value: state.texts?.title ?? suggestedTitle(deed), required: true, isProse: true,
+    disabled: isBusy,
     hint: 'Anyone can read it. It becomes the public note when the motion executes.' })}
     ${deed.reason && field({ name: 'reason', label: 'Reason', max: deed.reason, isProse: true,
-    disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
+    value: state.texts?.reason, disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
     state.signed ? '' : 'Nothing was sent.')}</div>`}
     ${isHarmless && small(['You sent the same transaction on ', instant(earlier.attempt.atMs), '. ',
@@ -303,6 +306,7 @@ export function signingDetails({ data: { deed, transaction, isWhole, motion }, s
     transaction && allFields(wire.actions,
       motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions),
     commands.length > 0 && terminal(...commands),
-    deed.files?.map(([name, text]) => folded(`Proposal file: ${name}`, html`<code>${text}</code>`)),
+    deed.files?.map(([name, text]) =>
+      folded(`Proposal file: ${name}`, html`<code translate="no">${text}</code>`)),
   ];
 }

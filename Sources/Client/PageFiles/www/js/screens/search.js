@@ -3,7 +3,8 @@
 import { get } from '../client/node.js';
 import { addressNamed } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, heading, link, listed, paragraph, section, soft, whoAt } from '../components/parts.js';
+import { bdi, heading, link, listed, paragraph, prose, section, soft, whoAt }
+  from '../components/parts.js';
 
 export const load = async ({ query }) =>
   (await get('search', { q: addressNamed(query.get('q') ?? '') })).items;
@@ -18,7 +19,7 @@ for (const type of ['account', 'validator', 'block', 'epoch', 'proposal', 'asset
 function item({ type, id, title }) {
   const path = places[type] && places[type] + encodeURIComponent(id);
   const name = ['account', 'validator', 'committee'].includes(type) ? whoAt(id, path)
-    : path ? link(path, bdi(title)) : bdi(title);
+    : path ? link(path, prose(title)) : prose(title);
   return html`<div><h3>${name}</h3>${soft(type)}</div>`;
 }
 

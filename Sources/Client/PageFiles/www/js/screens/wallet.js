@@ -52,7 +52,7 @@ function settings(page) {
   };
   return account.foldedSection('own', 'Accounts and tools', html`${listed('voices', accounts,
     ({ id, name, address }) => html`<b>${identicon(address)}${bdi(name)}</b>
-      <p class="code">${short(address)}</p>
+      <p class="code" translate="no">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
         : button('Switch', () => change(actAs(id)), 'plain slim')}`)}
     ${!me.member
@@ -191,13 +191,13 @@ function ready(page) {
     return html`${head('This key no longer controls its account', `The account’s keys were changed.
       Restore a current key before you receive tokens at this address.`)}
       <b>${identicon(me.address)}${bdi(me.name)}</b>
-      <p class="code">${me.address}</p><p>${button('Open the wallet', open)}</p>
+      <p class="code" translate="no">${me.address}</p><p>${button('Open the wallet', open)}</p>
       ${discoveryNotice(page.state.found)}`;
   }
   return html`${head('Your wallet is ready', 'Store your recovery phrase in a safe place.')}
     <div><p class="soft small">Your address. Share it to receive tokens.</p>
       <b>${identicon(me.address)}${bdi(me.name)}</b>
-      <p class="code">${me.address}</p></div>
+      <p class="code" translate="no">${me.address}</p></div>
     <p class="row">${button('Open the wallet', open, '')}${copy(me.address)}</p>
     ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
 }

@@ -2,7 +2,7 @@
 
 import { quoted } from '../lists/csv.js';
 import { pageProblem } from '../node.js';
-import { exact } from './format.js';
+import { decimal } from './format.js';
 import { labelOf, loadLabels } from './labels.js';
 
 /** @param {string} [text] */
@@ -25,8 +25,7 @@ export function plainCell(value) {
 export function amountCell(amount, decimals, mark) {
   if (amount == null) return '';
   const value = BigInt(amount);
-  return (value < 0n ? `-${exact(-value, decimals)}` : exact(value, decimals))
-    .replaceAll(',', '')
+  return (value < 0n ? `-${decimal(-value, decimals)}` : decimal(value, decimals))
     .replace(/\.\d{3}$/, '$&0')
     .replace('.', mark);
 }

@@ -4,19 +4,57 @@
 import { chainNow } from '../clock.js';
 
 export const capital = (text) => text[0].toUpperCase() + text.slice(1);
-export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, ',');
 
-export function exact(amount, decimals) {
+/** A single separator that could start either a fraction or a group of thousands. */
+export const AMBIGUOUS = /^([1-9]\d{0,2})([.,])(\d{3})$/;
+
+/** @param {string} number ungrouped; `1.125` becomes `1.1250`, which nobody reads as thousands */
+export const padded = (number) => (AMBIGUOUS.test(number) ? `${number}0` : number);
+
+/** Whether any of the browser's languages writes a decimal comma. */
+export const usesDecimalComma = () =>
+  browserLocales().some((locale) => (0.5).toLocaleString(locale).includes(','));
+
+let separator = ',';
+
+/** Only the web app calls this, so the SDK's numbers never depend on the locale. */
+export function useReaderLocale() {
+  separator = usesDecimalComma() ? '\u202f' : ',';
+}
+
+export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, separator);
+
+/** @param {string} number ungrouped */
+const readable = (number) => (separator === ',' ? number : padded(number)).replace(/\d+/, grouped);
+
+/** @type {(text: string | null | undefined, write: (number: string) => string) => string} */
+const withAmounts = (text, write) => String(text ?? '').replace(
+  /(?<![\w.,\u202f])\d+(?:[,\u202f]\d{3})*(?:\.\d+)?(?= [A-Z][A-Z\d])/g,
+  (number) => write(number.replace(/[^\d.]/g, '')));
+
+/** @param {string} [text] from the node, which writes amounts for English readers */
+export const localized = (text) => withAmounts(text, readable);
+
+/** @param {string} text to be signed, so its amounts must be the same in every locale */
+export const localeNeutral = (text) => withAmounts(text, padded);
+
+/**
+ * The machine format, without grouping.
+ * @type {(amount: bigint | number | string, decimals: number) => string}
+ */
+export function decimal(amount, decimals) {
   const digits = String(amount).padStart(Number(decimals) + 1, '0');
   const cut = digits.length - decimals;
   const rest = digits.slice(cut).replace(/0+$/, '');
-  return grouped(digits.slice(0, cut)) + (rest && `.${rest}`);
+  return digits.slice(0, cut) + (rest && `.${rest}`);
 }
+
+export const exact = (amount, decimals) => readable(decimal(amount, decimals));
 
 export const inUnits = (amount, { symbol, decimals }) =>
   `${exact(amount, decimals)} ${symbol.toUpperCase()}`;
 /** As the command line takes it. */
-export const asTyped = (amount, unit) => inUnits(amount, unit).replace(/[, ]/g, '').toLowerCase();
+export const asTyped = (amount, unit) => decimal(amount, unit.decimals) + unit.symbol.toLowerCase();
 
 /** The last digit that matters: none after the point from 100 on, else at least two. */
 function roundingStep(value, decimals) {

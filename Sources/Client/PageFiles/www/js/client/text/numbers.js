@@ -1,7 +1,7 @@
 // Parses every number that a user types or a link supplies. Both `.` and `,` are decimal
 // separators somewhere, so input with two plausible meanings is rejected, never guessed.
 
-import { browserLocales } from './format.js';
+import { AMBIGUOUS, decimal, padded, usesDecimalComma } from './format.js';
 
 /** @typedef {{symbol: string, decimals: number}} Unit */
 
@@ -11,8 +11,6 @@ export class NumberError extends Error {}
 const U32_MAX = 2n ** 32n - 1n;
 const U64_MAX = 2n ** 64n - 1n;
 
-/** A single separator that could start either a fraction or a group of thousands. */
-const AMBIGUOUS = /^([1-9]\d{0,2})([.,])(\d{3})$/;
 const UNGROUPED = /^(?=.*\d)(?<whole>\d*)(?:[.,](?<fraction>\d*))?$/;
 /** One group separator throughout, which differs from the decimal separator. */
 const GROUPED = /^(?<whole>[1-9]\d{0,2}([., '’])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](?<fraction>\d+))?$/;
@@ -30,10 +28,6 @@ const PERIOD_UNITS = {
   's|seconds?': DURATION_UNITS.s,
   ms: 1n,
 };
-
-/** Whether any of the browser's languages writes a decimal comma. */
-const usesDecimalComma = () =>
-  browserLocales().some((locale) => (0.5).toLocaleString(locale).includes(','));
 
 /**
  * Rejects `1,000` always. `1.000` is the app's own notation for one, so it is rejected only if the
@@ -67,10 +61,7 @@ function precisionHint(decimals) {
  * @param {number} decimals
  */
 export function inputText(value, decimals) {
-  const digits = String(value).padStart(decimals + 1, '0');
-  const point = digits.length - decimals;
-  const text = `${digits.slice(0, point)}.${digits.slice(point)}`.replace(/\.?0*$/, '');
-  return AMBIGUOUS.test(text) ? `${text}0` : text;
+  return padded(decimal(value, decimals));
 }
 
 /**

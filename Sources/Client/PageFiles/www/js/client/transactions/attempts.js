@@ -5,6 +5,7 @@ import { fileText, readFile, withSignatures } from '../accounts/signers.js';
 import { concat, fromHex, sha256, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { get, pageProblem } from '../node.js';
+import { FILE_LIFETIME_MS } from '../protocol.js';
 import { chain } from '../session.js';
 import { loadRecords, readRecord, updateRecord } from '../storage.js';
 import * as wire from '../wire.js';
@@ -32,7 +33,7 @@ const ATTEMPTS_MAX = 200;
 const storageKey = () => `payments.${chain.genesisHash}`;
 
 /**
- * Whether a duplicate costs no more than its fee. The journal never blocks these, so that a full
+ * Whether a duplicate costs no more than its fee. The journal never refuses these, so that a full
  * disk or a stuck transaction cannot keep a user from voting or from stopping a thief.
  * @param {Intent} intent
  */
@@ -49,7 +50,8 @@ async function idOf({ sender, actions, memo = '' }) {
 }
 
 /** @param {Attempt} attempt */
-const isRelevant = ({ paidBy, atMs }) => !paidBy || Date.now() - atMs < PAID_MEMORY_MS;
+const isRelevant = ({ paidBy, isShared, atMs }) =>
+  Date.now() - atMs < PAID_MEMORY_MS + (isShared ? FILE_LIFETIME_MS : paidBy ? 0 : Infinity);
 
 /** @param {(attempts: Attempt[]) => Attempt[]} change */
 const updateAttempts = (change) =>
