@@ -2,7 +2,7 @@
 
 import { addressText } from '../client/address.js';
 import { Reader, fromHex } from '../client/bytes.js';
-import { date, inUnits, padded, part } from '../client/text/format.js';
+import { date, inUnits, part, readable } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
 import { proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list, post } from '../client/node.js';
@@ -71,7 +71,7 @@ async function chart(id) {
     }));
   if (points.length < 2) return null;
   const [x, y] = await unitsOf(Object.values(await resultOf(id, 'terms')));
-  const text = (price) => padded((price * 10 ** (x.decimals - y.decimals)).toPrecision(4));
+  const text = (price) => readable((price * 10 ** (x.decimals - y.decimals)).toPrecision(4));
   const prices = points.map(([, price]) => price);
   const [low, high, [start]] = [Math.min(...prices), Math.max(...prices), points[0]];
   const steps = points.map(([at, price]) =>

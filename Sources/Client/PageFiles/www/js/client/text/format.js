@@ -25,7 +25,8 @@ export function useReaderLocale() {
 export const grouped = (digits) => String(digits).replace(/\B(?=(\d{3})+$)/g, separator);
 
 /** @param {string} number ungrouped */
-const readable = (number) => (separator === ',' ? number : padded(number)).replace(/\d+/, grouped);
+export const readable = (number) =>
+  (separator === ',' ? number : padded(number)).replace(/\d+/, grouped);
 
 /** @type {(text: string | null | undefined, write: (number: string) => string) => string} */
 const withAmounts = (text, write) => String(text ?? '').replace(
