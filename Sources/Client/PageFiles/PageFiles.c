@@ -98,6 +98,9 @@ static const struct PageFile files[] = {
     {"js/client/keys.js", (const unsigned char[]){
 #embed "www/js/client/keys.js" suffix(, 0)
     }},
+    {"js/client/light/account.js", (const unsigned char[]){
+#embed "www/js/client/light/account.js" suffix(, 0)
+    }},
     {"js/client/light/answers.js", (const unsigned char[]){
 #embed "www/js/client/light/answers.js" suffix(, 0)
     }},
@@ -119,11 +122,11 @@ static const struct PageFile files[] = {
     {"js/client/light/genesis.js", (const unsigned char[]){
 #embed "www/js/client/light/genesis.js" suffix(, 0)
     }},
-    {"js/client/light/proposal-record.js", (const unsigned char[]){
-#embed "www/js/client/light/proposal-record.js" suffix(, 0)
+    {"js/client/light/proposals.js", (const unsigned char[]){
+#embed "www/js/client/light/proposals.js" suffix(, 0)
     }},
-    {"js/client/light/rights-record.js", (const unsigned char[]){
-#embed "www/js/client/light/rights-record.js" suffix(, 0)
+    {"js/client/light/result.js", (const unsigned char[]){
+#embed "www/js/client/light/result.js" suffix(, 0)
     }},
     {"js/client/light/seal.js", (const unsigned char[]){
 #embed "www/js/client/light/seal.js" suffix(, 0)

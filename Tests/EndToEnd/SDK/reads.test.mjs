@@ -121,12 +121,16 @@ test('forged texts and dates never reach the program; other fields are unverifie
 
   const { sequence, authority, sessions } = await client.account(v4.address);
   mock.edits[`accounts/${v4.address}`] = (account) => {
-    const keys = [{ kind: 'ed25519', publicKey: v4.publicKey, weight: 1 }];
-    account.authority = { type: 'key', publicKey: v1.publicKey, keys, threshold: 1 };
-    Object.assign(account, { sequence: '0', change: { at: 'now' } }).sessions[0].until = 'now';
+    const keys = [{ kind: 'ed25519', publicKey: v1.publicKey, weight: 1 }];
+    account.authority = { type: 'key', publicKey: v4.publicKey, keys, threshold: 1 };
+    account.sessions[0].until = 'now';
   };
   const account = await victim.account(v4.address);
   assert.deepEqual(account, { ...account, sequence, authority, sessions, change: null });
+  for (const fields of [{ sequence: '0' }, { change: { at: 'now' } }]) {
+    mock.edits[`accounts/${v4.address}`] = set(fields);
+    await fails('proof.invalid', () => victim.account(v4.address));
+  }
 
   const declared = await readFile('node_modules/althing-sdk/src/api.d.ts', 'utf8');
   const [type] = declared.split('export type VerifiedProposal')[1].split('"unverified"');

@@ -1,10 +1,11 @@
 // Converts actions from the API's JSON form to the encoder's, and validates them.
 
-import { RENAMED, apiForm } from './display.js';
 import { AlthingError, ensure } from './errors.js';
+import { createLayer } from './layer.js';
 
 /** @import {Verifier} from './verifier.js' */
 
+const { RENAMED } = createLayer();
 /** Fields that the API lets you omit. */
 const DEFAULTS = { asset: 0, arguments: '', payments: [], supply: [], cliff: 0 };
 /** Dates that the CLI prints beside the offsets of a relative schedule. The node ignores them. */
@@ -99,6 +100,6 @@ export function checkedActions(verifier, actions) {
       actions,
     );
   }
-  ensureSame(actions, apiForm(verifier, decoded), decoded, 'actions');
+  ensureSame(actions, layer.apiForm(decoded), decoded, 'actions');
   return decoded;
 }

@@ -1,7 +1,7 @@
 // Writes the actions that vote on and submit proposals.
 
 import { checkOptions, ensure, unsigned } from './errors.js';
-import { readProposal } from './reads.js';
+import { derivedProposal } from './reads.js';
 import { build } from './transactions.js';
 
 /** @import * as SDK from './types.js' */
@@ -50,7 +50,7 @@ export function electionBallot(verifier, proposal, choice) {
 
 /** @type {(verifier: Verifier, id: SDK.Integer, contentHash?: string) => Promise<any>} */
 export async function reviewedProposal(verifier, id, contentHash) {
-  const proposal = await readProposal(verifier, id);
+  const proposal = await derivedProposal(verifier, id);
   ensure(
     contentHash === undefined || contentHash === proposal.contentHash,
     `Proposal ${id} has another content hash. Review it again.`,

@@ -4,18 +4,13 @@
 // this file and its imports inside the function `createLayer`: each call evaluates the modules
 // again, with the argument as their `localStorage`. Only the packed SDK has this isolation.
 
-import {
-  argumentBytes,
-  parameterUnit,
-  writeContent,
-} from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
+import { argumentBytes } from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
 import {
   addressBytes,
   addressOfKey,
   addressText,
 } from '../../../Sources/Client/PageFiles/www/js/client/address.js';
 import {
-  checkAccount,
   keyOf,
   keysOf,
 } from '../../../Sources/Client/PageFiles/www/js/client/accounts/authority.js';
@@ -35,10 +30,16 @@ import {
 import { inUnits } from '../../../Sources/Client/PageFiles/www/js/client/text/format.js';
 import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/governance/governance.js';
 import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
+import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
+import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
 import {
   Lie,
+  RENAMED,
+  apiForm,
+  resultOf,
+} from '../../../Sources/Client/PageFiles/www/js/client/light/result.js';
+import {
   contract as checkContract,
-  proposal as checkProposal,
   stake as checkStake,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/answers.js';
 import {
@@ -53,8 +54,7 @@ import {
 } from '../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
 import {
   checkCommittee,
-  checkMotion,
-  provenActions,
+  motionWithActions,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/committees.js';
 import {
   readIdentity,
@@ -110,8 +110,6 @@ import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */
 export const createLayer = (_storage) => ({
   argumentBytes,
-  parameterUnit,
-  writeContent,
   addressBytes,
   addressOfKey,
   addressText,
@@ -132,6 +130,9 @@ export const createLayer = (_storage) => ({
   keyFrom,
   sign,
   Lie,
+  resultOf,
+  RENAMED,
+  apiForm,
   checkContract,
   checkProposal,
   checkStake,
@@ -141,8 +142,7 @@ export const createLayer = (_storage) => ({
   fromGenesis,
   persistable,
   checkCommittee,
-  checkMotion,
-  provenActions,
+  motionWithActions,
   readIdentity,
   readParameters,
   checkAccount,

@@ -19,11 +19,31 @@ export const PROVEN = {
 };
 
 /** @type {(response: Record<string, any>, proven: Proven) => object} */
-export const unprovenFields = (response, proven) =>
+const unprovenFields = (response, proven) =>
   Object.fromEntries(
     Object.entries(response).flatMap(([name, value]) => {
       const rule = Object.hasOwn(proven, name) && proven[name];
-      if (rule === true || name === 'proof') return [];
+      if (rule === true) return [];
       return [[name, rule ? unprovenFields(value, rule) : value]];
     }),
   );
+
+/** @type {(result: Record<string, any>, rest: Record<string, any>, proven: Proven) => object} */
+function merged(result, rest, proven) {
+  const fields = Object.entries(proven)
+    .filter(([name]) => name in result)
+    .map(([name, rule]) => [
+      name,
+      rule === true ? result[name] : merged(result[name], rest[name], rule),
+    ]);
+  return { ...rest, ...Object.fromEntries(fields) };
+}
+
+/**
+ * Puts the response's other fields under `unverified`, and at the top level as in release 0.3.
+ * @type {(proven: Proven) => (result: object, response: object) => object}
+ */
+export const withUnverified = (proven) => (result, response) => {
+  const unverified = unprovenFields(response, proven);
+  return { ...merged(result, unverified, proven), unverified };
+};

@@ -2,7 +2,6 @@
 // from its fields at every step, so a program signs exactly what it has inspected.
 
 import { checkedActions } from './actions.js';
-import { apiForm } from './display.js';
 import { AlthingError, checkOptions, ensure, rethrow, unsigned } from './errors.js';
 import { readAccount } from './reads.js';
 
@@ -139,7 +138,7 @@ export async function build(account, given, options) {
       gasLimit: `${transaction.gasLimit}`,
       maxFee: `${transaction.maxFee}`,
       memo,
-      actions: apiForm(verifier, actions),
+      actions: layer.apiForm(actions),
     },
   };
 }

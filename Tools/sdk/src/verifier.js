@@ -70,9 +70,10 @@ export class Verifier {
    */
   async refresh() {
     const { layer } = this;
-    const { parameters, proven } = await this.read('chain', {}, async (_, state) => ({
-      proven: await state.read(PARAMETERS_KEY, layer.readParameters),
-    }));
+    const { parameters, proven } = await this.read('chain', {}, async (response, state) => {
+      const proven = await state.read(PARAMETERS_KEY, layer.readParameters);
+      return { proven: () => proven, parameters: () => response.parameters };
+    });
     layer.useChain({ ...this.chain, parameters });
     return proven;
   }
@@ -109,12 +110,13 @@ export class Verifier {
   /**
    * @param {string} path
    * @param {Record<string, string>} subject fields that tie the response to the request
-   * @param {(response: any, state: any, header: any) => unknown} compare throws if the response
-   *   contradicts the proven state, and may return fields to replace
+   * @param {(response: any, state: any, header: any) => Promise<any>} derive one of the light
+   *   client's readers
    * @param {{at?: bigint, limit?: number}} [query]
+   * @param {(result: any, response: any) => object} [finish] adds unverified fields
    * @returns {Promise<any>}
    */
-  async read(path, subject, compare, query = {}) {
+  async read(path, subject, derive, query = {}, finish = (result) => result) {
     // Concurrent requests may finish in any order, so only earlier ones set the minimum height.
     const { layer, height: heightMin } = this;
     try {
@@ -131,7 +133,7 @@ export class Verifier {
       }
       const state = new layer.ProvenState(header.stateRoot, proof.records);
       const verifiedAt = { height: header.height, timeMs: header.time };
-      return Object.assign(data, await compare(response, state, header), { verifiedAt });
+      return { ...finish(await layer.resultOf(derive, response, state, header), data), verifiedAt };
     } catch (error) {
       throw rejection(layer, error);
     }

@@ -2,7 +2,6 @@
 
 import { checkedActions } from './actions.js';
 import { broadcast, checkedTimeout } from './broadcast.js';
-import { apiForm } from './display.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
   electionBallot,
@@ -34,7 +33,7 @@ async function submit(context, account, given, options = {}) {
   ensure(!onSigned || typeof onSigned === 'function', 'onSigned must be a function.');
   const limit = { timeoutMs: checkedTimeout(timeoutMs) };
   // A copy, because the caller may reuse the objects while this transaction waits for its turn.
-  const actions = apiForm(verifier, checkedActions(verifier, given));
+  const actions = verifier.layer.apiForm(checkedActions(verifier, given));
   async function run() {
     const { transaction } = await build(account, actions, rest).catch(rethrow);
     const signed = await sign(account, transaction, rest);

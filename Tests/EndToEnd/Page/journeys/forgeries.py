@@ -64,10 +64,10 @@ def forge_stake(node, net):
     node.accepted("(redelegated)")
     node.browser.screenshot("account")
     for text, edit in {
-        "“value”": item(0, value="1"),
-        "“validator”": item(-1, validator=net.address("bob")),
-        "“void”": item(0, void=True),
-        "the length of the stake positions": lambda response: response["items"].pop(),
+        "“items.0.value”": item(0, value="1"),
+        ".validator”": item(-1, validator=net.address("bob")),
+        "“items.0.void”": item(0, void=True),
+        "“items”": lambda response: response["items"].pop(),
     }.items():
         node.show(alice, route, edit)
         node.caught(text)
@@ -85,7 +85,7 @@ def forge_subjects(node, net):
         node.show(screen, route, lambda response, forged=forged: response.update(forged))
         node.caught("has the address")
     node.show(alice, "chain", lambda response: response["asset"].update(decimals=3))
-    node.caught("“decimals” of the native asset")
+    node.caught("“chain.asset.decimals”")
 
 
 def forge_records(node, net):

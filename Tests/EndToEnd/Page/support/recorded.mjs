@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { module } from './app.mjs';
 
-const check = await module('client/light/answers');
+const check = await module('client/light/proposals');
+const { resultOf } = await module('client/light/result');
 const { ProvenState } = await module('client/light/blocks');
 const read = (name) =>
   JSON.parse(readFileSync(new URL(`../vectors/${name}-vectors.json`, import.meta.url)));
@@ -19,10 +20,10 @@ export function recorded(name, changes = {}) {
   return response;
 }
 
-/** Compares a response with its records. light.test.mjs covers their Merkle proofs. */
+/** Derives a result from a response's records. light.test.mjs covers their Merkle proofs. */
 export function verify(response, compare = response.items ? check.votes(2) : check.proposal) {
   const records = Object.entries(response.records).map(([key, value]) => ({ key, value }));
   const state = new ProvenState('', records);
   for (const record of state.records.values()) record.isRight = true;
-  return compare(response, state);
+  return resultOf(compare, response, state);
 }

@@ -6,7 +6,8 @@ import { mainText, module } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
 const { contentHash } = await module('client/transactions/actions');
-const { Lie, proposals } = await module('client/light/answers');
+const { proposals } = await module('client/light/proposals');
+const { Lie } = await module('client/light/result');
 const { Refusal } = await module('client/light/blocks');
 const { view } = await module('screens/proposal');
 

@@ -8,8 +8,9 @@ const { addressText, numberedAccount } = await module('client/address');
 const { concat, integer } = await module('client/bytes');
 const { date } = await module('client/text/format');
 const { invitationURL, parseInvitation } = await module('client/accounts/invitations');
-const { Lie } = await module('client/light/answers');
-const { checkInvitation, checkProfile, checkStream } = await module('client/light/community');
+const { Lie, resultOf } = await module('client/light/result');
+const { checkProfile } = await module('client/light/answers');
+const { checkInvitation, checkStream } = await module('client/light/community');
 const { chain, short } = await module('client/session');
 const { validatorsWithCapacity } = await module('client/accounts/staking');
 const { milestonesOf } = await module('client/treasury/streams');
@@ -104,9 +105,9 @@ const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
 /** Accepts `honest` against a record, a balance of 30 and a stall of 4 ms, and refuses each lie. */
 async function assertVerifies(check, record, honest, lies) {
   const state = { bytes: () => record, amount: (key) => (key === '000003' ? 4n : 30n) };
-  await check(honest, state, { time: 5 });
+  await resultOf(check, honest, state, { time: 5 });
   for (const lie of lies)
-    await assert.rejects(check({ ...honest, ...lie }, state, { time: 5 }), Lie);
+    await assert.rejects(resultOf(check, { ...honest, ...lie }, state, { time: 5 }), Lie);
 }
 
 test('a node cannot misreport a budget or a vesting stream', async () => {

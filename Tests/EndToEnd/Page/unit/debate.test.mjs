@@ -10,9 +10,9 @@ const { commentCharge, defaultAllowance, depositTopUp } = await module(
   'client/governance/governance',
 );
 const { textDiff } = await module('client/text/diff');
-const { Lie } = await module('client/light/answers');
+const { Lie } = await module('client/light/result');
 const { loadArchive } = await module('client/light/archive');
-const { readProposal } = await module('client/light/proposal-record');
+const { readProposal } = await module('client/light/proposals');
 const { chain } = await module('client/session');
 const { Thread, interleaved } = await module('client/governance/thread');
 const { discussion } = await module('components/comments');
@@ -56,7 +56,7 @@ test('a forged draft or receipt contradicts its proof', async () => {
     comments: undefined,
     'comments.count': 2,
     'comments.hash': HASH,
-    'revisions.count': '2',
+    'revisions.count': [2],
     'revisions.hash': HASH,
     contentHash: HASH,
     proposer: bob,

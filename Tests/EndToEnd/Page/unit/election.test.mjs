@@ -11,7 +11,8 @@ const { allocationProblem, minimumDeposit, sharesFrom, withBallot } = await modu
 );
 const { splitStorageCosts } = await module('client/transactions/fees');
 const { candidateRefund, countElection } = await module('client/governance/governance');
-const check = await module('client/light/answers');
+const check = await module('client/light/proposals');
+const { Lie } = await module('client/light/result');
 const { chain } = await module('client/session');
 const { verdict } = await module('client/governance/tally');
 const { candidateList, loadThresholdNotice } = await module('components/election');
@@ -140,11 +141,11 @@ test('the count equals a real node’s', () => {
 
 test('a forged election contradicts its proof, also in the archive', async () => {
   for (const name of ['election', 'archivedElection']) {
-    await verify(recorded(name));
+    assert.equal((await verify(recorded(name, { 'election.seats': '3' }))).election.seats, 3);
     const { candidates } = recorded(name).election;
     for (const [path, value] of [
       ['', undefined],
-      ['.seats', '3'],
+      ['.seats', 4],
       ['.threshold', 3],
       ['.committee', people[0]],
       ['.candidatesHash', '11'.repeat(32)],
@@ -156,12 +157,9 @@ test('a forged election contradicts its proof, also in the archive', async () =>
       ['.candidates.0.profile', undefined],
       ['.candidates.0.profile.statement', 'I withdraw.'],
     ])
-      await assert.rejects(verify(recorded(name, { [`election${path}`]: value })), check.Lie, path);
+      await assert.rejects(verify(recorded(name, { [`election${path}`]: value })), Lie, path);
   }
-  await assert.rejects(
-    verify(recorded('election', { 'election.candidates.0.votes': '1' })),
-    check.Lie,
-  );
+  await assert.rejects(verify(recorded('election', { 'election.candidates.0.votes': '1' })), Lie);
 });
 
 test('a forged allocation contradicts its proof', async () => {
@@ -172,7 +170,7 @@ test('a forged allocation contradicts its proof', async () => {
     ['.0.weight', 1],
     ['.0.candidate', people[0]],
   ])
-    await assert.rejects(ballots({ [`items.0.allocation${path}`]: value }), check.Lie, path);
+    await assert.rejects(ballots({ [`items.0.allocation${path}`]: value }), Lie, path);
 });
 
 test('a bare receipt shows who was seated, and no count', () => {

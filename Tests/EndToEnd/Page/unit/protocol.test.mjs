@@ -15,7 +15,8 @@ const { effects, eventText } = await module('components/say');
 const { content, contentBytes, contentHash } = await module('client/transactions/actions');
 const { decoded, encoded } = await module('client/codec');
 const fees = await module('client/transactions/fees');
-const answers = await module('client/light/answers');
+const { proposal } = await module('client/light/proposals');
+const { Lie, resultOf } = await module('client/light/result');
 const { ProvenState } = await module('client/light/blocks');
 const protocol = await module('client/protocol');
 const wire = await module('client/wire');
@@ -168,6 +169,7 @@ const queued = () => ({
     cancel: { power: '0', needed: '101', open: true },
   },
   dryRun: {
+    ok: true,
     height: 0,
     timeMs: 0,
     unknownRecipients: [],
@@ -196,7 +198,7 @@ async function verify(alter, flags = 6) {
   for (const record of state.records.values()) record.isRight = true;
   const response = { ...queued(), contentHash: hash };
   alter(response);
-  return answers.proposal(response, state);
+  return resultOf(proposal, response, state);
 }
 
 test('the light client verifies a second call, its petitions and a cancellation', async () => {
@@ -209,13 +211,13 @@ test('the light client verifies a second call, its petitions and a cancellation'
     ({ petitions }) => Object.assign(petitions.cancel, { needed: '334' }),
     ({ dryRun }) => Object.assign(dryRun.changes[0], { proposal: 8 }),
   ])
-    await assert.rejects(verify(alter), answers.Lie, String(alter));
+    await assert.rejects(verify(alter), Lie, String(alter));
 });
 
 test('only the emergency flag closes the petition to reopen', async () => {
   const close = ({ petitions }) => Object.assign(petitions.reopen, { open: false });
   await verify(close, 14);
-  await assert.rejects(verify(close), answers.Lie);
+  await assert.rejects(verify(close), Lie);
 });
 
 test('verdicts follow the reduced test at its boundaries', () => {

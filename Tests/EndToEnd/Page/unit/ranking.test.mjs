@@ -5,7 +5,7 @@ import test from 'node:test';
 import { mainText, module, responses } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
-const { Lie } = await module('client/light/answers');
+const { Lie } = await module('client/light/result');
 const ranking = await module('client/governance/ranking');
 const { intents, labelledRanking } = await module('components/intents');
 const { proposalList } = await module('components/proposals');

@@ -44,7 +44,9 @@ const { addressNamed, begin, representativeNamed } =
 const seal = await import('../../../../Sources/Client/PageFiles/www/js/client/light/seal.js');
 const { seal: footer, sure } =
   await import('../../../../Sources/Client/PageFiles/www/js/components/verification.js');
-const { Lie, about, account, treasury } =
+const { Lie, resultOf } =
+  await import('../../../../Sources/Client/PageFiles/www/js/client/light/result.js');
+const { about, asset, holdings: account } =
   await import('../../../../Sources/Client/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
@@ -61,6 +63,13 @@ test('a number that the validators have signed has no mark', { timeout: 60_000 }
   assert.equal(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
   assert.equal(seal.known.height, 11);
+});
+
+test('a verified result has the proven types, and no field that its reader omits', async () => {
+  node['v1/accounts/padded'] = { ...balance(999922999321), note: 'Paid' };
+  const answer = await ask('padded');
+  await until(() => seal.verdictOf(answer) !== 'pending');
+  assert.deepEqual(answer, { address: alice, balances: balance('999922999321').balances });
 });
 
 test('a validator cannot take an address as its name', () => {
@@ -86,8 +95,8 @@ test('a node that shows another number is caught, with both', { timeout: 60_000 
 });
 
 test('a token passes only with its number and its decimals', async () => {
-  const shown = (symbol, decimals, isToken) => treasury(
-    { address: alice, balances: [{ asset: 17, amount: '5', symbol, decimals }] }, {
+  const shown = (symbol, decimals, isToken) => resultOf(asset,
+    { asset: 17, supply: '5', symbol, decimals }, {
       read: (key, read) => read(new Reader(fromHex('04676f6c6402'))),
       bytes: (key) => (isToken && key === '0600050000000000000011' ? Uint8Array.of(0) : null),
       amount: () => 5n,
@@ -97,7 +106,7 @@ test('a token passes only with its number and its decimals', async () => {
   await assert.rejects(shown('gold', 2, true), Lie);
   await assert.rejects(shown('gold-17', 2, false), Lie);
   await assert.rejects(shown('gold-17', 3, true), Lie);
-  await assert.rejects(shown('gold-17', '2', true), Lie);
+  assert.equal((await shown('gold-17', '2', true)).decimals, 2);
 });
 
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {

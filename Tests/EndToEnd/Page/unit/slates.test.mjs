@@ -6,7 +6,7 @@ import test from 'node:test';
 import { module } from '../support/app.mjs';
 
 const { fromHex, toHex } = await module('client/bytes');
-const { hasSlateChanged, slateHash } = await module('client/light/rights-record');
+const { hasSlateChanged, slateHash } = await module('client/light/account');
 
 const hash = (tag, hex) =>
   createHash('sha256').update(tag.padEnd(16, '\0')).update(hex, 'hex').digest('hex');

@@ -14,7 +14,8 @@ import {
 } from '../client/governance/election.js';
 import { candidacyOf, countElection, hasPart, isLive } from '../client/governance/governance.js';
 import { verdict } from '../client/governance/tally.js';
-import { profileOf } from '../client/light/community.js';
+import { checkProfile } from '../client/light/answers.js';
+import { proven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, me } from '../client/session.js';
 import { date, part, percent } from '../client/text/format.js';

@@ -55,7 +55,7 @@ export function load({ id, query, recall, data }) {
     claims: id === me?.address
       ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
     stake: proven(`${path}/stake`, { limit: 100 }, check.about(id, check.stake)),
-    representation: proven(`${path}/representatives`, {}, check.representatives),
+    representation: proven(`${path}/representatives`, {}, check.about(id, check.representatives)),
     profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
     votes: get(`${path}/votes`, { limit: 10 }),
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,

@@ -27,10 +27,7 @@ export const view = ({ data }) => [
     link('token', 'Create a token')),
   table(columns, data.items), more('assets', data), terminal('asset list')];
 
-export const loadOne = ({ id }) => proven(`assets/${id}`, {}, (answer, state) => {
-  if (/^\d+$/.test(id)) check.same(`asset ${id} has the number`, answer.asset, BigInt(id));
-  return check.asset(answer, state);
-});
+export const loadOne = ({ id }) => proven(`assets/${id}`, {}, check.assetNamed(id));
 
 export const viewOne = ({ data }) =>
   html`${heading(data.symbol.toUpperCase(), '', link('assets', 'All assets'))}

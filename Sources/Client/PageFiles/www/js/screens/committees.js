@@ -1,6 +1,6 @@
 // Lists committees, and creates a self-governed one at `?new`.
 
-import { checkCommittee } from '../client/light/committees.js';
+import { checkPage } from '../client/light/committees.js';
 import { proven } from '../client/light/seal.js';
 import { gather } from '../client/node.js';
 import { learnCommittees, memberships, personalAddress } from '../client/session.js';
@@ -28,11 +28,6 @@ import { sure } from '../components/verification.js';
 /** Matches `Committee.depositBytes`. */
 const DEPOSIT_BYTES = 30_000;
 const NAME_RULE = 'Use up to 32 lowercase letters, digits or hyphens, starting with a letter.';
-
-/** @type {import('../client/light/committees.js').Check} */
-async function checkPage({ items }, state, header) {
-  for (const each of items) await checkCommittee(each, state, header);
-}
 
 /** @param {Fields} page */
 export function load({ query, recall }) {

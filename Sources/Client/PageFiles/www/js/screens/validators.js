@@ -1,7 +1,6 @@
 // Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
 // it, what it did, and whether stake is safe there.
 
-import { addressBytes } from '../client/address.js';
 import { chainNow } from '../client/clock.js';
 import { duration, part, percent } from '../client/text/format.js';
 import { eligibleVotes, stakeVotes } from '../client/governance/governance.js';
@@ -176,10 +175,7 @@ export function view(page) {
 }
 
 export async function loadOne({ id }) {
-  const validator = await proven(`validators/${id}`, {}, (answer, state) => {
-    if (addressBytes(id)) check.same('the operator is', answer.operator, id.toLowerCase());
-    return check.validators({ items: [answer] }, state);
-  });
+  const validator = await proven(`validators/${id}`, {}, check.validatorNamed(id));
   return Object.assign(validator, await pastOf(validator.operator));
 }
 

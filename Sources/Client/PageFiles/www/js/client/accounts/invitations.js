@@ -3,7 +3,7 @@
 import { addressBytes } from '../address.js';
 import { fromHex, toHex } from '../bytes.js';
 import { keyFrom } from '../keys.js';
-import { same } from '../light/answers.js';
+import { same } from '../light/result.js';
 import { checkInvitation } from '../light/community.js';
 import { proven } from '../light/seal.js';
 import { get, list, pageProblem } from '../node.js';

@@ -1,7 +1,7 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
-import * as check from '../light/answers.js';
-import { refuseUnless } from '../light/blocks.js';
+import * as check from '../light/proposals.js';
+import { numbered } from '../light/result.js';
 import { proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
@@ -22,15 +22,7 @@ export const listProposals = (query) =>
 
 /** @type {(id: string | number) => Promise<Proposal>} */
 export const provenProposal = (id) =>
-  proven(
-    `gov/proposals/${id}`,
-    {},
-    (/** @type {Proposal} */ answer, /** @type {object} */ state) => {
-      check.same(`proposal ${id} has the number`, answer.id, BigInt(id));
-      refuseUnless(answer.body != null, 'The response omits the description.');
-      return check.proposal(answer, state);
-    },
-  );
+  proven(`gov/proposals/${id}`, {}, numbered('proposal', id, check.proposal));
 
 /**
  * A pruned proposal's ballots come from the node's archive, which has no proofs.

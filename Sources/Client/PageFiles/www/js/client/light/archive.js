@@ -6,7 +6,7 @@ import { digest, hasCrypto, toHex, utf8 } from '../bytes.js';
 import { address, bytes, decoded, encoded, joined, optional, struct, u64 } from '../codec.js';
 import { Problem, get } from '../node.js';
 import { chain } from '../session.js';
-import { Lie, same } from './answers.js';
+import { Lie, same } from './result.js';
 import { isProven, reportLie } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */

@@ -1,27 +1,25 @@
-// Compares committees and motions with the records that prove them.
+// Derives committees and motions from their proven records.
 
-import { toHex } from '../bytes.js';
-import {
-  address,
-  bytes,
-  choice,
-  decoded,
-  list,
-  optional,
-  struct,
-  text,
-  u32,
-  u64,
-} from '../codec.js';
-import { chain, short } from '../session.js';
+import { address, bytes, choice, list, optional, struct, text, u32, u64 } from '../codec.js';
+import { short } from '../session.js';
 import { motionContent } from '../wire.js';
-import { digits, key, same, sameFields } from './answers.js';
-import { committeeRecord, flag, rights } from './rights-record.js';
+import { about } from './answers.js';
+import {
+  UNVERIFIED,
+  addressFrom,
+  dated,
+  digits,
+  key,
+  numbered,
+  pageOf,
+  record as read,
+  same,
+  stalledMs,
+} from './result.js';
+import { committeeRecord, flag, rights } from './account.js';
 import { proven } from './seal.js';
 
-/** @typedef {Record<string, any>} Fields */
-/** @typedef {import('./blocks.js').ProvenState} ProvenState */
-/** @typedef {(item: Fields, state: ProvenState, header: Fields) => Promise<void>} Check */
+/** @import {Fields, Read, State} from './result.js' */
 
 const motionStatus = choice('open', 'executed', 'rejected', 'withdrawn', 'expired', 'voided');
 
@@ -40,53 +38,44 @@ const motionRecord = struct({
   end: optional(struct({ status: motionStatus, height: u64, time: u64 })),
 });
 
-/** @type {(state: ProvenState, recordKey: string, type: Function) => Promise<any>} */
-async function read(state, recordKey, type) {
-  const record = await state.bytes(recordKey);
-  return record && decoded(type, toHex(record), chain.prefix);
-}
-
-/**
- * Deadlines are stored in chain time, which excludes stalls.
- * @type {(deadline: number, state: ProvenState) => Promise<number>}
- */
-const dateOf = async (deadline, state) => deadline + Number(await state.amount('000003'));
-
 /**
  * In the API's form; null if the committee does not exist.
- * @type {(account: string, state: ProvenState, time: number) => Promise<any>}
+ * @type {(account: string, state: State, time: number) => Promise<any>}
  */
 async function readCommittee(account, state, time) {
   const record = await read(state, `050080${digits(account)}`, committeeRecord);
   if (!record) return null;
   const { name, control, members, threshold, termEnd, queue } = record;
-  const termEndMs = termEnd === null ? null : await dateOf(termEnd, state);
+  const termEndMs = termEnd === null ? null : termEnd + (await stalledMs(state));
   return {
+    address: addressFrom(digits(account)),
     name,
     elected: control.type === 'elected',
     members,
     threshold,
     frozen: members.length < threshold,
     termEnded: termEndMs !== null && termEndMs <= time,
-    termEndMs,
+    ...dated('termEnd', termEndMs),
     tracks: control.tracks ?? [],
-    creator: control.creator,
-    deposit: control.deposit?.toString(),
+    creator: control.creator ?? null,
+    deposit: control.deposit?.toString() ?? null,
     queue: [...queue].map(({ motion }) => motion),
   };
 }
 
-/** @type {Check} */
+/** @type {Read} */
 export async function checkCommittee(committee, state, { time }) {
   const name = `committee ${short(committee.address)}`;
   const signed = await readCommittee(committee.address, state, time);
   same(`${name} exists:`, true, Boolean(signed));
-  sameFields(name, committee, signed);
+  return signed;
 }
+
+export const checkPage = pageOf(checkCommittee, 'address');
 
 /**
  * A vote is void once its member's rights have changed, as after a recovery.
- * @type {(votes: Fields[], state: ProvenState) => Promise<Fields[]>}
+ * @type {(votes: Fields[], state: State) => Promise<Fields[]>}
  */
 async function validVotes(votes, state) {
   const current = await Promise.all(
@@ -99,7 +88,7 @@ async function validVotes(votes, state) {
 
 /**
  * Verifies a list item, which has no actions.
- * @type {Check}
+ * @type {Read}
  */
 export async function checkMotion(motion, state, { time }) {
   const name = `motion ${motion.id}`;
@@ -107,7 +96,7 @@ export async function checkMotion(motion, state, { time }) {
   same(`${name} exists:`, true, Boolean(record));
   const { contentBytes: _, expiry, deposit, votes: cast, end, ...stored } = record;
   const committee = await readCommittee(record.committee, state, time);
-  const expiresMs = await dateOf(expiry, state);
+  const expiresMs = expiry + (await stalledMs(state));
   const queuedStatus = time < expiresMs ? 'open' : 'expired';
   const status = end?.status ?? (committee?.queue.includes(record.id) ? queuedStatus : 'voided');
   const isOpen = status === 'open';
@@ -117,7 +106,7 @@ export async function checkMotion(motion, state, { time }) {
     votes.filter(({ approves }) => approves === side).map(({ member }) => member),
   );
   const members = isOpen ? [...committee.members].map(({ account }) => account) : [];
-  sameFields(name, motion, {
+  return {
     ...stored,
     committeeName: committee?.name ?? '',
     elected: committee?.elected ?? false,
@@ -128,39 +117,28 @@ export async function checkMotion(motion, state, { time }) {
     threshold: isOpen ? committee.threshold : null,
     executable: isOpen && approvals.length >= committee.threshold && !committee.termEnded,
     deposit: String(deposit),
-    expiresMs,
-    endedHeight: end?.height,
-    endedAtMs: end?.time,
-  });
+    ...dated('expires', expiresMs),
+    ...dated('endedAt', end?.time ?? null),
+    endedHeight: end?.height ?? null,
+    duplicates: UNVERIFIED,
+  };
 }
 
 /**
- * A checked motion's actions, decoded from the proven bytes; undefined once it has ended.
- * @type {(motion: Fields, state: ProvenState) => Promise<Fields[] | undefined>}
+ * A motion has actions until it ends. They are in the encoder's form, unlike the node's.
+ * @type {Read}
  */
-export const provenActions = async ({ id, endedHeight }, state) =>
-  endedHeight == null ? (await read(state, `050085${key(id)}`, motionContent)).actions : undefined;
+export async function motionWithActions(response, state, header) {
+  const motion = await checkMotion(response, state, header);
+  if (motion.endedHeight !== null) return motion;
+  const { actions } = await read(state, `050085${key(motion.id)}`, motionContent);
+  return { ...motion, actions: () => actions };
+}
 
 /** @type {(account: string) => Promise<Fields>} */
-export function committeeOf(account) {
-  /** @type {Check} */
-  const compare = (committee, state, header) => {
-    same(`committee ${short(account)} has the address`, committee.address, account.toLowerCase());
-    return checkCommittee(committee, state, header);
-  };
-  return proven(`committees/${account}`, {}, compare, { awaitsVerdict: true });
-}
+export const committeeOf = (account) =>
+  proven(`committees/${account}`, {}, about(account, checkCommittee), { awaitsVerdict: true });
 
-/**
- * If the result `isProven`, its actions are the proven ones, in the encoder's form.
- * @type {(id: string | number) => Promise<Fields>}
- */
-export function motionOf(id) {
-  /** @type {Check} */
-  const compare = async (motion, state, header) => {
-    same(`motion ${id} has the number`, motion.id, BigInt(id));
-    await checkMotion(motion, state, header);
-    motion.actions = await provenActions(motion, state);
-  };
-  return proven(`motions/${id}`, {}, compare, { awaitsVerdict: true });
-}
+/** @type {(id: string | number) => Promise<Fields>} */
+export const motionOf = (id) =>
+  proven(`motions/${id}`, {}, numbered('motion', id, motionWithActions), { awaitsVerdict: true });

@@ -1,18 +1,29 @@
-// Compares streams, invitations and profiles with the records that prove them.
+// Derives streams, invitations and profiles from their proven records.
 
-import { milestones, publicProfile, schedule } from '../transactions/actions.js';
+import { milestones, schedule } from '../transactions/actions.js';
 import { numberedAccount } from '../address.js';
-import { concat, isEqual, toHex } from '../bytes.js';
-import { address, bytes, encoded, oneOf, struct, u64 } from '../codec.js';
+import { Reader, toHex } from '../bytes.js';
+import { address, bytes, oneOf, struct, u64 } from '../codec.js';
 import { list } from '../node.js';
-import { chain, short } from '../session.js';
+import { chain } from '../session.js';
 import { vestedAt } from '../treasury/streams.js';
-import { Lie, digits, key, same } from './answers.js';
+import { checkProfile } from './answers.js';
+import { refuseUnless } from './blocks.js';
+import {
+  UNVERIFIED,
+  addressFrom,
+  dated,
+  displayed,
+  key,
+  numbered,
+  pageOf,
+  record,
+  same,
+  stalledMs,
+} from './result.js';
 import { proven } from './seal.js';
 
-/** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../treasury/streams.js').Stream} Stream */
-/** @typedef {import('./blocks.js').ProvenState} ProvenState */
+/** @import {Read, State} from './result.js' */
 /** @typedef {{name: string, statement: string, link: string}} Profile */
 
 const STREAM_MODULE = 6;
@@ -33,67 +44,56 @@ const streamTerms = oneOf({
 });
 const invitationRecord = struct({ funder: address, key: bytes, expiry: u64 });
 
-/** @type {(what: string, said: Uint8Array, signed: Uint8Array | null) => void} */
-function sameRecord(what, said, signed) {
-  if (!signed || !isEqual(said, signed))
-    throw new Lie(`${what} is`, 'as shown here', 'different content');
-}
-
-/**
- * Expiries are stored in chain time, which excludes stalls.
- * @type {(dateMs: number, state: ProvenState) => Promise<bigint>}
- */
-const chainTime = async (dateMs, state) => BigInt(dateMs) - BigInt(await state.amount('000003'));
-
-/** @type {(module: number, id: number, state: ProvenState) => Promise<bigint>} */
+/** @type {(module: number, id: number, state: State) => Promise<bigint>} */
 const heldBy = async (module, id, state) =>
   state.amount(`020000${toHex(await numberedAccount(module, id))}${key(0)}`);
 
-/** @type {(stream: Stream, state: ProvenState, header: {time: number}) => Promise<void>} */
-export async function checkStream(stream, state, { time }) {
-  const { id, managed, vesting } = stream;
-  const terms = [];
-  if (managed)
-    terms.push({ ...managed, type: 'managed', expiry: await chainTime(managed.expiresMs, state) });
-  if (vesting) terms.push({ ...vesting, type: 'vesting' });
-  const said = concat(
-    encoded(streamRecord, stream),
-    ...terms.map((each) => encoded(streamTerms, each)),
-  );
-  sameRecord(`stream ${id}`, said, await state.bytes(`050041${key(id)}`));
-
-  same(
-    `the account of stream ${id} is`,
-    digits(stream.account),
-    toHex(await numberedAccount(STREAM_MODULE, id)),
-  );
-
+/** @type {Read} */
+export async function checkStream(response, state, { time }) {
+  const id = Number(response.id);
+  const stored = await state.bytes(`050041${key(id)}`);
+  same(`stream ${id} exists:`, true, Boolean(stored));
+  const reader = new Reader(stored, chain.prefix);
+  const stream = streamRecord.read(reader);
+  const terms = reader.rest ? streamTerms.read(reader) : {};
+  reader.end();
   const due = vestedAt(stream.schedule, time) - BigInt(stream.claimed);
-  const held = vesting ? await heldBy(STREAM_MODULE, id, state) : due;
+  const held = terms.type === 'vesting' ? await heldBy(STREAM_MODULE, id, state) : due;
   const payable = held < due ? held : due;
-  same(`the claimable amount of stream ${id} is`, stream.claimable, managed ? 0 : payable);
-  if (managed) same(`the allowance of stream ${id} is`, managed.available, due);
-  if (vesting)
-    same(`stream ${id} can stake`, vesting.stakeable, time < stream.schedule.endMs ? held : 0);
+  const stakeable = time < stream.schedule.endMs ? held : 0n;
+  return {
+    ...stream,
+    id,
+    account: addressFrom(toHex(await numberedAccount(STREAM_MODULE, id))),
+    schedule: displayed(stream.schedule),
+    total: BigInt(stream.total),
+    claimed: BigInt(stream.claimed),
+    claimable: terms.manager ? 0n : payable,
+    managed: terms.manager && {
+      manager: terms.manager,
+      available: due,
+      milestones: displayed(terms.milestones),
+      ...dated('expires', terms.expiry + (await stalledMs(state))),
+    },
+    vesting: terms.type === 'vesting' ? { staked: BigInt(terms.staked), stakeable } : undefined,
+    symbol: UNVERIFIED,
+  };
 }
 
-/** @type {(invitation: Fields, state: ProvenState) => Promise<void>} */
-export async function checkInvitation(invitation, state) {
-  const { id, amount, expiresMs } = invitation;
-  const said = encoded(invitationRecord, {
-    ...invitation,
-    expiry: await chainTime(expiresMs, state),
-  });
-  sameRecord(`invitation ${id}`, said, await state.bytes(`050073${key(id)}`));
-  same(`invitation ${id} holds`, amount, await heldBy(INVITATION_MODULE, id, state), chain.exact);
+/** @type {(response: any, state: State) => ReturnType<Read>} */
+export async function checkInvitation(response, state) {
+  const id = Number(response.id);
+  const stored = await record(state, `050073${key(id)}`, invitationRecord);
+  same(`invitation ${id} exists:`, true, Boolean(stored));
+  return {
+    id,
+    funder: stored.funder,
+    key: stored.key,
+    amount: await heldBy(INVITATION_MODULE, id, state),
+    ...dated('expires', stored.expiry + (await stalledMs(state))),
+    feePayer: UNVERIFIED,
+  };
 }
-
-/** @type {(owner: string) => (profile: Profile, state: ProvenState) => Promise<void>} */
-export const checkProfile = (owner) => async (profile, state) => {
-  // An absent record means three empty strings.
-  const signed = (await state.bytes(`050076${digits(owner)}`)) ?? new Uint8Array(3);
-  sameRecord(`the profile of ${short(owner)}`, encoded(struct(publicProfile), profile), signed);
-};
 
 /**
  * @param {string} owner the treasury, for the community's profile
@@ -102,20 +102,21 @@ export const checkProfile = (owner) => async (profile, state) => {
 export const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
 
 /** @param {string | number} id */
-export function provenStream(id) {
-  /** @type {typeof checkStream} */
-  const compare = (stream, ...proof) => {
-    same(`stream ${id} has the number`, stream.id, BigInt(id));
-    return checkStream(stream, ...proof);
-  };
-  return proven(`streams/${id}`, {}, compare);
-}
+export const provenStream = (id) =>
+  proven(`streams/${id}`, {}, numbered('stream', id, checkStream));
 
-/** @type {(path: string, query: object, limit: number, checkItem: Function) => Promise<any[]>} */
-export function provenList(path, query, limit, checkItem) {
-  /** @type {(page: {items: object[]}, state: ProvenState, header: object) => Promise<void>} */
-  const checkPage = async ({ items }, state, header) => {
-    for (const item of items) await checkItem(item, state, header);
-  };
-  return list(path, query, limit, (_, pageQuery) => proven(path, pageQuery, checkPage));
+/**
+ * Lists streams, motions or invitations. Each must belong to the account in the request, if any.
+ * @type {(path: string, query: {recipient?: string | null}, limit: number, read: Read) =>
+ *   Promise<any[]>}
+ */
+export function provenList(path, query, limit, read) {
+  const owner = (query.recipient ?? path.split('/')[1])?.toLowerCase();
+  const readPage = pageOf(async (...input) => {
+    const item = await read(...input);
+    const parties = [item.recipient, item.managed?.manager, item.committee, item.funder];
+    refuseUnless(!owner || parties.includes(owner), 'The list is another account’s.');
+    return item;
+  });
+  return list(path, query, limit, (_, pageQuery) => proven(path, pageQuery, readPage));
 }

@@ -4,11 +4,12 @@ import { hasCrypto } from '../bytes.js';
 import { date } from '../text/format.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
 import { chain } from '../session.js';
-import { Lie, asset } from './answers.js';
+import { asset } from './answers.js';
 import { ProvenState, Refusal, refuseUnless } from './blocks.js';
 import { EPOCHS_PER_REQUEST, check, follow, followBack, fromCheckpoint, fromGenesis, hasLapsed,
   isAhead, isDevnet, persistable, unbondingOf } from './chain.js';
 import { readIdentity, readParameters } from './genesis.js';
+import { Lie, resultOf } from './result.js';
 
 /** What is known of the chain. */
 export let known;
@@ -142,12 +143,28 @@ export function blockOf(proof) {
 const mark = (answer, verdict) =>
   [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
 
+/**
+ * Replaces a response's fields with the verified result. A screen may already hold the response or
+ * its items and have added fields of its own, so they change in place.
+ * @type {(answer: any, received: any, result: any) => void}
+ */
+function replace(answer, received, result) {
+  const { items } = answer;
+  for (const name of Object.keys(received)) delete answer[name];
+  Object.assign(answer, result, result.items && { items: items ?? [] });
+}
+
 async function judge(answer, compare, page) {
   try {
+    const items = [...answer.items ?? []];
+    const received = { ...structuredClone({ ...answer, proof: null }), proof: answer.proof };
     refuseUnless(answer.proof, 'The node sent no proof.');
     const { header, signed } = await blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
-    await compare(answer, new ProvenState(header.stateRoot, answer.proof.records), header);
+    const state = new ProvenState(header.stateRoot, answer.proof.records);
+    const result = await resultOf(compare, received, state, header);
+    replace(answer, received, result);
+    result.items?.forEach((item, index) => replace(items[index], received.items[index], item));
     completed.add(answer);
     mark(answer, 'passed');
   } catch (error) {
@@ -164,7 +181,7 @@ const patience = 800;
 /**
  * Asks for an answer with its proof.
  *
- * @param compare throws where a record says something else; `answers.js` has one for each path.
+ * @param compare derives the result from the proof; see `result.js`.
  * @param {{awaitsVerdict?: boolean}} [options] by default, a slow check finishes in the background
  */
 export async function proven(path, query, compare, { awaitsVerdict } = {}) {

@@ -1,0 +1,235 @@
+// Builds the result of a verified read.
+//
+// A reader describes its result in the API's form, with values from the proven records. It takes
+// only identifiers from the response, such as the IDs of a list's items. A field of the response
+// reaches the result only if the reader names it as unverified, so a forgotten field is absent.
+
+import { addressBytes, addressText } from '../address.js';
+import { fromHex, toHex } from '../bytes.js';
+import { decoded } from '../codec.js';
+import { chain } from '../session.js';
+import { inUnits } from '../text/format.js';
+import { parameterUnit } from '../transactions/actions.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {import('./blocks.js').ProvenState} State */
+/** @typedef {(response: any, state: State, header: {time: number}) => Promise<Fields>} Read */
+
+// MARK: Results
+
+/** A response that contradicts its own proof. */
+export class Lie extends Error {
+  /**
+   * @param {string} what
+   * @param {string} said
+   * @param {string} signed
+   */
+  constructor(what, said, signed) {
+    super(`${what} ${said}`);
+    Object.assign(this, { what, said, signed });
+  }
+}
+
+/** @type {(what: string, said: unknown, signed: unknown, write?: Function) => void} */
+export function same(what, said, signed, write = String) {
+  if (String(said) !== String(signed)) throw new Lie(what, write(said), write(signed));
+}
+
+/** @type {(value: unknown) => boolean} */
+const isObject = (value) => typeof value === 'object' && value !== null;
+
+/** @param {unknown} value */
+const quoted = (value) =>
+  isObject(value) ? 'other content' : `${value ?? 'absent'}`.slice(0, 100);
+
+/** @type {(derived: unknown, said: unknown) => boolean} */
+function agrees(derived, said) {
+  // Older nodes omit flags and lists that later releases added.
+  if (Array.isArray(derived))
+    return Array.isArray(said ?? []) && derived.length === Object(said ?? []).length;
+  if (typeof derived === 'boolean') return derived === (said ?? false);
+  if (derived == null || said == null) return derived == null && said == null;
+  return isObject(derived) ? isObject(said) : !isObject(said) && `${derived}` === `${said}`;
+}
+
+/**
+ * Turns a reader's description into JSON: a `bigint` becomes a decimal string, `undefined` is left
+ * out, and a function is called with the node's value.
+ * @type {(derived: any, said: any, path?: string) => any}
+ * @throws {Lie} so that the user learns of a dishonest node. The result does not depend on this.
+ */
+export function resolve(derived, said, path = '') {
+  if (typeof derived === 'function') return derived(said, path);
+  if (!agrees(derived, said)) {
+    throw new Lie(
+      `“${path.slice(1)}” is`,
+      isObject(said) ? 'as shown here' : quoted(said),
+      quoted(derived),
+    );
+  }
+  if (!isObject(derived)) return typeof derived === 'bigint' ? `${derived}` : derived;
+  /** @param {string | number} name */
+  const part = (name) => resolve(derived[name], said[name], `${path}.${name}`);
+  if (Array.isArray(derived)) return derived.map((_, index) => part(index));
+  const fields = Object.keys(derived).map((name) => [name, part(name)]);
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+}
+
+/** @type {(read: Read, ...input: Parameters<Read>) => Promise<any>} */
+export const resultOf = async (read, response, state, header) =>
+  resolve(await read(response, state, header), response);
+
+/** @param {unknown} said */
+export const UNVERIFIED = (said) => said;
+
+/** @param {string} names separated by whitespace */
+export const unverified = (names) =>
+  Object.fromEntries(names.split(/\s+/).map((name) => [name, UNVERIFIED]));
+
+/**
+ * A time in both of the API's forms.
+ * @type {(name: string, milliseconds: number | null) => Fields}
+ */
+export const dated = (name, milliseconds) => ({
+  [name]: () => (milliseconds === null ? null : timeText(milliseconds)),
+  [`${name}Ms`]: milliseconds,
+});
+
+/**
+ * A decoded value with the API's display fields, whose wording may vary between releases.
+ * @type {(value: unknown) => (said: unknown, path: string) => unknown}
+ */
+export const displayed = (value) => (said, path) => apiForm(resolve(value, said, path));
+
+/** @type {(items: Iterable<any>, read: (item: any, index: number) => any) => Promise<any[]>} */
+export const readAll = (items, read) => Promise.all(Array.from(items, read));
+
+/**
+ * Each copy of a list item would match the same record.
+ * @type {(items: Fields[], ...identity: string[]) => Fields[]}
+ */
+export const distinct = (items, ...identity) => [
+  ...new Map(items.map((item) => [`${identity.map((name) => item[name])}`, item])).values(),
+];
+
+/**
+ * One page of a list. No proof shows that it is complete.
+ * @type {(read: Read, identity?: string) => Read}
+ */
+export const pageOf =
+  (read, identity = 'id') =>
+  async ({ items }, state, header) => ({
+    items: distinct(await readAll(items, (item) => read(item, state, header)), identity),
+    next: UNVERIFIED,
+  });
+
+/**
+ * Binds a reader to the requested ID, because another record has a valid proof too.
+ * @type {(noun: string, id: string | number, read: Read) => Read}
+ */
+export const numbered = (noun, id, read) => (response, state, header) => {
+  same(`${noun} ${id} has the number`, response.id, BigInt(id));
+  return read(response, state, header);
+};
+
+/**
+ * An address as state keys have it.
+ * @param {string} address
+ */
+export const digits = (address) => toHex(addressBytes(address));
+
+/**
+ * A number as state keys have it.
+ * @param {number | string} number
+ */
+export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
+
+/** @param {string} hex */
+export const addressFrom = (hex) => addressText(fromHex(hex), chain.prefix);
+
+/** @type {(state: State, recordKey: string, type: Function) => Promise<any>} */
+export async function record(state, recordKey, type) {
+  const bytes = await state.bytes(recordKey);
+  return bytes && decoded(type, toHex(bytes), chain.prefix);
+}
+
+/**
+ * Deadlines are stored in chain time, which excludes stalls. Add this to get a date.
+ * @param {State} state
+ */
+export const stalledMs = async (state) => Number(await state.amount('000003'));
+
+// MARK: Display fields, as a node computes them
+
+/**
+ * The encoder's names for some of the API's fields.
+ * @type {Record<string, Record<string, string>>}
+ */
+export const RENAMED = {
+  createToken: { amount: 'supply' },
+  mintToken: { recipient: 'to' },
+  createValidator: { selfBond: 'amount' },
+};
+/** The API shows these as decimal strings. */
+const AMOUNTS = ['amount', 'deposit', 'depositMax', 'paidBefore', 'selfBond'];
+const DURATION_UNITS = { d: 86_400_000n, h: 3_600_000n, m: 60_000n, s: 1_000n, ms: 1n };
+/** The end of year 9999. */
+const TIME_MAX_MS = 253_402_300_799_999;
+
+/** @param {number | string} milliseconds */
+const timeText = (milliseconds) =>
+  new Date(Math.min(Number(milliseconds), TIME_MAX_MS)).toISOString();
+
+/** @param {number | string} milliseconds */
+function durationText(milliseconds) {
+  let [rest, text] = [BigInt(milliseconds), ''];
+  for (const [suffix, length] of Object.entries(DURATION_UNITS)) {
+    if (rest >= length) text += `${rest / length}${suffix}`;
+    rest %= length;
+  }
+  return text || '0s';
+}
+
+/** @type {(name: string, value: any) => [unknown, string | null]} */
+export function parameterWithText(name, value) {
+  if (value === null) return [null, null];
+  if (typeof value === 'object') {
+    const { numerator, denominator } = value;
+    return [value, denominator === 100 ? `${numerator}%` : `${numerator}/${denominator}`];
+  }
+  const unit = parameterUnit(name);
+  if (unit === 'ms') return [value, durationText(value)];
+  if (unit !== 'baseUnits') return [unit === 'gas' ? `${value}` : value, `${value}`];
+  const [number] = inUnits(value, chain.asset).replaceAll(',', '').split(' ');
+  return [`${value}`, `${number} ${chain.asset.symbol}`];
+}
+
+/** @type {(fields: Fields) => Fields} */
+function displayFields(fields) {
+  if (fields.type === 'setParameter') {
+    const [value, text] = parameterWithText(fields.name, fields.value);
+    const [expected, expectedText] = parameterWithText(fields.name, fields.expected);
+    return { value, text, expected, expectedText };
+  }
+  if (fields.kind === 'linear') {
+    const [start, cliff, end] = [fields.startMs, fields.cliffMs, fields.endMs].map(timeText);
+    return { start, cliff, end };
+  }
+  if (fields.kind === 'tranches') {
+    const total = [...fields.tranches].reduce((sum, { amount }) => sum + BigInt(amount), 0n);
+    return { amount: total < 2n ** 64n ? `${total}` : null };
+  }
+  return 'timeMs' in fields ? { time: timeText(fields.timeMs) } : {};
+}
+
+/** @type {(decoded: any) => any} */
+export function apiForm(decoded) {
+  if (Array.isArray(decoded)) return decoded.map((item) => apiForm(item));
+  if (decoded === null || typeof decoded !== 'object') return decoded;
+  const renamed = Object.entries(RENAMED[decoded.type] ?? {});
+  const fields = Object.entries(decoded).map(([own, value]) => {
+    const name = renamed.find(([, encoder]) => encoder === own)?.[0] ?? own;
+    return [name, AMOUNTS.includes(name) && value !== null ? `${value}` : apiForm(value)];
+  });
+  return { ...Object.fromEntries(fields), ...displayFields(decoded) };
+}
