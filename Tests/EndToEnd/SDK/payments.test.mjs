@@ -48,9 +48,7 @@ test('a lost submission can be resubmitted, or turns out replaced or expired', a
   assert.equal(await statusOf(first.signed), 'pending');
   for (const _ of [1, 2]) assert.equal((await client.broadcast(first.signed)).hash, first.hash);
   assert.equal(await statusOf(first.signed), 'succeeded');
-  const { replacedBy } = await isFinalError('wallet.replaced', () =>
-    client.broadcast(second.signed),
-  );
+  const { replacedBy } = await fails('wallet.replaced', () => client.broadcast(second.signed));
   assert.equal(replacedBy, first.hash);
 
   const validUntil = (await main.get('status')).height + 6;
@@ -60,12 +58,12 @@ test('a lost submission can be resubmitted, or turns out replaced or expired', a
   await isFinalError('wallet.expired', () => client.broadcast(signed));
 });
 
-test('only the rejection of bytes that nobody else has had is final', async () => {
+test('no rejection is final, because the node keeps the bytes', async () => {
   const { mock, own, wallet } = await behindMock();
   const pay = (options) => wallet.transfer(v1.address, 1, options);
   const code = 'pool.replacement_underpriced';
   mock.replies.txs = reject(code);
-  await isFinalError(code, pay);
+  assert.equal((await fails(code, pay)).signed, mock.sent[0]);
   assert.equal(mock.sent.length, 1);
 
   let stored;
@@ -105,6 +103,22 @@ test('no verdict is final before a verified block supports it', async () => {
   assert.equal((await client.broadcast(signed)).code, 'ok');
 });
 
+test('the recipe stops if a node executes a payment and denies it', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const { address } = await emptyWallet();
+  const variables = { client: own, wallet, store: new Map(), isOwnNode: false };
+  const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
+  mock.edits.txs = (receipt, response) => {
+    response.statusCode = 409;
+    receipt.code = 'tx.sequence_too_low';
+  };
+  for (const status of ['replaced', 'expired']) {
+    mock.edits['txs/status'] = set({ status });
+    assert.ok((await fails(`wallet.${status}`, () => payOnce('Rent', address, 10_000n))).hash);
+  }
+  assert.equal(await client.balance(address), 10_000n);
+});
+
 longTest(
   'a session key’s replaced transaction is pending, because its lane can restart',
   async () => {
@@ -141,7 +155,7 @@ async function payThroughLosses(seed, count) {
     const own = await open(lossy);
     // The short timeout makes every loss reach the recipe.
     const hasty = { broadcast: (signed) => own.broadcast(signed, { timeoutMs: 1 }) };
-    const variables = { client: hasty, wallet: await own.wallet(secret), store };
+    const variables = { client: hasty, wallet: await own.wallet(secret), store, isOwnNode: true };
     const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
     for (; ids.length > 0; ids.shift()) {
       assert.equal((await payOnce(ids[0], address, 10_000n)).memoText, ids[0]);

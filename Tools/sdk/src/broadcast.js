@@ -1,10 +1,8 @@
 // Submits signed transactions, and decides what became of them.
 //
-// A program that hears "never executes" pays again. A rejection alone does not show that: an
-// earlier submission may have been executed in a block that the node has pruned, or may wait in
-// another node's mempool. So an error omits `hash` in only two cases:
-//   - The node rejects bytes that nobody else has ever had.
-//   - A verified block rules out a later execution, and the node's history an earlier one.
+// A program that hears "never executes" pays again, and a node can execute a transaction while it
+// reports a rejection or a replacement. So an error omits `hash` only if a verified block shows that
+// the transaction has expired with its sequence unused.
 
 import { AlthingError, checkOptions, ensure, fromNode, isTransient, parsed } from './errors.js';
 import { readAccount } from './reads.js';
@@ -21,6 +19,7 @@ const RETRY_MAX_MS = 1_500;
 const RETRY_AFTER_MAX_MS = 30_000;
 /** A signature list of this length or more names the kind of each key. */
 const KINDED_SIGNATURES = 64;
+const CREATES_ADDRESS = /^create(Account|Committee|Contract)$/;
 const STATUSES = ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown'];
 
 /** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<Signed>} */
@@ -59,15 +58,19 @@ async function statusOf(verifier, { bytes, transaction }) {
   // Other lanes restart at sequence 0, which can make a replaced transaction valid again.
   const isSpent = lane === 0 && BigInt(next) > BigInt(sequence);
   const isUnproven = ['expired', 'replaced'].includes(status) && !isExpired && !isSpent;
-  if (!unused && !isUnproven) return { status, hash, detail, unused };
+  const verified = status === 'expired' && isExpired && lane === 0 && !isSpent;
+  if (!unused && !isUnproven) return { status, hash, detail, unused, verified };
   const advice = 'It may still be executed. Broadcast it again; do not create a new one.';
-  return { status: 'pending', hash: null, detail: advice, unused };
+  return { status: 'pending', hash: null, detail: advice, unused, verified: false };
 }
 
 /** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<SDK.TransactionStatus>} */
 export async function transactionStatus(verifier, signed) {
-  const { status, hash, detail } = await statusOf(verifier, await readSigned(verifier, signed));
-  return { status, hash, detail };
+  const { status, hash, detail, verified } = await statusOf(
+    verifier,
+    await readSigned(verifier, signed),
+  );
+  return { status, hash, detail, verified };
 }
 
 /** @type {(receipt: any, hash: unknown) => any} */
@@ -90,16 +93,18 @@ async function attempt(verifier, signed, isFirst) {
     rejection = fromNode(error);
     if (!(error instanceof layer.Problem) || isTransient(rejection)) throw error;
   }
-  if (isFirst && rejection.code !== 'tx.known') return rejection;
+  if (isFirst && rejection.code !== 'tx.known') throw rejection;
 
-  const { status, hash, detail, unused } = await statusOf(verifier, signed);
+  const { status, hash, detail, unused, verified } = await statusOf(verifier, signed);
   if (status === 'succeeded' || status === 'failed') {
     // A copy with other signatures has another hash.
     return matching(await layer.get(`txs/${encodeURIComponent(`${hash}`)}`), hash);
   }
   if (status === 'expired' || status === 'replaced') {
     const fields = { cause: rejection, ...(hash && { replacedBy: hash }) };
-    return new AlthingError(`wallet.${status}`, detail, fields);
+    const error = new AlthingError(`wallet.${status}`, detail, fields);
+    if (verified) return error;
+    throw error;
   }
   if (status === 'unknown') {
     const message = 'This node’s history cannot tell whether the transaction was executed.';
@@ -109,6 +114,20 @@ async function attempt(verifier, signed, isFirst) {
   // Nothing with this sequence is in the mempool, so waiting would not settle it.
   if (unused) throw rejection;
   throw new AlthingError('wallet.unconfirmed', detail, { cause: rejection });
+}
+
+/**
+ * A node could name any address in the receipt's events.
+ * @type {(verifier: Verifier, signed: Signed) => Promise<string[]>}
+ */
+async function createdBy({ layer, chain }, { transaction: { sender, lane, sequence, actions } }) {
+  const slot = [layer.addressBytes(sender), layer.integer(lane, 2), layer.integer(sequence, 8)];
+  const hashes = [...actions].flatMap(({ type }, index) =>
+    CREATES_ADDRESS.test(type)
+      ? layer.digest('alt.address.v1', ...slot, layer.integer(index, 2))
+      : [],
+  );
+  return (await Promise.all(hashes)).map((hash) => layer.addressText(hash, chain.prefix));
 }
 
 /** @param {number | undefined} timeoutMs */
@@ -157,7 +176,7 @@ export async function broadcast({ verifier, subscriptions }, given, options = {}
     throw Object.assign(error, sent);
   });
   if (result instanceof AlthingError) throw result;
-  if (result.code === 'ok') return result;
+  if (result.code === 'ok') return { ...result, created: await createdBy(verifier, signed) };
   throw new AlthingError(result.code, result.error, {
     hint: result.hint,
     receipt: result,

@@ -19,6 +19,7 @@ import {
   digest,
   fromHex,
   hasCrypto,
+  integer,
   toHex,
   utf8,
 } from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
@@ -119,6 +120,7 @@ export const createLayer = (_storage) => ({
   digest,
   fromHex,
   hasCrypto,
+  integer,
   toHex,
   utf8,
   decoded,

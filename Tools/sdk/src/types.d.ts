@@ -157,7 +157,7 @@ export interface Client {
    * Submits a signed transaction until it is final, and returns its **unverified** receipt. Safe to
    * repeat, with any client of the chain: a transaction executes at most once.
    */
-  broadcast(signed: string | Uint8Array, options?: BroadcastOptions): Promise<API.Transaction>;
+  broadcast(signed: string | Uint8Array, options?: BroadcastOptions): Promise<Receipt>;
   /** What became of a signed transaction. Submits nothing. */
   transactionStatus(signed: string | Uint8Array): Promise<TransactionStatus>;
 
@@ -231,17 +231,25 @@ export interface UnsignedTransaction {
   actions: Extract<API.Action, { type: Action['type'] }>[];
 }
 
+/** The node's **unverified** receipt. */
+export type Receipt = API.Transaction & {
+  /** The committees, contracts and multisigs created, derived from the signed bytes. */
+  created: string[];
+};
+
 export interface TransactionStatus {
   /**
    * - `pending`: it may still execute. Broadcast it again.
    * - `succeeded`, `failed`: it is final, as `hash`.
-   * - `expired`, `replaced`: it was not executed and never will be.
+   * - `expired`, `replaced`: it cannot execute any more, and the node reports that it never did.
    * - `unknown`: this node lacks the history to tell. Ask an archive node.
    */
   status: 'pending' | 'succeeded' | 'failed' | 'expired' | 'replaced' | 'unknown';
   /** The transaction that was executed: this one, a copy, or its replacement. */
   hash: string | null;
   detail: string;
+  /** Whether a proof confirms `status`. Only `expired` can be proven. */
+  verified: boolean;
 }
 
 export interface BuildOptions {
@@ -396,12 +404,9 @@ export interface MotionMethods {
   /** Opens and approves a motion, and returns its **unverified** ID. Never executes it. */
   openMotion(draft: MotionDraft, options?: SubmitOptions): Promise<number>;
   /** The last approval also executes if the dry run succeeds, unless `execute` is false. */
-  approveMotion(
-    id: Integer,
-    options?: SubmitOptions & { execute?: boolean },
-  ): Promise<API.Transaction>;
-  rejectMotion(id: Integer, options?: SubmitOptions): Promise<API.Transaction>;
-  executeMotion(id: Integer, options?: SubmitOptions): Promise<API.Transaction>;
+  approveMotion(id: Integer, options?: SubmitOptions & { execute?: boolean }): Promise<Receipt>;
+  rejectMotion(id: Integer, options?: SubmitOptions): Promise<Receipt>;
+  executeMotion(id: Integer, options?: SubmitOptions): Promise<Receipt>;
 }
 
 export interface Wallet extends FeePayer, MotionMethods {
@@ -425,12 +430,12 @@ export interface Wallet extends FeePayer, MotionMethods {
     to: string,
     amount: Integer,
     options?: SubmitOptions & { asset?: Integer },
-  ): Promise<API.Transaction>;
-  vote(proposal: Integer, choice: Choice, options?: VoteOptions): Promise<API.Transaction>;
+  ): Promise<Receipt>;
+  vote(proposal: Integer, choice: Choice, options?: VoteOptions): Promise<Receipt>;
   /** Casts a ranked ballot: one rank for each option, then one for None. 1 is best. */
-  rank(proposal: Integer, ranks: number[], options?: VoteOptions): Promise<API.Transaction>;
+  rank(proposal: Integer, ranks: number[], options?: VoteOptions): Promise<Receipt>;
   /** Votes for candidates in an election. Use `vote` for No, Abstain and Veto. */
-  elect(proposal: Integer, candidates: Allocation, options?: VoteOptions): Promise<API.Transaction>;
+  elect(proposal: Integer, candidates: Allocation, options?: VoteOptions): Promise<Receipt>;
   /** Submits a proposal and returns its ID. */
   propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;
   /** Calls a contract's method. */
@@ -439,9 +444,9 @@ export interface Wallet extends FeePayer, MotionMethods {
     method: string,
     values?: ContractArguments,
     options?: SubmitOptions & CallOptions,
-  ): Promise<API.Transaction>;
+  ): Promise<Receipt>;
   /** Executes actions atomically. */
-  submit(actions: readonly Action[], options?: SubmitOptions): Promise<API.Transaction>;
+  submit(actions: readonly Action[], options?: SubmitOptions): Promise<Receipt>;
 }
 
 export class AlthingError extends Error {

@@ -10,7 +10,7 @@ import {
   reviewedProposal,
   weightedBallot,
 } from './governance.js';
-import { readMotion } from './reads.js';
+import { derivedProposal, readMotion } from './reads.js';
 import { openKey } from './signers.js';
 import { build, sign, sponsor } from './transactions.js';
 
@@ -48,11 +48,31 @@ async function submit(context, account, given, options = {}) {
   });
 }
 
-/** @type {(receipt: any, eventType: string, field: string) => number} */
-function createdID(receipt, eventType, field) {
+/**
+ * Submits a proposal or a motion. Others will vote on the returned ID, so its record must prove to
+ * have this author and content.
+ * @type {(context: Context, account: Account, action: object, options?: SDK.SubmitOptions) =>
+ *   Promise<number>}
+ */
+async function create(context, account, given, options) {
+  const { verifier } = context;
+  const { layer } = verifier;
+  const [action] = checkedActions(verifier, [given]);
+  const receipt = await submit(context, account, [given], options);
+  const isMotion = action.type === 'openMotion';
+  const [event, noun] = isMotion ? ['motionOpened', 'motion'] : ['proposalSubmitted', 'proposal'];
   try {
-    const id = [...receipt.events].find(({ type }) => type === eventType)?.[field];
-    ensure(Number.isSafeInteger(id), `The receipt names no ${field}.`, 'node.bad_response');
+    const id = [...receipt.events].find(({ type }) => type === event)?.[noun];
+    ensure(Number.isSafeInteger(id), `The receipt names no ${noun}.`, 'node.bad_response');
+    const found = await (isMotion ? readMotion : derivedProposal)(verifier, id);
+    // The chain completes a proposal's actions, as with `expected`, which changes its hash.
+    const isOwn = isMotion
+      ? found.author === account.address &&
+        found.contentHash === (await layer.wire.motionHash(action))
+      : found.proposer === account.address &&
+        found.title === action.title &&
+        found.body === action.body;
+    ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
     return id;
   } catch (error) {
     throw Object.assign(fromNode(error), { hash: receipt.hash, receipt });
@@ -79,7 +99,7 @@ function motionMethods(context, account) {
     async openMotion(draft, options) {
       checkOptions(draft, ['committee', 'title', 'actions', 'expires']);
       const action = { ...draft, type: 'openMotion', expires: draft.expires ?? MOTION_LIFETIME_MS };
-      return createdID(await submit(context, account, [action], options), 'motionOpened', 'motion');
+      return create(context, account, action, options);
     },
     async approveMotion(id, options = {}) {
       const motion = await load(id, options, ['execute']);
@@ -171,11 +191,7 @@ export async function openWallet(context, source, walletOptions) {
     async propose(draft, options = {}) {
       checkOptions(options, SUBMIT_OPTIONS);
       const action = await proposalAction(account, draft, options).catch(rethrow);
-      return createdID(
-        await submit(context, account, [action], options),
-        'proposalSubmitted',
-        'proposal',
-      );
+      return create(context, account, action, options);
     },
     ...motionMethods(context, account),
     async call(contract, method, values = [], options = {}) {
