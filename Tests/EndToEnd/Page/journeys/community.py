@@ -272,7 +272,7 @@ class Story:
 
         browser.open(link)
         arrive("Join Harbour Cooperative")
-        assert browser.run("return localStorage.length") == 0
+        assert browser.run("return Object.keys(localStorage)") == ["genesis"]
         browser.fill("Your name", "ë" * 33)
         browser.press("Create my account")
         browser.wait("This name is too long")

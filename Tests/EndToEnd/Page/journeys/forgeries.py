@@ -85,7 +85,8 @@ def forge_subjects(node, net):
         node.show(screen, route, lambda response, forged=forged: response.update(forged))
         node.caught("has the address")
     node.show(alice, "chain", lambda response: response["asset"].update(decimals=3))
-    node.caught("“chain.asset.decimals”")
+    node.accepted("(redelegated)")
+    node.browser.wait(" 5 ALT")
 
 
 def forge_records(node, net):

@@ -53,6 +53,8 @@ globalThis.fetch = async ({ pathname, searchParams }) => {
 /** @param {string} name */
 export const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
 
+// As on a second visit, because no genesis has the canned hash.
+storage.set('genesis', JSON.stringify(responses.chain));
 await (await module('client/session')).begin();
 const { loadRecords } = await module('client/storage');
 const { printable } = await module('components/dom');

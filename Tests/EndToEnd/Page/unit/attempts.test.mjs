@@ -2,12 +2,14 @@
 
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
-import { clearSiteData, module, responses } from '../support/app.mjs';
+import { clearSiteData, mainText, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 
 const { earlierAttempt, recordAttempt, sendAttempt } = await module('client/transactions/attempts');
 const { plan, signWith } = await module('client/transactions/transaction');
+const { readRecord, updateRecord } = await module('client/storage');
+const { prepareReview, signingControls } = await module('screens/review');
 const { keyring } = await module('client/session');
 
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
@@ -19,6 +21,7 @@ async function record(reviewed, intent = payment) {
   return recordAttempt(intent, { ...planned, signatures }, reviewed);
 }
 
+globalThis.sessionStorage = { getItem: () => null };
 beforeEach(clearSiteData);
 
 test('a payment that cannot be recorded fails', async () => {
@@ -73,4 +76,58 @@ test('neither an earlier attempt nor a full disk keeps a user from stopping a th
   assert.ok((await stop()).signed);
   disk.writesLeft = 0;
   assert.ok((await stop()).signed);
+});
+
+const review = (deed) => prepareReview({ sender, ...deed }, new URLSearchParams());
+const controls = async (deed) => mainText(signingControls({ data: await review(deed), state: {} }));
+
+/** Signs a review, with changes that are no part of its attempt's ID. */
+async function signReview(deed, change) {
+  responses['txs/status'] = { status: 'unknown', unused: true };
+  const { intent, transaction, earlier } = await review(deed);
+  const signed = { transaction: { ...transaction, ...change }, isWhole: true };
+  signed.signatures = await signWith(keyring, signed.transaction);
+  await recordAttempt(intent, signed, earlier?.attempt);
+}
+
+test('a review resends only the actions and the fee payer that it shows', async () => {
+  const content = { type: 'submitProposal', title: 'Roof', body: '', actions: [], conditions: [] };
+  const deed = { action: { ...content, deposit: 1n } };
+  for (const change of [{ actions: [{ ...content, deposit: 9n }] }, { feePayer: address(2) }]) {
+    await signReview(deed, change);
+    assert.match(await controls(deed), /See the signed transaction Make another/);
+  }
+  await signReview(deed);
+  assert.match(await controls(deed), /Resend Make another/);
+});
+
+test('a call with a relative time is a duplicate when that time has moved on', async () => {
+  const { call } = await module('screens/deeds');
+  const grant = (text, value) => {
+    const given = [{ type: 'u64', text, value, isTime: true }];
+    const draft = { contract: address(3), method: 'grant', payments: [], depositMax: '0', given };
+    globalThis.sessionStorage = { getItem: () => JSON.stringify(draft) };
+    return call();
+  };
+  await signReview(await grant('now', '1000'));
+  assert.match(await controls(await grant('now', '2000')), /See the signed transaction/);
+  assert.equal((await review(await grant('+1d', '86402000'))).earlier, undefined);
+});
+
+test('a repetition that fails does not hide the payment before it', async () => {
+  responses.txs = { status: 'ok', hash: 'aa' };
+  const first = await record();
+  await sendAttempt(first);
+  await record(first);
+  responses['txs/status'] = { status: 'failed' };
+  assert.match(await controls(payment), /Failed.*already made this payment/);
+});
+
+test('a full journal forgets a success before an unconfirmed transaction', async () => {
+  const open = await record();
+  const paid = Array.from({ length: 199 }, (_, id) => ({ ...open, id, paidBy: 'aa' }));
+  await updateRecord('payments.00', () => [open, ...paid]);
+  await record(undefined, { ...payment, memo: 'rent' });
+  const [first, second] = readRecord('payments.00');
+  assert.deepEqual([first.id, second.id], [open.id, 1]);
 });

@@ -2,12 +2,13 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { clearSiteData, module, responses, storage } from '../support/app.mjs';
+import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
-const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
+const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
+  await module('client/bulk/sender');
 const { migrateRecords } = await module('client/storage');
 
 const rows = Array.from({ length: 70 }, (_, at) => ({
@@ -50,9 +51,9 @@ for (const [status, submissions, transactions, stage] of [
   [{ status: 'unknown' }, 1, 1, 'blocked'],
   [{ status: 'unknown', unused: true }, 2, 1, 'paid'],
   [{ status: 'pending' }, 2, 1, 'paid'],
-  [{ status: 'failed' }, 2, 2, 'paid'],
-  [{ status: 'expired' }, 2, 2, 'paid'],
-  [{ status: 'replaced' }, 2, 2, 'paid'],
+  [{ status: 'failed' }, 1, 1, 'blocked'],
+  [{ status: 'expired' }, 1, 1, 'blocked'],
+  [{ status: 'replaced' }, 1, 1, 'blocked'],
 ]) {
   test(`retrying a batch that is ${JSON.stringify(status)}`, async () => {
     const { id, reviewed, sent } = await interrupted();
@@ -66,6 +67,20 @@ for (const [status, submissions, transactions, stage] of [
     );
   });
 }
+
+test('an unproven failure is signed again only by choice, and once per choice', async () => {
+  const { id, reviewed, sent } = await interrupted();
+  responses['txs/status'] = { status: 'failed', hash: 'aa' };
+  const { view } = await module('screens/bulk');
+  const data = { ...(await runStatus(id)), unfinished: [], plans: [] };
+  assert.match(mainText(view({ data, state: {} })), /1 may have been paid.*rows as unpaid/);
+  await abandonAttempt(id, sent[0]);
+  responses.txs = { status: 'failed' };
+  await assert.rejects(sendBatch(id, 0, reviewed));
+  assert.notEqual(savedRun(id).batches[0].file, sent[0]);
+  await assert.rejects(abandonAttempt(id, sent[0]), { code: 'page.changed' });
+  assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned']);
+});
 
 test('a reordered list resumes, and an edited one needs another note', async () => {
   const { id } = await interrupted();
@@ -126,9 +141,11 @@ for (const status of ['succeeded', 'pending', 'unknown']) {
   });
 }
 
-test('rows whose transaction can never execute may be corrected', async () => {
-  const { id } = await interrupted();
+test('rows whose transaction is abandoned may be corrected', async () => {
+  const { id, sent } = await interrupted();
   responses['txs/status'] = { status: 'expired' };
+  await assert.rejects(open(corrected), { code: 'page.already_paid' });
+  await abandonAttempt(id, sent[0]);
   await pay(await open(corrected), 0);
   await assert.rejects(runStatus(id), { code: 'page.no_list' });
 });

@@ -21,7 +21,9 @@ const responses = {
   '/v1/validators': { items: [] },
 };
 Object.defineProperty(globalThis, 'navigator', { value: {} });
-Object.defineProperty(globalThis, 'localStorage', { value: { getItem: () => null } });
+Object.defineProperty(globalThis, 'localStorage', {
+  value: { getItem: (key) => (key === 'genesis' ? JSON.stringify({ asset: alt }) : null) },
+});
 globalThis.location = new URL('http://node.test/');
 (await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(
   'http://node.test/',
@@ -195,10 +197,13 @@ test('a German reader sees amounts that parse back, and machine formats stay', a
   const text = '../../../../Sources/Client/PageFiles/www/js/client/text';
   const format = await import(`${text}/format.js`);
   const { amountCell } = await import(`${text}/export.js`);
+  const { parameterWithText } = await import(`${text}/../light/result.js`);
+  assert.equal(format.localeNeutral('Call “1,125 EUR”'), 'Call “1,125 EUR”');
   const amounts = ['1250000000', '1125000', '125000', '1250125000', '1000000000000'];
   const shown = () => amounts.map((each) => format.inUnits(each, alt));
   const machine = () => [
     shown().map(format.localeNeutral),
+    parameterWithText('gov.depositBase', 1_250_000_000),
     amounts.map((each) => [format.asTyped(each, alt), amountCell(each, 6, '.')]),
   ];
   const [english, before] = [shown(), machine()];
@@ -212,4 +217,5 @@ test('a German reader sees amounts that parse back, and machine formats stay', a
   );
   assert.deepEqual(english.map(format.localized), shown());
   assert.deepEqual(machine(), before);
+  assert.equal(format.localeNeutral('Pay 1,125 EUR'), 'Pay 1,125 EUR');
 });

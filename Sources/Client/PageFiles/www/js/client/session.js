@@ -5,7 +5,7 @@ import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { chainNow, syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './text/format.js';
 import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './text/labels.js';
-import { readAccounts } from './light/genesis.js';
+import { readAccounts, readIdentity } from './light/genesis.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './text/lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
 import { hasCommittees, hasCommunity, protocolVersion } from './protocol.js';
@@ -73,9 +73,30 @@ export async function refreshParameters() {
   chain.protocolVersion = current.protocolVersion;
 }
 
+/**
+ * The native symbol and decimals, from the genesis that signatures commit to. A genesis can be
+ * large, so the result is cached.
+ * @param {string} genesisHash
+ */
+async function nativeUnit(genesisHash) {
+  try {
+    const cached = JSON.parse(localStorage.getItem('genesis'));
+    if (cached.genesisHash === genesisHash) return cached.asset;
+  } catch { /* This is a first visit, or storage is disabled. */ }
+  const identity = await readIdentity(await getBytes('genesis'));
+  if (identity.genesisHash !== genesisHash) {
+    throw pageProblem('genesis', 'The genesis does not match its hash.', 'Use another node.');
+  }
+  try {
+    localStorage.setItem('genesis', JSON.stringify(identity));
+  } catch { /* Browsing works without storage. */ }
+  return identity.asset;
+}
+
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
   if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
+  if (hasCrypto) answer.asset = await nativeUnit(answer.genesisHash);
   useChain({ ...answer, treasury: address, prefix: address.slice(0, address.lastIndexOf('1')) });
   await Promise.all([learnValidators(),
     openAccounts().then(() => refreshActiveAccount(readRecord('account'))),

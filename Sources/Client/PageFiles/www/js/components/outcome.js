@@ -64,14 +64,14 @@ export const states = {
 };
 
 /** @param {import('../client/transactions/outcome.js').Outcome} outcome */
-export function outcomeNotice({ state, hash, detail }) {
+export function outcomeNotice({ state, hash, detail, isVerified }) {
   const [tone, icon, label, advice] = states[state];
   // The node may add that the transaction was dropped, or can become valid again.
   const text = (['pending', 'replaced'].includes(state) && detail) || advice;
   const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
   return note(tone, icon, [
     paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]),
-    ['failed', 'expired', 'replaced'].includes(state) && small(UNVERIFIED),
+    ['failed', 'expired', 'replaced'].includes(state) && !isVerified && small(UNVERIFIED),
   ]);
 }
 
@@ -79,7 +79,11 @@ export function outcomeNotice({ state, hash, detail }) {
 const isOpen = ({ state }) => ['unsent', 'queued', 'pending'].includes(state);
 
 /** @type {(earlier: any, noun?: string) => unknown} */
-export function attemptNotice(earlier, noun = 'transaction') {
+export const attemptNotice = (earlier, noun = 'transaction') =>
+  [earlier, ...(earlier.previous ?? [])].map((each) => statusNotice(each, noun));
+
+/** @type {(earlier: any, noun: string) => unknown} */
+function statusNotice(earlier, noun) {
   const { attempt, state, hash } = earlier;
   const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
   if (state === 'succeeded')
@@ -94,11 +98,15 @@ export function attemptNotice(earlier, noun = 'transaction') {
   ]);
 }
 
-/** @type {(earlier: Fields, step: string | null, resend: () => void) => unknown} */
+/**
+ * Without `resend`, links to the screen that shows what was signed.
+ * @type {(earlier: Fields, step: string | null, resend: (() => void) | null) => unknown}
+ */
 export function resumeButton(earlier, step, resend) {
-  const { isShared, file } = earlier.attempt;
+  const { id, isShared, file } = earlier.attempt;
   if (!isOpen(earlier)) return null;
   if (isShared) return link(`sign?file=${toBase64(utf8(file))}`, 'Open the file', 'button');
+  if (!resend) return link(`sent/${id}`, 'See the signed transaction', 'button');
   return html`<button class="button" ?disabled="${step || lie}" @click="${resend}">
     ${step ? 'Waiting for finality…' : 'Resend'}</button>`;
 }

@@ -1,6 +1,7 @@
 // Parts that pages have in common.
 
 import { date, localized, moment } from '../client/text/format.js';
+import { labelOf } from '../client/text/labels.js';
 import { sleep } from '../client/node.js';
 import { rankGroups } from '../client/governance/ranking.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn, short }
@@ -307,4 +308,13 @@ export function validatorChoice(validator) {
   const [operator, name] = validatorOption(validator);
   const standing = validator.status === 'active' ? '' : ', not elected';
   return [operator, `${name} (${validator.commission / 100}% commission${standing})`];
+}
+
+/**
+ * `Budget 4: Payroll 2027`. The title is that of its proposal, once its label has loaded.
+ * @type {(kind: string, id: number) => unknown}
+ */
+export function streamName(kind, id) {
+  const title = labelOf(id)?.name.match(/^\w+: (.+)/s)?.[1];
+  return [`${kind} ${id}`, title && [': ', prose(title)]];
 }

@@ -4,6 +4,7 @@ import { originalAccount } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, exactDuration } from '../client/text/format.js';
 import { lookUp } from '../client/text/labels.js';
+import { isProven } from '../client/light/seal.js';
 import { chain, keyring, nameOf, whoText } from '../client/session.js';
 import { among, keyText, signersOf } from '../client/accounts/signers.js';
 import { html, live } from './dom.js';
@@ -84,8 +85,8 @@ export function alerts(account, staking) {
   const stop = !isWard && button('Stop this change', () =>
     review(account, 'Stop the key change', 'Change stopped', 'stop', { type: 'stopChange' }), '');
   const agreed = recovery?.authority && signersOf(recovery.authority);
-  const take = !isWard && button('Accept these keys now', () => review(account,
-    'Accept the new keys', 'Keys changed', `authority ${keysTyped(agreed)}`,
+  const take = !isWard && isProven(account) && button('Accept these keys now', () => review(
+    account, 'Accept the new keys', 'Keys changed', `authority ${keysTyped(agreed)}`,
     ...authorityActions(agreed, guardians)));
   const alert = (head, text, content, ...buttons) => caution('care', head,
     isWard ? ['You are a guardian of ', who(address), '. Call its owner to confirm.'] : text,

@@ -2,7 +2,7 @@
 
 import { actionsOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
 import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
-import { planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
+import { abandonAttempt, planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
 import { toBase64, utf8 } from '../client/bytes.js';
 import { lie, unitOf } from '../client/light/seal.js';
 import { writeCSV } from '../client/lists/csv.js';
@@ -47,12 +47,12 @@ import {
   section,
   small,
   soft,
+  streamName,
   terms,
   userText,
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
 import { totals } from '../components/say.js';
-import { streamName } from '../components/stream-table.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/bulk/journal.js').Run} Run */
@@ -309,6 +309,22 @@ function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatu
   return soft('Waiting for the other signers.');
 }
 
+/** @type {(page: Page, index: number) => unknown} */
+function unprovenNotice(page, index) {
+  const { id, batches } = page.data.run;
+  const abandon = async () => {
+    await abandonAttempt(id, batches[index].file).catch((problem) => page.set({ problem }));
+    await inspectAgain(page);
+  };
+  return caution(
+    'care',
+    `Transaction ${index + 1} may have been paid.`,
+    `The node reports that it paid nothing, but gives no proof. Check the account’s history on
+    another node, or you could pay these rows twice.`,
+    !page.state.progress && button('Treat these rows as unpaid', abandon),
+  );
+}
+
 /** @param {Data} data */
 function sharedFiles({ run, statuses }) {
   const links = run.batches.flatMap(({ file, isShared }, at) =>
@@ -375,6 +391,7 @@ export function view(page) {
       ]),
       expires ? linkDownload(page) : largestPayments(rowsOf(run.batches)),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
+        ${statuses.map(({ canAbandon }, at) => canAbandon && unprovenNotice(page, at))}
         ${controls(page)}</div>`,
     ),
     run.batches.map((batch, at) =>

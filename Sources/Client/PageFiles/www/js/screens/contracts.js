@@ -1,10 +1,11 @@
 // All contracts; and one, with a form for each method that it describes.
 
+import { rightsOf } from '../client/accounts/authority.js';
 import { addressText } from '../client/address.js';
 import { Reader, fromHex } from '../client/bytes.js';
 import { date, inUnits, part, readable } from '../client/text/format.js';
 import * as check from '../client/light/answers.js';
-import { proven, unitOf } from '../client/light/seal.js';
+import { isProven, proven, unitOf } from '../client/light/seal.js';
 import { gather, get, list, post } from '../client/node.js';
 import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
   from '../client/text/numbers.js';
@@ -90,7 +91,7 @@ export async function loadOne({ id, recall }) {
     proven(`contracts/${id}`, {}, check.about(id, check.contract)), 'gov');
   const make = contract.methods?.map(({ name }) => summaries.get(name)).find(Boolean);
   return gather({ contract, summary: make && recall('summary', () => make(id).catch(() => null)),
-    assets: me ? list(`accounts/${me.address}/balances`) : [] });
+    assets: me ? rightsOf(me.address).then((own) => (isProven(own) ? own.balances : [])) : [] });
 }
 
 /** The node finds the number; that it has this symbol is checked. */

@@ -5,7 +5,7 @@ import { argumentBytes, candidatesHash, contentHash } from '../client/transactio
 import { addressBytes } from '../client/address.js';
 import { held } from '../client/governance/attachments.js';
 import { learnKeys } from '../client/accounts/authority.js';
-import { utf8 } from '../client/bytes.js';
+import { toHex, utf8 } from '../client/bytes.js';
 import { asTyped, capital, date, decimal, inUnits, ratioPercent }
   from '../client/text/format.js';
 import { candidateRefund, commentCharge, eligibleVotes, withdrawalCost }
@@ -89,6 +89,9 @@ export async function call() {
   const paid = await Promise.all(payments.map(async ({ asset, amount }) =>
     `--pay=${asTyped(amount, await unitOf(asset))}`));
   const back = [`contracts/${contract}`, 'Back to the contract'];
+  // `now` has another value in every review, which must not hide a repeated call.
+  const typed = given.map(({ isTime, text, value }) =>
+    (isTime && /^(\+|now)/.test(text) ? text : value));
   return {
     back, next: back, title: `Call “${method}”`,
     terms: [['Contract', inFull(contract)], ...given.map(({ label, value, text = value, isTime }) =>
@@ -97,6 +100,7 @@ export async function call() {
       ['Payment', fill('{payments}, and up to {depositMax} for storage', action)]],
     after: [['Irreversible', 'The result may differ from the dry run below.']],
     action: { ...action, type: 'callContract', arguments: argumentBytes(given) },
+    typedAction: { ...action, type: 'callContract', arguments: toHex(utf8(JSON.stringify(typed))) },
     command: ['contract', 'call', contract, method, ...given.map(({ value }) => value),
       ...paid, `--deposit-max=${chain.typed(depositMax)}`].map(quoted).join(' '),
     done: 'Call executed',

@@ -11,7 +11,7 @@ import { listDelegates } from '../client/governance/delegates.js';
 import { eligibleVotes } from '../client/governance/governance.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
 import { profileOf } from '../client/light/community.js';
-import { adoptCheckpoint, lie } from '../client/light/seal.js';
+import { adoptCheckpoint, lie, verified } from '../client/light/seal.js';
 import { newWords, seedOf } from '../client/mnemonic.js';
 import { Problem, get, pageProblem } from '../client/node.js';
 import {
@@ -158,7 +158,7 @@ async function loadReview({
   const validator = isOffered ? chosen : (validators[0]?.operator ?? '');
   saveProgress({ ...savedProgress(), validator });
   // Publishing a name would erase the rest of an existing profile.
-  const profile = typedName && (await profileOf(account));
+  const profile = typedName && (await verified(profileOf(account)));
   const name = profile && (profile.name || profile.statement || profile.link) ? '' : typedName;
   const planned = await planAcceptance(invite, invitation, {
     account,

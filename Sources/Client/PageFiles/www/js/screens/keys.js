@@ -8,7 +8,7 @@ import { asTyped, spanText } from '../client/text/format.js';
 import { renameKey } from '../client/keys.js';
 import { loadLabels } from '../client/text/labels.js';
 import { lanesOf, unusedLane } from '../client/transactions/lanes.js';
-import { unitOf } from '../client/light/seal.js';
+import { unitOf, verified } from '../client/light/seal.js';
 import { get, pageProblem } from '../client/node.js';
 import { inputText } from '../client/text/numbers.js';
 import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
@@ -131,7 +131,7 @@ export const forms = {
       const { account } = values;
       const set = await signersFrom(values);
       const hash = await hashOf(set);
-      const votes = (await rightsOf(account)).recovery?.votes ?? [];
+      const votes = (await verified(rightsOf(account))).recovery?.votes ?? [];
       await loadLabels(votes.map(({ guardian }) => guardian));
       return { title: 'Approve recovery', command: `recover ${account} ${keysTyped(set)}`,
         done: 'Vote recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
@@ -178,7 +178,7 @@ export async function load({ id, data, state, query }) {
     throw pageProblem('committee', 'A committee cannot manage keys, guardians or multisigs.',
       'Switch to your own account at the top of the page.');
   }
-  const account = await rightsOf(me.address);
+  const account = await verified(rightsOf(me.address));
   const found = { account, set: await keysOf(account, keyring) };
   const first = forms[id].first(found, query);
   Object.assign(state, { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(

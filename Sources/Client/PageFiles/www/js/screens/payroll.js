@@ -3,7 +3,7 @@
 import { rightsOf } from '../client/accounts/authority.js';
 import { openRun } from '../client/bulk/sender.js';
 import { provenStream } from '../client/light/community.js';
-import { unitOf } from '../client/light/seal.js';
+import { unitOf, verified } from '../client/light/seal.js';
 import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { me } from '../client/session.js';
@@ -23,9 +23,9 @@ export async function load({ query, data }) {
   if (!query.has('stream'))
     return {
       sender: me.address,
-      assets: [nativeAsset(), ...(await rightsOf(me.address)).balances],
+      assets: [nativeAsset(), ...(await verified(rightsOf(me.address))).balances],
     };
-  const { id, account, managed, asset } = await provenStream(Number(query.get('stream')));
+  const { id, account, managed, asset } = await verified(provenStream(Number(query.get('stream'))));
   if (!managed)
     throw pageProblem('not_managed', `Stream ${id} is not a budget.`, 'Check the link.');
   return {

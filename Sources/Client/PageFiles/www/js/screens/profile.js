@@ -1,6 +1,7 @@
 // A form to publish, change or remove the user's public profile.
 
 import { profileOf } from '../client/light/community.js';
+import { verified } from '../client/light/seal.js';
 import { me } from '../client/session.js';
 import { costNotice, storageCost } from '../components/costs.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
@@ -27,7 +28,7 @@ const FIELDS = [
 export async function load({ data }) {
   requireCommunity();
   if (data || !me) return data;
-  const published = await profileOf(me.address);
+  const published = await verified(profileOf(me.address));
   const isPublished = Boolean(published.name || published.statement || published.link);
   return { ...published, isPublished };
 }

@@ -5,6 +5,8 @@ import { hasCrypto } from '../client/bytes.js';
 import { depositTopUp, isDraftable, isRevisable } from '../client/governance/governance.js';
 import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
+import * as check from '../client/light/answers.js';
+import { proven, verified } from '../client/light/seal.js';
 import { provenProposal } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
 import { canActAs, chain, refreshParameters } from '../client/session.js';
@@ -28,7 +30,7 @@ const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
 const REVISION = { title: 'Revise your draft', help: 'A revision replaces all of its content.' };
 
 async function revisableDraft(id) {
-  const draft = await provenProposal(id);
+  const draft = await verified(provenProposal(id));
   if (!canActAs(draft.proposer)) {
     throw pageProblem('not_proposer', 'Only the proposer can revise a draft.',
       'Suggest your change in a comment.');
@@ -60,10 +62,13 @@ async function initialForm({ id, query }, data) {
   return { typed, counts: {} };
 }
 
+const listAssets = () =>
+  list('assets', {}, 500, (path, query) => verified(proven(path, query, check.assets)));
+
 export async function load(page) {
   if (page.data) return page.data;
   const [kinds, assets] =
-    await Promise.all([get('gov/kinds'), list('assets'), refreshParameters()]);
+    await Promise.all([get('gov/kinds'), listAssets(), refreshParameters()]);
   const data = { kinds: { ...kinds, conditions: kinds.conditions.map(conditionType) }, assets,
     all: proposalTypes(kinds.items),
     committees: seatsCommittee(page.id) && hasCommittees(chain)

@@ -4,17 +4,18 @@
 import { choose, readFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
 import { upload } from '../client/governance/attachments.js';
-import { earlierAttempt, isRepeatable, recordAttempt, sendAttempt }
+import { earlierAttempt, isRepeatable, recordAttempt, sendAttempt, signsExactly }
   from '../client/transactions/attempts.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { date, localeNeutral } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
+import { openedMotion } from '../client/transactions/outcome.js';
 import { lie } from '../client/light/seal.js';
 import { Problem, contact, pageProblem } from '../client/node.js';
 import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn }
   from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
-import { bytesOf, executeAtOnce, hasMotionChanged, openedMotion, plan, signWith, useful }
+import { bytesOf, executeAtOnce, hasMotionChanged, plan, signWith, useful }
   from '../client/transactions/transaction.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
@@ -45,8 +46,14 @@ function planOf(deed, { reason, title }) {
 const signerOf = ({ sender = me.address }) => membershipIn(sender)?.member ?? sender;
 
 /** @param {Record<string, any>} deed */
-const intentOf = ({ sender = me.address, action, actions = [{ ...action, reason: '' }], memo }) =>
-  ({ sender, actions, memo });
+const intentOf = ({ sender = me.address, action, typedAction = action, actions, memo }) =>
+  ({ sender, actions: actions ?? [{ ...typedAction, reason: '' }], memo });
+
+/** @param {Record<string, any>} page */
+function shownActions({ data: { deed, motion }, state }) {
+  const actions = deed.actions ?? [{ ...deed.action, reason: state.reason ?? '' }];
+  return motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions;
+}
 
 /** @type {(outline: object, query: URLSearchParams) => Promise<Record<string, any>>} */
 export async function prepareReview(outline, query) {
@@ -196,12 +203,14 @@ const silence = () => caution('care', 'Submission is not confirmed yet.', `The n
 
 /** Replaces the sign button while a new signature could execute the same actions twice. */
 function repetition(page) {
-  const { data: { earlier, intent, motion }, state } = page;
+  const { data: { deed, earlier, intent, motion }, state } = page;
+  const isShown = state.signed || signsExactly(earlier.attempt, shownActions(page), deed.feePayer);
+  const resend = isShown ? () => act(page, new FormData(), true) : null;
   const noun = paymentsIn(intent.actions).length && !motion ? 'payment' : 'transaction';
   return html`<div id="result" class="stack" tabindex="-1">
     ${state.problem && !state.problem.outcome && trouble(state.problem)}
     ${attemptNotice(earlier, noun)}</div>
-    <p class="row">${resumeButton(earlier, state.step, () => act(page, new FormData(), true))
+    <p class="row">${resumeButton(earlier, state.step, resend)
       ?? link(`accounts/${intent.sender}`, 'See the account’s history', 'button')}
     ${!state.step && button(`Make another ${noun}`,
     () => page.set({ isRepeating: true, problem: null }))}</p>
@@ -211,7 +220,8 @@ function repetition(page) {
 /** @param {Record<string, any>} deed */
 function suggestedTitle({ memo, title, action }) {
   const subject = action?.proposal && !action.title ? ` (proposal ${action.proposal})` : '';
-  return memo || localeNeutral(textOf(title)) + subject;
+  // A title with markup has names instead of amounts.
+  return memo || (typeof title === 'string' ? localeNeutral(title) : textOf(title)) + subject;
 }
 
 function form(page) {
@@ -297,14 +307,13 @@ export function signingControls(page) {
 }
 
 /** @param {Record<string, any>} page */
-export function signingDetails({ data: { deed, transaction, isWhole, motion }, state }) {
+export function signingDetails(page) {
+  const { deed, transaction, isWhole } = page.data;
   const from = senderFlags(deed.sender);
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
-  const actions = deed.actions ?? [{ ...deed.action, reason: state.reason ?? '' }];
   return [
-    transaction && allFields(wire.actions,
-      motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions),
+    transaction && allFields(wire.actions, shownActions(page)),
     commands.length > 0 && terminal(...commands),
     deed.files?.map(([name, text]) =>
       folded(`Proposal file: ${name}`, html`<code translate="no">${text}</code>`)),

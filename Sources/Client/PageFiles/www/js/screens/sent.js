@@ -6,6 +6,8 @@ import { createdAccount } from '../client/address.js';
 import { Problem, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { attemptStatus, sendAttempt } from '../client/transactions/attempts.js';
+import * as wire from '../client/wire.js';
+import { allFields } from '../components/details.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { column, heading, link, paragraph, small, trouble, who } from '../components/parts.js';
 
@@ -53,6 +55,8 @@ export function view(page) {
       ? receipt(result, labels)
       : [
           attemptNotice(earlier),
+          transaction.feePayer && paragraph(['Fee payer: ', who(transaction.feePayer)]),
+          allFields(wire.actions, transaction.actions),
           problem && trouble(problem),
           paragraph([resumeButton(earlier, step, () => resend(page)), link(...next)], 'row'),
         ],

@@ -21,11 +21,12 @@ import {
   time,
   userText,
   who,
+  streamName,
 } from '../components/parts.js';
 import { amountOf, fill } from '../components/say.js';
 import { streamActions } from '../components/stream-actions.js';
 import { loadPayments, paymentSection } from '../components/stream-payments.js';
-import { streamName, streamTable } from '../components/stream-table.js';
+import { streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */

@@ -31,9 +31,14 @@ export async function learnKeys(value) {
   return value;
 }
 
-/** @param {string} address */
+/**
+ * Awaits the verdict, because callers copy keys out of the result.
+ * @param {string} address
+ */
 export const rightsOf = (address) =>
-  proven(`accounts/${address}`, {}, about(address, checkAccount)).then(learnKeys);
+  proven(`accounts/${address}`, {}, about(address, checkAccount), { awaitsVerdict: true }).then(
+    learnKeys,
+  );
 
 /**
  * @param {Record<string, any>} account

@@ -21,6 +21,7 @@ import { readRecord, updateRecord } from '../storage.js';
  * @property {BulkRow[]} rows
  * @property {string} [file] the latest attempt, committed before it leaves this browser
  * @property {boolean} [isShared] whether that attempt needs other people's signatures
+ * @property {boolean} [isAbandoned] whether the user accepts, unproven, that it paid nothing
  * @property {string} [paidBy] the hash of the transaction that succeeded
  * @property {number} [motion] what that transaction opened, if the sender is a committee
  */

@@ -8,11 +8,11 @@ import { chain, keyring } from '../session.js';
 import { withStorageLock } from '../storage.js';
 import { feeCeiling } from '../transactions/fees.js';
 import { reserveLane } from '../transactions/lanes.js';
+import { openedMotion } from '../transactions/outcome.js';
 import {
   bytesOf,
   executeAtOnce,
   hasMotionChanged,
-  openedMotion,
   plan,
   send,
   signWith,
@@ -93,8 +93,22 @@ async function signBatch(run, batch, reviewed) {
   if (!isWhole) await reserveLane(transaction, head);
   batch.file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
   Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
+  batch.isAbandoned = undefined;
   await saveRuns(...trimmed, run);
 }
+
+/**
+ * Records the user's choice to trust the node that this one transaction paid nothing.
+ * @type {(id: string, file: string | undefined) => Promise<void>}
+ */
+export const abandonAttempt = (id, file) =>
+  withStorageLock(async () => {
+    const run = savedRun(id);
+    const batch = run.batches.find((each) => each.file === file);
+    if (!batch) throw changedProblem();
+    batch.isAbandoned = true;
+    await saveRuns(run);
+  });
 
 /**
  * Pays one batch, or prepares its file if others must sign too.

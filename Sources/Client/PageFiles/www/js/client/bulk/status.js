@@ -1,12 +1,11 @@
-// The status of a batch. It counts as unsigned only when the node rules out its earlier attempt.
+// The status of a batch. It counts as unsigned again only with a proof, or by the user's choice.
 
 import { readFile } from '../accounts/signers.js';
 import { isProven } from '../light/seal.js';
 import { get } from '../node.js';
 import { chain } from '../session.js';
 import { isExpired } from '../transactions/lanes.js';
-import { outcomeOfFile } from '../transactions/outcome.js';
-import { openedMotion } from '../transactions/transaction.js';
+import { openedMotion, outcomeOfFile } from '../transactions/outcome.js';
 import { markPaid } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
@@ -16,7 +15,7 @@ import { markPaid } from './journal.js';
  * A committee's batch counts as `paid` unless its motion is proven to have been discarded.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
  * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome | null,
- *   motionStatus?: string}} BatchStatus
+ *   motionStatus?: string, canAbandon?: boolean}} BatchStatus
  */
 
 /** @type {(id: number) => Promise<BatchStatus>} */
@@ -55,13 +54,16 @@ export async function statusOf(run, batch) {
       return { stage: 'paid' };
     case 'failed':
     case 'expired':
-      return { stage: 'unsigned', outcome };
-    case 'replaced':
+    case 'replaced': {
+      const { isRuledOut } = await import('../light/receipts.js');
+      if (await isRuledOut(transaction, outcome.hash))
+        return { stage: 'unsigned', outcome: { ...outcome, isVerified: true } };
       // A replaced file is valid again if its lane resets.
-      return {
-        stage: transaction.lane && !isExpired(transaction, head) ? 'blocked' : 'unsigned',
-        outcome,
-      };
+      const canAbandon =
+        outcome.state !== 'replaced' || !transaction.lane || isExpired(transaction, head);
+      if (canAbandon && batch.isAbandoned) return { stage: 'unsigned', outcome };
+      return { stage: 'blocked', outcome, canAbandon };
+    }
     case 'unknown':
       return { stage: 'blocked', outcome };
   }

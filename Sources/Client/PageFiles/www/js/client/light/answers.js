@@ -8,8 +8,8 @@ import { inUnits } from '../text/format.js';
 import { chain, short, whoText } from '../session.js';
 import { refuseUnless } from './blocks.js';
 import { parameterNames, readParameters } from './genesis.js';
-import { UNVERIFIED, addressFrom, digits, key, pageOf, parameterWithText, readAll, record, resolve,
-  same, unverified } from './result.js';
+import { UNVERIFIED, addressFrom, digits, key, pageOf, parameterWithText, readAll, record, same,
+  unverified } from './result.js';
 
 const addressOf = (reader) => toHex(reader.raw(32));
 /** Reads what is known of a value and leaves out the rest. */
@@ -37,8 +37,6 @@ async function unit(asset, state) {
   const [name, decimals] = await state.read(`020001${key(asset)}`, (reader) =>
     [reader.text(), reader.u8()]);
   const isToken = asset && await state.bytes(`060005${key(asset)}`);
-  // Screens format native amounts with the unit from `/v1/chain`, which the app does not prove.
-  if (!asset) resolve({ symbol: name, decimals }, chain.asset, '.chain.asset');
   return { asset, symbol: isToken ? `${name}-${asset}` : name, decimals };
 }
 

@@ -29,7 +29,7 @@ export function readHeader(reader) {
   return {
     bytes: concat(fixed, [rest.length], rest), genesisHash: hash(2), epoch: number(34),
     height: number(42), parentHash: hash(66), time: number(98), stateRoot: hash(140),
-    setHash: hash(204), nextSetHash: hash(236),
+    receiptsRoot: hash(172), setHash: hash(204), nextSetHash: hash(236),
   };
 }
 

@@ -8,7 +8,7 @@ import { addressBytes, addressText } from '../address.js';
 import { fromHex, toHex } from '../bytes.js';
 import { decoded } from '../codec.js';
 import { chain } from '../session.js';
-import { inUnits } from '../text/format.js';
+import { decimal } from '../text/format.js';
 import { parameterUnit } from '../transactions/actions.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -200,8 +200,7 @@ export function parameterWithText(name, value) {
   const unit = parameterUnit(name);
   if (unit === 'ms') return [value, durationText(value)];
   if (unit !== 'baseUnits') return [unit === 'gas' ? `${value}` : value, `${value}`];
-  const [number] = inUnits(value, chain.asset).replaceAll(',', '').split(' ');
-  return [`${value}`, `${number} ${chain.asset.symbol}`];
+  return [`${value}`, `${decimal(value, chain.asset.decimals)} ${chain.asset.symbol}`];
 }
 
 /** @type {(fields: Fields) => Fields} */

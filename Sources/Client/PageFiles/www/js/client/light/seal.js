@@ -27,6 +27,8 @@ let tell = () => {};
 /** @type {WeakMap<object, 'pending' | 'passed' | 'failed'>} for responses and their items */
 const verdicts = new WeakMap();
 const completed = new WeakSet();
+/** @type {WeakMap<object, Promise<void>>} */
+const checks = new WeakMap();
 
 /** Another page is shown; `change` is called when something was found out late. */
 export function beginSeal(change) {
@@ -190,9 +192,23 @@ export async function proven(path, query, compare, { awaitsVerdict } = {}) {
   mark(answer, 'pending');
   let isLate = false;
   const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
+  checks.set(answer, verdict);
   await (awaitsVerdict ? verdict : Promise.race([verdict, sleep(patience)]));
   isLate = true;
   return answer;
+}
+
+/**
+ * For data that goes into a signature. Until its check has passed, a response is the node's own.
+ * @param {Promise<any>} request from `proven`
+ */
+export async function verified(request) {
+  const answer = await request;
+  await checks.get(answer);
+  // Without cryptography, nothing can be signed either.
+  if (!hasCrypto || isProven(answer)) return answer;
+  throw pageProblem('unverified', 'Cannot verify the data that you would sign.',
+    'Reload, or use another node.');
 }
 
 /** Symbol and decimals of the assets that are checked; they never change. */

@@ -36,8 +36,12 @@ const withAmounts = (text, write) => String(text ?? '').replace(
 /** @param {string} [text] from the node, which writes amounts for English readers */
 export const localized = (text) => withAmounts(text, readable);
 
-/** @param {string} text to be signed, so its amounts must be the same in every locale */
-export const localeNeutral = (text) => withAmounts(text, padded);
+/**
+ * Writes the app's own amounts the same way in every locale. Quoted text is a user's, and stays.
+ * @param {string} text to be signed
+ */
+export const localeNeutral = (text) => text.replace(/(“.*”)|[^“]+/gs, (part, quotation) => quotation
+  ?? (separator === ',' ? withAmounts(part, padded) : part.replace(/(?<=\d)\u202f(?=\d)/g, '')));
 
 /**
  * The machine format, without grouping.

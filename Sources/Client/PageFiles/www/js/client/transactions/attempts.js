@@ -2,7 +2,7 @@
 // repeat one unnoticed. An error never removes an entry: the node may have relayed it anyway.
 
 import { fileText, readFile, withSignatures } from '../accounts/signers.js';
-import { concat, fromHex, sha256, toHex, utf8 } from '../bytes.js';
+import { concat, fromHex, isEqual, sha256, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { get, pageProblem } from '../node.js';
 import { FILE_LIFETIME_MS } from '../protocol.js';
@@ -13,7 +13,10 @@ import { outcomeOfFile } from './outcome.js';
 import { bytesOf, send } from './transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {{sender: string, actions: Fields[], memo?: string}} Intent what the user asked for */
+/**
+ * What the user asked for. Its actions have relative times as they were typed.
+ * @typedef {{sender: string, actions: Fields[], memo?: string}} Intent
+ */
 /**
  * @typedef {object} Attempt
  * @property {string} id the same for all attempts at one intent
@@ -23,11 +26,17 @@ import { bytesOf, send } from './transaction.js';
  * @property {string} [paidBy] its hash, once it has succeeded
  * @property {boolean} [isShared] whether it needs other people's signatures
  * @property {Fields} [labels] the texts and links of its result screen; release 0.4 stored none
+ * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
+ */
+/**
+ * `state` is that of an outcome, or `unsent` if the node has not seen the transaction.
+ * @typedef {{attempt: Attempt, state: string, hash?: string | null, previous?: Status[]}} Status
  */
 
 /** After this long, the same payment is more likely a recurring one than a mistake. */
 const PAID_MEMORY_MS = 86_400_000;
 const ATTEMPTS_MAX = 200;
+const PREVIOUS_MAX = 4;
 
 /** Release 0.4 journaled only payments, under this key. */
 const storageKey = () => `payments.${chain.genesisHash}`;
@@ -55,21 +64,43 @@ const isRelevant = ({ paidBy, isShared, atMs }) =>
 
 /** @param {(attempts: Attempt[]) => Attempt[]} change */
 const updateAttempts = (change) =>
-  updateRecord(storageKey(), (attempts = []) =>
-    change(attempts.filter(isRelevant)).slice(-ATTEMPTS_MAX),
-  );
+  updateRecord(storageKey(), (attempts = []) => {
+    const all = change(attempts.filter(isRelevant));
+    // An unconfirmed transaction is the likeliest to be repeated, so successes go first.
+    const evicted = [...all]
+      .sort((one, other) => Number(!one.paidBy) - Number(!other.paidBy))
+      .slice(0, -ATTEMPTS_MAX);
+    return all.filter((each) => !evicted.includes(each));
+  });
+
+/** @param {Attempt} attempt */
+const previousOf = ({ previous }) => [previous ?? []].flat().filter(isRelevant);
 
 /**
- * @param {string} id
- * @returns {Promise<{attempt: Attempt, state: string, hash?: string | null} | undefined>} `state`
- *   is that of an outcome, or `unsent` if the node has not seen the transaction
+ * An attempt's ID omits the deposit, fee payer, reason, motion title and resolved times.
+ * @type {(attempt: Attempt, actions: Fields[], feePayer?: string) => boolean}
  */
+export function signsExactly({ file }, actions, feePayer) {
+  const { transaction } = readFile(file, chain);
+  return (
+    (transaction.feePayer ?? null) === (feePayer ?? null) &&
+    isEqual(encoded(wire.actions, transaction.actions), encoded(wire.actions, actions))
+  );
+}
+
+/** @type {(id: string) => Promise<Status | undefined>} */
 export async function attemptStatus(id) {
   await loadRecords();
   /** @type {Attempt[]} */
   const attempts = readRecord(storageKey()) ?? [];
   const attempt = attempts.find((each) => each.id === id && isRelevant(each));
   if (!attempt) return undefined;
+  const [latest, ...previous] = await Promise.all([attempt, ...previousOf(attempt)].map(statusOf));
+  return { ...latest, previous };
+}
+
+/** @type {(attempt: Attempt) => Promise<Status>} */
+async function statusOf(attempt) {
   if (attempt.paidBy) return { attempt, state: 'succeeded', hash: attempt.paidBy };
   const { transaction } = readFile(attempt.file, chain);
   const outcome = await outcomeOfFile(transaction, await get('status'));
@@ -106,7 +137,11 @@ export async function recordAttempt(intent, signed, reviewed) {
   await updateAttempts((all) => {
     const latest = all.find(({ id }) => id === attempt.id);
     isDuplicate = Boolean(latest && latest.signed !== reviewed?.signed && !isRepeatable(intent));
-    return isDuplicate ? all : [...all.filter((each) => each !== latest), attempt];
+    if (isDuplicate) return all;
+    const previous = (latest && !isRepeatable(intent) ? [latest, ...previousOf(latest)] : [])
+      .slice(0, PREVIOUS_MAX)
+      .map(({ previous: _, ...each }) => each);
+    return [...all.filter((each) => each !== latest), { ...attempt, previous }];
   }).catch(ignoreIfRepeatable(intent));
   if (!isDuplicate) return attempt;
   throw pageProblem('repeated', 'This browser has already signed the same transaction.');

@@ -8,7 +8,7 @@ import * as wire from '../wire.js';
 import { isExpired, lanesOf } from './lanes.js';
 
 /** @typedef {(typeof STATES)[number]} State */
-/** @typedef {{state: State, hash?: string | null, detail?: string}} Outcome */
+/** @typedef {{state: State, hash?: string | null, detail?: string, isVerified?: boolean}} Outcome */
 /** @typedef {import('./lanes.js').Slot & {sender: string}} Transaction */
 
 const STATES = /** @type {const} */ ([
@@ -88,3 +88,7 @@ export const outcomeOfFile = (transaction, head) =>
       return outcomeBySequence(transaction, head);
     },
   );
+
+/** @param {{events?: Record<string, any>[]}} result */
+export const openedMotion = ({ events }) =>
+  events?.find(({ type }) => type === 'motionOpened')?.motion;

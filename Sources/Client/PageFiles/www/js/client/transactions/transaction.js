@@ -9,7 +9,7 @@ import { duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
 import { Problem, get, getBytes, list, post, sleep } from '../node.js';
-import { outcomeOfError } from './outcome.js';
+import { openedMotion, outcomeOfError } from './outcome.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
   from '../protocol.js';
@@ -162,10 +162,6 @@ async function planMotion({ address: committee, member }, actions, { memo, feePa
 /** @type {(fresh: Record<string, any>, reviewed: Record<string, any>) => boolean} */
 export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
   ['member', 'threshold', 'duplicates'].some((name) => `${now?.[name]}` !== `${before?.[name]}`);
-
-/** @param {{events?: Record<string, any>[]}} result */
-export const openedMotion = ({ events }) =>
-  events?.find(({ type }) => type === 'motionOpened')?.motion;
 
 /**
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a

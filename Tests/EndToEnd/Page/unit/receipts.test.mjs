@@ -1,0 +1,44 @@
+// The rule for signing again. The SDK's payment tests cover a real node's proofs.
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import test from 'node:test';
+import { module } from '../support/app.mjs';
+import { address, sender } from '../support/payer.mjs';
+
+const { receiptsRoot, rulesOut } = await module('client/light/receipts');
+const { plan } = await module('client/transactions/transaction');
+
+test('only a failure, or other content at the same sequence, rules a transaction out', async () => {
+  const { transaction } = await plan(sender, [{ type: 'claimStake' }]);
+  const memo = '01';
+  for (const [expected, lane, change, result] of [
+    [false, 0, {}],
+    [true, 0, {}, { isOK: false }],
+    [true, 0, { memo }, { height: 101 }],
+    [false, 0, { sequence: 1 }, { isOK: false }],
+    [false, 0, { sender: address(1) }],
+    [false, 0, { lane: 1 }],
+    [true, 1, { memo }],
+    [false, 1, { memo }, { height: 101 }],
+    [false, 1, { validUntil: 99 }],
+  ]) {
+    const own = { ...transaction, lane, validUntil: 100 };
+    const receipt = { transaction: { ...own, ...change }, isOK: true, height: 100, ...result };
+    assert.equal(rulesOut(receipt, own), expected, JSON.stringify([lane, change, result]));
+  }
+});
+
+test('every receipt of an uneven tree leads to its root', async () => {
+  const hash = (tag, hex) =>
+    createHash('sha256').update(tag.padEnd(16, '\0')).update(hex, 'hex').digest('hex');
+  const node = (hex) => hash('alt.rcroot.v1', hex);
+  const [a, b, c] = ['00', '01', '02'].map((each) => hash('alt.rcleaf.v1', each));
+  const root = node(`0300000000000000${node(node(a + b) + c)}`);
+  for (const [index, siblings] of [[b, c], [a, c], [node(a + b)]].entries()) {
+    const proof = { receipt: `0${index}`, index, leafCount: 3, siblings };
+    assert.equal(await receiptsRoot(proof), root);
+    for (const change of [{ index: 3 }, { siblings: [] }, { siblings: [...siblings, a] }])
+      await assert.rejects(receiptsRoot({ ...proof, ...change }));
+  }
+});

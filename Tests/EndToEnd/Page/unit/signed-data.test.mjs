@@ -1,0 +1,98 @@
+// A node that delays or withholds proofs cannot choose what a form signs.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import test from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { mainText, module, responses } from '../support/app.mjs';
+
+const vectors = JSON.parse(
+  readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
+);
+const { fromHex } = await module('client/bytes');
+const { keepKey } = await module('client/keys');
+const { ProvenState } = await module('client/light/blocks');
+const session = await module('client/session');
+
+const canned = fetch;
+globalThis.fetch = async (url) => {
+  if (url.pathname === '/v1/genesis') return new Response(fromHex(vectors.genesis));
+  if (url.pathname !== '/v1/epochs/0/proof') return canned(url);
+  // Longer than a screen waits for a check.
+  await sleep(900);
+  return new Response(fromHex(vectors.epochs));
+};
+
+await session.actAs(await keepKey('Ann', new Uint8Array(32)));
+const [{ address }, [{ publicKey }]] = [session.me, session.keyring];
+const keys = [{ kind: 'ed25519', publicKey: 'ee'.repeat(32), weight: 1 }];
+const authority = { type: 'key', publicKey, threshold: 1, keys };
+const account = { address, authority, sequence: '0', balances: [], sessions: [] };
+const load = async (screen, id) =>
+  (await module(`screens/${screen}`)).load({ id, state: {}, query: new URLSearchParams() });
+
+test('native decimals come from the genesis that signatures commit to', async () => {
+  Object.assign(responses.chain, { genesisHash: '11', asset: { symbol: 'alt', decimals: 9 } });
+  await assert.rejects(session.begin(), { code: 'page.genesis' });
+  responses.chain.genesisHash = vectors.genesisHash;
+  responses[`accounts/${address}`] = account;
+  responses[`accounts/${address}/history`] = { items: [] };
+  const { send } = await module('screens/deeds');
+  for (const visit of ['first', 'cached']) {
+    await session.begin();
+    assert.equal((await send({ to: address, amount: '5' })).action.amount, '5000000', visit);
+    assert.equal((await module('client/lists/entries')).nativeAsset().decimals, 6);
+  }
+});
+
+test('a key form has the proven keys, however slow the check', async (context) => {
+  // The state of an account that has never signed.
+  context.mock.method(ProvenState.prototype, 'bytes', (key) =>
+    key.startsWith('020001') ? fromHex('03616c7406') : null,
+  );
+  responses[`accounts/${address}`] = { ...account, proof: vectors.valid[0] };
+  assert.deepEqual((await load('keys', 'guardians')).set.keys, [{ ...keys[0], publicKey }]);
+});
+
+test('an expired batch is signed again only if its sequence is proven unused', async (context) => {
+  const { statusOf } = await module('client/bulk/status');
+  const { fileText } = await module('client/accounts/signers');
+  const { bytesOf } = await module('client/transactions/transaction');
+  const fields = { chainID: 'test', sender: address, maxFee: 1, gasLimit: 1, memo: '' };
+  const own = {
+    ...fields,
+    lane: 0,
+    sequence: 1,
+    validUntil: 11,
+    actions: [{ type: 'claimStake' }],
+  };
+  // The next sequence is 1 in block 11.
+  context.mock.method(ProvenState.prototype, 'bytes', () => fromHex('0100000000000000'));
+  Object.assign(responses, { status: { height: 99 }, 'txs/status': { status: 'expired' } });
+  const stageOf = async (change) => {
+    const file = fileText(vectors.genesisHash, bytesOf({ ...own, ...change }), []);
+    return (await statusOf({}, { file })).stage;
+  };
+  assert.equal(await stageOf(), 'unsigned');
+  for (const change of [{ sequence: 0 }, { validUntil: 12 }, { lane: 1 }])
+    assert.equal(await stageOf(change), 'blocked');
+});
+
+test('no form uses keys or decimals that have no proof', async () => {
+  const balances = [{ asset: 1, symbol: 'gold-1', decimals: 9, amount: '1' }];
+  Object.assign(responses, {
+    [`accounts/${address}`]: { ...account, balances },
+    [`contracts/${address}`]: {},
+    'gov/kinds': {},
+    assets: { items: balances },
+  });
+  for (const screen of ['keys', 'payroll', 'propose'])
+    await assert.rejects(load(screen, 'guardians'), { code: 'page.unverified' });
+  const { loadOne } = await module('screens/contracts');
+  assert.deepEqual((await loadOne({ id: address, recall: (_, ask) => ask() })).assets, []);
+
+  const { alerts } = await module('components/rights');
+  const text = mainText(alerts({ address, recovery: { authority, atMs: 0, votes: [] } }));
+  assert.match(text, /Stop this change/);
+  assert.doesNotMatch(text, /Accept these keys/);
+});
