@@ -1,6 +1,7 @@
 // The outcome of a transaction after losses and rejections, and the manual's retry recipe.
 
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import {
   advanceUntil,
   client,
@@ -48,7 +49,9 @@ test('a lost submission can be resubmitted, or turns out replaced or expired', a
   assert.equal(await statusOf(first.signed), 'pending');
   for (const _ of [1, 2]) assert.equal((await client.broadcast(first.signed)).hash, first.hash);
   assert.equal(await statusOf(first.signed), 'succeeded');
-  const { replacedBy } = await fails('wallet.replaced', () => client.broadcast(second.signed));
+  const { replacedBy } = await isFinalError('wallet.replaced', () =>
+    client.broadcast(second.signed),
+  );
   assert.equal(replacedBy, first.hash);
 
   const validUntil = (await main.get('status')).height + 6;
@@ -106,7 +109,7 @@ test('no verdict is final before a verified block supports it', async () => {
 test('the recipe stops if a node executes a payment and denies it', async () => {
   const { mock, own, wallet } = await behindMock();
   const { address } = await emptyWallet();
-  const variables = { client: own, wallet, store: new Map(), isOwnNode: false };
+  const variables = { client: own, wallet, store: new Map() };
   const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
   mock.edits.txs = (receipt, response) => {
     response.statusCode = 409;
@@ -114,9 +117,41 @@ test('the recipe stops if a node executes a payment and denies it', async () => 
   };
   for (const status of ['replaced', 'expired']) {
     mock.edits['txs/status'] = set({ status });
-    assert.ok((await fails(`wallet.${status}`, () => payOnce('Rent', address, 10_000n))).hash);
+    assert.ok(
+      (await fails('wallet.outcome_unknown', () => payOnce('Rent', address, 10_000n))).hash,
+    );
   }
   assert.equal(await client.balance(address), 10_000n);
+});
+
+test('a replacement counts only with the receipt of other content at that sequence', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const sign = async (amount) => wallet.sign(await wallet.build(payment(amount)));
+  const [paid, lost] = [await sign(1n), await sign(2n)];
+  const { hash } = await own.broadcast(paid);
+  const later = await wallet.transfer(v1.address, 3);
+  const proof = await main.get(`txs/${hash}/proof`);
+  const lostHash = createHash('sha256')
+    .update('alt.txid.v1'.padEnd(16, '\0'))
+    .update(lost, 'hex')
+    .digest('hex');
+  mock.replies.txs = reject('tx.sequence_too_low');
+  for (const [named, forged] of [
+    [hash, proof],
+    [later.hash, await main.get(`txs/${later.hash}/proof`)],
+    [hash, { ...proof, transaction: lost }],
+    [hash, { ...proof, receipt: `${hash}01${proof.receipt.slice(66)}` }],
+    [lostHash, { ...proof, transaction: lost }],
+    [lostHash, { ...proof, transaction: lost, receipt: lostHash + proof.receipt.slice(64) }],
+  ]) {
+    mock.edits['txs/status'] = set({ status: 'replaced', hash: named });
+    mock.replies[`txs/${named}/proof`] = (response) => response.end(JSON.stringify(forged));
+    await fails('wallet.outcome_unknown', () => own.broadcast(paid));
+  }
+  mock.edits = {};
+  mock.replies[`txs/${hash}/proof`] = reject('not_found');
+  assert.equal((await fails('wallet.outcome_unknown', () => own.broadcast(lost))).hash, lostHash);
+  assert.equal((await client.transactionStatus(lost)).verified, true);
 });
 
 longTest(
@@ -155,7 +190,7 @@ async function payThroughLosses(seed, count) {
     const own = await open(lossy);
     // The short timeout makes every loss reach the recipe.
     const hasty = { broadcast: (signed) => own.broadcast(signed, { timeoutMs: 1 }) };
-    const variables = { client: hasty, wallet: await own.wallet(secret), store, isOwnNode: true };
+    const variables = { client: hasty, wallet: await own.wallet(secret), store };
     const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
     for (; ids.length > 0; ids.shift()) {
       assert.equal((await payOnce(ids[0], address, 10_000n)).memoText, ids[0]);

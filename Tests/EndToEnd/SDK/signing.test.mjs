@@ -121,6 +121,19 @@ test('propose submits a ranked vote, and a node cannot raise the deposit', async
   assert.deepEqual(mock.sent, []);
 });
 
+test('a node cannot name an older proposal with the same text and other actions', async () => {
+  const draft = (amount) => ({
+    title: 'Roof',
+    actions: [{ type: 'spend', payments: [{ recipient: v1.address, asset: 0, amount }] }],
+    deposit: 5e7,
+  });
+  const mock = await mockNode(main);
+  const wallet = await (await open(mock)).wallet(seed(1));
+  const proposal = await wallet.propose(draft(10_000n));
+  mock.edits.txs = ({ events }) => events.map((each) => Object.assign(each, { proposal }));
+  await fails('proof.invalid', () => wallet.propose(draft(20_000n)));
+});
+
 test('contracts are queried and called by their descriptions', async () => {
   const deploy = (line) => main.cli(`contract deploy ${line} --from v2 -y`);
   const address = await deploy(`collectibles art ${v2.address}`);

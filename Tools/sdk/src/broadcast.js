@@ -1,10 +1,18 @@
 // Submits signed transactions, and decides what became of them.
 //
 // A program that hears "never executes" pays again, and a node can execute a transaction while it
-// reports a rejection or a replacement. So an error omits `hash` only if a verified block shows that
-// the transaction has expired with its sequence unused.
+// reports a rejection or a replacement. So an error omits `hash`, or has the code `wallet.expired`
+// or `wallet.replaced`, only with a proof.
 
-import { AlthingError, checkOptions, ensure, fromNode, isTransient, parsed } from './errors.js';
+import {
+  AlthingError,
+  checkOptions,
+  ensure,
+  fromNode,
+  isTransient,
+  parsed,
+  rethrow,
+} from './errors.js';
 import { readAccount } from './reads.js';
 
 /** @import * as SDK from './types.js' */
@@ -57,9 +65,12 @@ async function statusOf(verifier, { bytes, transaction }) {
     verifiedAt.height >= validUntil || (expiresAtMs != null && verifiedAt.timeMs >= expiresAtMs);
   // Other lanes restart at sequence 0, which can make a replaced transaction valid again.
   const isSpent = lane === 0 && BigInt(next) > BigInt(sequence);
-  const isUnproven = ['expired', 'replaced'].includes(status) && !isExpired && !isSpent;
-  const verified = status === 'expired' && isExpired && lane === 0 && !isSpent;
-  if (!unused && !isUnproven) return { status, hash, detail, unused, verified };
+  const hasEnded = ['expired', 'replaced'].includes(status);
+  if (!unused && (!hasEnded || isExpired || isSpent)) {
+    const verified =
+      hasEnded && (await verifier.layer.isRuledOut(transaction, hash).catch(rethrow));
+    return { status, hash, detail, unused, verified };
+  }
   const advice = 'It may still be executed. Broadcast it again; do not create a new one.';
   return { status: 'pending', hash: null, detail: advice, unused, verified: false };
 }
@@ -100,14 +111,15 @@ async function attempt(verifier, signed, isFirst) {
     // A copy with other signatures has another hash.
     return matching(await layer.get(`txs/${encodeURIComponent(`${hash}`)}`), hash);
   }
-  if (status === 'expired' || status === 'replaced') {
+  if (verified) {
     const fields = { cause: rejection, ...(hash && { replacedBy: hash }) };
-    const error = new AlthingError(`wallet.${status}`, detail, fields);
-    if (verified) return error;
-    throw error;
+    return new AlthingError(`wallet.${status}`, detail, fields);
   }
-  if (status === 'unknown') {
-    const message = 'This node’s history cannot tell whether the transaction was executed.';
+  if (status !== 'pending') {
+    const message =
+      status === 'unknown'
+        ? 'This node’s history cannot tell whether the transaction was executed.'
+        : `The node reports the transaction as ${status}, but gives no proof.`;
     const hint = 'Broadcast the same bytes to an archive node. Do not create a new transaction.';
     throw new AlthingError('wallet.outcome_unknown', message, { hint, cause: rejection });
   }

@@ -4,7 +4,10 @@
 // this file and its imports inside the function `createLayer`: each call evaluates the modules
 // again, with the argument as their `localStorage`. Only the packed SDK has this isolation.
 
-import { argumentBytes } from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
+import {
+  argumentBytes,
+  contentHash,
+} from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
 import {
   addressBytes,
   addressOfKey,
@@ -33,6 +36,7 @@ import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/g
 import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
 import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
 import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
+import { isRuledOut } from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
 import {
   Lie,
   RENAMED,
@@ -111,6 +115,7 @@ import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */
 export const createLayer = (_storage) => ({
   argumentBytes,
+  contentHash,
   addressBytes,
   addressOfKey,
   addressText,
@@ -150,6 +155,7 @@ export const createLayer = (_storage) => ({
   checkAccount,
   blockOf,
   finalBlock,
+  isRuledOut,
   known: () => known,
   startFrom,
   trust,

@@ -49,6 +49,19 @@ async function submit(context, account, given, options = {}) {
 }
 
 /**
+ * Adds the guards that the chain sets when it stores a proposal.
+ * @type {(signed: any, stored: any) => object}
+ */
+const completed = (signed, stored) => ({
+  ...signed,
+  actions: [...signed.actions].map((each, index) => ({
+    ...each,
+    expected: stored.actions[index]?.expected,
+    code: each.type === 'callContract' ? stored.actions[index]?.code : each.code,
+  })),
+});
+
+/**
  * Submits a proposal or a motion. Others will vote on the returned ID, so its record must prove to
  * have this author and content.
  * @type {(context: Context, account: Account, action: object, options?: SDK.SubmitOptions) =>
@@ -65,13 +78,11 @@ async function create(context, account, given, options) {
     const id = [...receipt.events].find(({ type }) => type === event)?.[noun];
     ensure(Number.isSafeInteger(id), `The receipt names no ${noun}.`, 'node.bad_response');
     const found = await (isMotion ? readMotion : derivedProposal)(verifier, id);
-    // The chain completes a proposal's actions, as with `expected`, which changes its hash.
     const isOwn = isMotion
       ? found.author === account.address &&
         found.contentHash === (await layer.wire.motionHash(action))
-      : found.proposer === account.address &&
-        found.title === action.title &&
-        found.body === action.body;
+      : found.contentHash ===
+        (await layer.contentHash({ ...completed(action, found), id, proposer: account.address }));
     ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
     return id;
   } catch (error) {
