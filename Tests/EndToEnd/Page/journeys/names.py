@@ -40,7 +40,7 @@ def name_keys(story: Story) -> None:
         browser.wait("“Carol”", KEYS)
         lookup = """return import('./js/client/accounts/authority.js').then(({ originalAccount }) =>
           originalAccount({ kind: 'ed25519', ...arguments[0] })).catch(({ said }) => said)"""
-        equal(browser.run(lookup, former), "the keys shown here")
+        equal(browser.run(lookup, former), former["publicKey"])
         equal(browser.text(KEYS).count("“"), 1)
         browser.leave()
     browser.check()
