@@ -125,6 +125,9 @@ static const struct PageFile files[] = {
     {"js/client/light/proposals.js", (const unsigned char[]){
 #embed "www/js/client/light/proposals.js" suffix(, 0)
     }},
+    {"js/client/light/receipts.js", (const unsigned char[]){
+#embed "www/js/client/light/receipts.js" suffix(, 0)
+    }},
     {"js/client/light/result.js", (const unsigned char[]){
 #embed "www/js/client/light/result.js" suffix(, 0)
     }},
