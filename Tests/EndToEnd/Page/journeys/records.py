@@ -116,7 +116,7 @@ class Records(Debate):
             self.browser.allowed.add(forger.host)
             for path in ("proposals", "proposals/1"):
                 self.browser.open(f"{forger.address}/#/{path}", "Pool")
-                self.browser.wait("the archived content of proposal 1", "#notice")
+                self.browser.wait("the content of proposal 1 has the hash", "#notice")
             self.browser.wait("are not verified")
             self.browser.leave()
 
