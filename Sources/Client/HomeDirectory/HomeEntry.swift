@@ -99,7 +99,7 @@ public enum HomeEntry: CaseIterable, Sendable {
 
 /// Who may read a new file or directory.
 public enum FileAccess: Sendable {
-    /// Whoever the umask allows. A replaced file keeps its permissions.
+    /// Determined by the umask. A replaced file keeps its permissions.
     case shared
     case owner
     /// Like `owner`, and `althing doctor` reports looser permissions.

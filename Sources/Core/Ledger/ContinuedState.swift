@@ -9,7 +9,7 @@ public struct ContinuationProblem: Error, Hashable, Sendable {
     public let path: String
 }
 
-// A chain that is founded anew (<doc:RecoverAChain#Restart-the-chain-from-a-snapshot>).
+// A restarted chain (<doc:RecoverAChain#Restart-the-chain-from-a-snapshot>).
 extension Ledger {
     /// The genesis that goes on from a final state without some validators. The seats are those of
     /// the next epoch, whose keys every node has by now.
