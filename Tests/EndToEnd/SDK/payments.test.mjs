@@ -16,6 +16,7 @@ import {
   set,
   test,
   v1,
+  v2,
   v3,
 } from './context.mjs';
 import { isLong, lossyNode, mockNode } from './fixtures.mjs';
@@ -116,7 +117,7 @@ test('the recipe stops if a node executes a payment and denies it', async () => 
     receipt.code = 'tx.sequence_too_low';
   };
   for (const status of ['replaced', 'expired']) {
-    mock.edits['txs/status'] = set({ status });
+    mock.edits['txs/status'] = set({ status, hash: null });
     assert.ok(
       (await fails('wallet.outcome_unknown', () => payOnce('Rent', address, 10_000n))).hash,
     );
@@ -137,7 +138,6 @@ test('a replacement counts only with the receipt of other content at that sequen
     .digest('hex');
   mock.replies.txs = reject('tx.sequence_too_low');
   for (const [named, forged] of [
-    [hash, proof],
     [later.hash, await main.get(`txs/${later.hash}/proof`)],
     [hash, { ...proof, transaction: lost }],
     [hash, { ...proof, receipt: `${hash}01${proof.receipt.slice(66)}` }],
@@ -148,10 +148,43 @@ test('a replacement counts only with the receipt of other content at that sequen
     mock.replies[`txs/${named}/proof`] = (response) => response.end(JSON.stringify(forged));
     await fails('wallet.outcome_unknown', () => own.broadcast(paid));
   }
+  mock.edits['txs/status'] = set({ status: 'replaced', hash });
+  mock.replies[`txs/${hash}/proof`] = () => false;
+  assert.equal((await own.broadcast(paid)).hash, hash, 'its own receipt proves a success');
   mock.edits = {};
   mock.replies[`txs/${hash}/proof`] = reject('not_found');
   assert.equal((await fails('wallet.outcome_unknown', () => own.broadcast(lost))).hash, lostHash);
   assert.equal((await client.transactionStatus(lost)).verified, true);
+});
+
+test('a session key’s expiry is proven by its lane at the last valid height', async () => {
+  const { secret } = await emptyWallet();
+  await main.cli(`keys import phone --unencrypted --seed ${secret}`);
+  await main.cli('account grant phone --may pay --until 30d --daily 1hbr --from v2 -y');
+  const mock = await mockNode(main);
+  const own = await open(mock);
+  const wallet = await own.wallet(secret, { account: v2.address });
+  const validUntil = (await main.get('status')).height + 20;
+  const sign = async (amount) => wallet.sign(await wallet.build(payment(amount), { validUntil }));
+  const [paid, rival] = [await sign(1n), await sign(2n)];
+  const { hash } = await own.broadcast(paid);
+  const lost = await sign(3n);
+  await advanceUntil(async () => (await main.get('status')).height > validUntil + 1);
+  await isFinalError('wallet.expired', () => own.broadcast(lost));
+  assert.equal(
+    (await isFinalError('wallet.replaced', () => own.broadcast(rival))).replacedBy,
+    hash,
+  );
+
+  // The lane has restarted, so a later state shows every sequence as unused.
+  mock.edits['txs/status'] = set({ status: 'expired', hash: null });
+  mock.replies.txs = reject('tx.expired');
+  await fails('wallet.outcome_unknown', () => own.broadcast(paid));
+  mock.replies[`accounts/${v2.address}`] = (_, url) => url.searchParams.delete('at');
+  await fails('wallet.outcome_unknown', () => own.broadcast(paid));
+  // A replacement may have made the same payment, so it must not pass for an expiry.
+  mock.edits['txs/status'] = set({ status: 'expired', hash });
+  await isFinalError('wallet.replaced', () => own.broadcast(rival));
 });
 
 longTest(

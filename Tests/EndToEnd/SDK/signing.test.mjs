@@ -134,6 +134,15 @@ test('a node cannot name an older proposal with the same text and other actions'
   await fails('proof.invalid', () => wallet.propose(draft(20_000n)));
 });
 
+test('propose returns the ID although the chain adds the replaced values', async () => {
+  const actions = [
+    ['staking.minDelegation', '2000000'],
+    ['fees.priceFloor', { numerator: 1, denominator: 900 }],
+  ].map(([name, value]) => ({ type: 'setParameter', name, value }));
+  const id = await v1.propose({ title: 'Prices', actions, deposit: 5e8 });
+  assert.ok((await client.proposal(id)).actions.every(({ expected }) => expected));
+});
+
 test('contracts are queried and called by their descriptions', async () => {
   const deploy = (line) => main.cli(`contract deploy ${line} --from v2 -y`);
   const address = await deploy(`collectibles art ${v2.address}`);

@@ -67,9 +67,12 @@ async function statusOf(verifier, { bytes, transaction }) {
   const isSpent = lane === 0 && BigInt(next) > BigInt(sequence);
   const hasEnded = ['expired', 'replaced'].includes(status);
   if (!unused && (!hasEnded || isExpired || isSpent)) {
-    const verified =
-      hasEnded && (await verifier.layer.isRuledOut(transaction, hash).catch(rethrow));
-    return { status, hash, detail, unused, verified };
+    const proven =
+      hasEnded && (await verifier.layer.provenOutcome(transaction, hash).catch(rethrow));
+    if (!proven) return { status, hash, detail, unused, verified: false };
+    // The proof may show another outcome than the node has reported.
+    const text = proven.state === status ? detail : `A proof shows the status “${proven.state}”.`;
+    return { status: proven.state, hash: proven.hash, detail: text, unused, verified: true };
   }
   const advice = 'It may still be executed. Broadcast it again; do not create a new one.';
   return { status: 'pending', hash: null, detail: advice, unused, verified: false };

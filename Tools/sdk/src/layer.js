@@ -36,7 +36,7 @@ import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/g
 import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
 import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
 import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
-import { isRuledOut } from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
+import { provenOutcome } from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
 import {
   Lie,
   RENAMED,
@@ -155,7 +155,7 @@ export const createLayer = (_storage) => ({
   checkAccount,
   blockOf,
   finalBlock,
-  isRuledOut,
+  provenOutcome,
   known: () => known,
   startFrom,
   trust,

@@ -248,7 +248,7 @@ export interface TransactionStatus {
   /** The transaction that was executed: this one, a copy, or its replacement. */
   hash: string | null;
   detail: string;
-  /** Whether a proof confirms `status`. Only `expired` and `replaced` are checked. */
+  /** Whether a proof confirms `status`. Only a reported `expired` or `replaced` is checked. */
   verified: boolean;
 }
 

@@ -5,6 +5,7 @@ $SCREENSHOTS may name a directory for pictures of each screen.
 
 import base64
 import json
+import re
 
 from audit import Audit
 from harness.api import Json
@@ -147,6 +148,58 @@ class Crew:
         browser.go("#/motions/3", "See motion 2")
         self.audit.inspect("motion-duplicate")
 
+    def resume_payroll(self) -> None:
+        """a node that names an earlier, withdrawn motion cannot have a list paid again"""
+        browser, net = self.browser, self.net
+
+        def balance() -> int:
+            return int(net.get(f"accounts/{self.address}")["balances"][0]["amount"])
+
+        def forge(path: str, body: bytes) -> bytes:
+            if re.fullmatch(r"/v1/txs/\w+/proof", path):
+                return b"{}" if withholds_proofs else body
+            is_result = path.startswith("/v1/txs")
+            return re.sub(rb'"motion": ?\d+', b'"motion":4', body) if is_result else body
+
+        def reload(text: str) -> set[str]:
+            browser.driver.refresh()
+            browser.wait(text)
+            return set(browser.run(BUTTONS))
+
+        self.send(f"send {self.address} 7alt", "dave")
+        before = balance()
+        browser.go(f"#/committees/{self.address}", "Membership")
+        self.press("Act as this committee", "Your committee")
+        file = net.directory / "bonus.csv"
+        file.write_text(f"address,amount\n{net.address('dave')},7")
+        browser.go("#/payroll", "This opens a motion")
+        browser.driver.find_element("id", "list").send_keys(str(file))
+        self.press("Review payments", "Motion deposit")
+        self.press("Open motion", "motion 4: open")
+        self.send("committee withdraw 4", "bob")
+        assert "Open motion" in reload("motion 4: withdrawn")
+
+        # Motion 5 is withdrawn too, but the node proves only the fate of motion 4.
+        withholds_proofs, self.proxy.change = True, forge
+        self.press("Open motion", "Outcome unknown")
+        self.send("committee withdraw 5", "bob")
+        assert "Open motion" not in reload("may have been paid")
+        self.audit.inspect("payroll-unproven")
+        self.press("Treat these rows as unpaid", "Motion deposit")
+
+        # The choice does not carry over to motion 6, which executes.
+        self.press("Open motion", "Outcome unknown")
+        self.send("committee approve 6", "alice")
+        equal(before - balance(), 7_000_000)
+        assert "Open motion" not in reload("Outcome unknown")
+        withholds_proofs = False
+        assert not {"Open motion", "Treat these rows as unpaid"} & reload("paid in full")
+        browser.wait("motion 6: executed")
+        self.proxy.change = lambda _, body: body
+        browser.press("Active account")
+        browser.press("Switch to bob")
+        browser.wait("bob", "#switcher summary")
+
     def resign(self) -> None:
         """a resignation that would freeze the committee has a warning"""
         self.send(f"committee resign {self.address}", "carol")
@@ -193,6 +246,7 @@ def main() -> None:
         Crew.open_motions,
         Crew.meet_hostile_node,
         Crew.approve,
+        Crew.resume_payroll,
         Crew.resign,
         Crew.rotate_key,
     ]

@@ -306,6 +306,13 @@ class Treasurer:
         choose(names, "Fund 1 invitation")
         equal(list(download()), names[:1])
         equal(len(self.events("invitationCreated")), 71)
+        # Unlike a cancellation, an expiry has no receipt proof.
+        self.net.skip(31)
+        wait_for("the refunds", lambda: len(self.events("invitationReturned")) == 71)
+        choose(names[1:3], "were refunded, but gives no proof")
+        self.see("unproven-refund", "Skip these people")
+        self.click("Invite them again")
+        self.browser.wait("Fund 2 invitations")
 
     def fill_the_disk(self):
         self.choose_payroll(9, "July")

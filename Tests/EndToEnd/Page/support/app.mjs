@@ -2,7 +2,7 @@
 
 import { disk } from './indexeddb.mjs';
 
-/** Responses, or functions of the query, by path below `/v1/`. Other paths return 404. */
+/** Responses, or functions of the query and body, by path below `/v1/`. Other paths return 404. */
 export const responses = {
   chain: {
     chainID: 'test',
@@ -44,9 +44,12 @@ globalThis.location = new URL('http://node.test/');
 (await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(
   'http://node.test/',
 );
-globalThis.fetch = async ({ pathname, searchParams }) => {
+globalThis.fetch = async ({ pathname, searchParams }, options) => {
   const entry = responses[pathname.slice('/v1/'.length)];
-  const body = typeof entry === 'function' ? entry(Object.fromEntries(searchParams)) : entry;
+  const body =
+    typeof entry === 'function'
+      ? await entry(Object.fromEntries(searchParams), options?.body)
+      : entry;
   return Response.json(body ?? { code: 'not_found' }, { status: body ? 200 : 404 });
 };
 

@@ -5,6 +5,7 @@ import test from 'node:test';
 import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
+import { finalize, trustChain } from '../support/prover.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
@@ -21,8 +22,16 @@ const committed = () => disk.stores.get('records').get('runs.00').value;
 const corrected = rows.map((row) => ({ ...row, action: { ...row.action, amount: '5000' } }));
 const stagesOf = async (id) => (await runStatus(id)).statuses.map(({ stage }) => stage);
 
+const execute = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
+
+/** Proves a success of the latest submission, which the node reports from now on. */
+async function succeed() {
+  responses['txs/status'] = { status: 'succeeded', hash: await finalize(submitted) };
+}
+let submitted;
+
 async function pay(id, index) {
-  responses.txs = { status: 'ok', hash: 'bb' };
+  responses.txs = execute;
   await sendBatch(id, index, await planBatch(savedRun(id), savedRun(id).batches[index]));
 }
 
@@ -38,8 +47,10 @@ async function interrupted() {
   const id = await open();
   const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
   const sent = [];
-  responses.txs = () =>
-    sent.push(committed()[0].batches[0].file) > 1 ? { status: 'ok', hash: 'aa' } : null;
+  responses.txs = (_, bytes) => {
+    submitted = bytes;
+    return sent.push(committed()[0].batches[0].file) > 1 ? execute(_, bytes) : null;
+  };
   await assert.rejects(sendBatch(id, 0, reviewed));
   assert.ok(sent[0], 'recorded before it is sent');
   account.pendingSequence += 1;
@@ -47,7 +58,7 @@ async function interrupted() {
 }
 
 for (const [status, submissions, transactions, stage] of [
-  [{ status: 'succeeded', hash: 'aa' }, 1, 1, 'paid'],
+  [{ status: 'succeeded', hash: 'aa' }, 1, 1, 'blocked'],
   [{ status: 'unknown' }, 1, 1, 'blocked'],
   [{ status: 'unknown', unused: true }, 2, 1, 'paid'],
   [{ status: 'pending' }, 2, 1, 'paid'],
@@ -82,6 +93,63 @@ test('an unproven failure is signed again only by choice, and once per choice', 
   assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned']);
 });
 
+test('a success counts only with its own receipt, from a trusted block', async () => {
+  await clearSiteData();
+  const march = await open(rows, 'March');
+  await pay(march, 0);
+  account.pendingSequence += 1;
+  const [{ paidBy: other }] = savedRun(march).batches;
+  const { id } = await interrupted();
+  responses['txs/status'] = { status: 'succeeded', hash: other };
+  assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned']);
+  const { view } = await module('screens/bulk');
+  const data = { ...(await runStatus(id)), unfinished: [], plans: [] };
+  const text = mainText(view({ data, state: {} }));
+  assert.match(text, /1 may have been paid.*Outcome unknown/);
+  assert.doesNotMatch(text, /Paid|as unpaid/);
+  await succeed();
+  trustChain('main');
+  assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned']);
+  trustChain();
+  assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
+  // The journal remembers the proof, so a pruned node changes nothing.
+  delete responses[`txs/${responses['txs/status'].hash}/proof`];
+  responses['txs/status'] = { status: 'unknown' };
+  assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
+});
+
+test('a batch that the node only claims to have executed can be resent', async () => {
+  await clearSiteData();
+  const id = await open();
+  responses.txs = { status: 'ok', hash: 'aa' };
+  await sendBatch(id, 0, await planBatch(savedRun(id), savedRun(id).batches[0]));
+  responses['txs/status'] = { status: 'unknown', unused: true };
+  assert.deepEqual(await stagesOf(id), ['signed', 'unsigned']);
+});
+
+test('a proven failure is signed again, whatever the node calls it', async () => {
+  const { id } = await interrupted();
+  const hash = await finalize(submitted, { isOK: false });
+  responses['txs/status'] = { status: 'succeeded', hash };
+  const [{ stage, outcome }] = (await runStatus(id)).statuses;
+  assert.deepEqual([stage, outcome.state], ['unsigned', 'failed']);
+});
+
+test('an abandoned attempt that replaces the next one has paid the rows', async () => {
+  const { id, reviewed, sent } = await interrupted();
+  const first = submitted;
+  account.pendingSequence -= 1;
+  responses['txs/status'] = { status: 'failed' };
+  await abandonAttempt(id, sent[0]);
+  responses.txs = null;
+  responses['txs/simulate'].gasUsed += 1;
+  await assert.rejects(sendBatch(id, 0, reviewed));
+  responses['txs/simulate'].gasUsed -= 1;
+  assert.notEqual(savedRun(id).batches[0].file, sent[0]);
+  responses['txs/status'] = { status: 'replaced', hash: await finalize(first) };
+  assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
+});
+
 test('a reordered list resumes, and an edited one needs another note', async () => {
   const { id } = await interrupted();
   responses['txs/status'] = { status: 'pending' };
@@ -108,9 +176,16 @@ test('nothing is sent unless it can be recorded', async () => {
 test('a payment whose result cannot be recorded still counts as paid', async () => {
   await clearSiteData();
   const id = await open();
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
+  let hash;
+  responses.txs = async (_, bytes) => {
+    hash = await finalize(bytes);
+    return { status: 'ok', hash };
+  };
   disk.writesLeft = 1;
-  await pay(id, 0);
-  responses['txs/status'] = { status: 'succeeded', hash: 'bb' };
+  await sendBatch(id, 0, reviewed);
+  assert.equal(committed()[0].batches[0].paidBy, undefined);
+  responses['txs/status'] = { status: 'succeeded', hash };
   assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
 });
 
@@ -119,7 +194,10 @@ test('two tabs that send the same batch submit it once', async () => {
   const id = await open();
   const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
   let submissions = 0;
-  responses.txs = () => ({ status: 'ok', hash: `a${++submissions}` });
+  responses.txs = (_, bytes) => {
+    submissions += 1;
+    return execute(_, bytes);
+  };
   await Promise.all([sendBatch(id, 0, reviewed), sendBatch(id, 0, reviewed)]);
   assert.equal(submissions, 1);
 });
@@ -194,7 +272,7 @@ test('a list of release 0.3 resumes beside a finished one with other amounts', a
   const { id } = await interrupted();
   await asRelease03([finished, savedRun(id)]);
   await migrateRecords();
-  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await succeed();
   await pay(await open(), 1);
   assert.deepEqual(await stagesOf(id), ['paid', 'paid']);
 });
@@ -203,7 +281,7 @@ test('the fee may rise to the reviewed ceiling, and no further', async () => {
   await clearSiteData();
   const id = await open();
   const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
-  responses.txs = { status: 'ok', hash: 'bb' };
+  responses.txs = execute;
   responses['txs/simulate'].gasUsed = 6_000;
   await assert.rejects(sendBatch(id, 0, reviewed), { code: 'page.changed' });
   responses['txs/simulate'].gasUsed = 5_000;

@@ -2,19 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
+import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 
 const { addressText, createdAccount, electedAddress } = await module('client/address');
-const { savedRun } = await module('client/bulk/journal');
-const { openRun, planBatch, runStatus, sendBatch } = await module('client/bulk/sender');
-const { concat, fromHex } = await module('client/bytes');
+const { attemptOf, savedRun, saveRuns } = await module('client/bulk/journal');
+const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
+  await module('client/bulk/sender');
+const { concat, toHex } = await module('client/bytes');
 const { address: addressType, encoded, text, u64 } = await module('client/codec');
 const { loadLabels } = await module('client/text/labels');
-const { follow, fromGenesis } = await module('client/light/chain');
-const { startFrom } = await module('client/light/seal');
 const { ProvenState } = await module('client/light/blocks');
 const session = await module('client/session');
 const { executeAtOnce, plan } = await module('client/transactions/transaction');
@@ -95,7 +94,7 @@ test('a committee’s plan is a member’s motion, unless its dry run fails', as
 });
 
 test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
-  const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, opened);
+  const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, 7);
   assert.equal(await execute(), undefined);
   responses[`committees/${crew}`] = { threshold: 1 };
   assert.equal((await execute()).status, 'ok');
@@ -116,11 +115,6 @@ async function reviewedList() {
 
 /** An ended motion in a finalized block. light.test.mjs covers the Merkle proofs. */
 async function provenMotion(context, status) {
-  const vectors = JSON.parse(
-    readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
-  );
-  const genesis = await fromGenesis(fromHex(vectors.genesis));
-  startFrom((await follow(genesis, fromHex(vectors.epochs))).known);
   const zeros = (count) => new Uint8Array(count);
   const record = concat(
     encoded(u64, 7),
@@ -128,7 +122,7 @@ async function provenMotion(context, status) {
     encoded(addressType, sender),
     encoded(text, 'March'),
     zeros(62), // From the content hash to the votes.
-    [1, { rejected: 2, voided: 5 }[status]],
+    [1, { executed: 1, rejected: 2, voided: 5 }[status]],
     zeros(16),
   );
   context.mock.method(ProvenState.prototype, 'bytes', async (key) =>
@@ -152,31 +146,74 @@ async function provenMotion(context, status) {
     expiresMs: 0,
     endedHeight: 0,
     endedAtMs: 0,
-    proof: vectors.valid[0],
+    proof: await blockProof(),
   };
 }
 
-for (const [status, stage, shown = status] of [
-  ['open', 'paid'],
-  ['executed', 'paid'],
-  [null, 'paid', 'unknown'],
-  ['rejected', 'paid', 'unverified'],
-  ['rejected', 'unsigned'],
-  ['voided', 'unsigned'],
+/** Loses the response to a list's motion. The node says that it has ID 7, and proves `id`. */
+async function interruptedList(id) {
+  const batch = await reviewedList();
+  const [action] = batch[2].transaction.actions;
+  responses.txs = async (_, bytes) => {
+    const fields = [
+      encoded(u64, id ?? 0),
+      encoded(addressType, crew),
+      encoded(addressType, sender),
+    ];
+    const events = [`3402${toHex(concat(...fields))}${await motionHash(action)}`];
+    const hash = id ? await finalize(bytes, { events }) : 'aa';
+    responses['txs/status'] = { status: 'succeeded', hash };
+    responses[`txs/${hash}`] = opened;
+  };
+  await assert.rejects(sendBatch(...batch));
+  return batch[0];
+}
+
+const statusOfList = async (id) => (await runStatus(id)).statuses[0];
+const unknown = (canAbandon) => ({ stage: 'blocked', canAbandon });
+
+for (const [name, id, status, isStateProven, expected] of [
+  ['executed', 7, 'executed', true, { stage: 'paid', motionStatus: 'executed' }],
+  ['rejected', 7, 'rejected', true, { stage: 'unsigned', motionStatus: 'rejected' }],
+  ['voided', 7, 'voided', true, { stage: 'unsigned', motionStatus: 'voided' }],
+  ['pruned', 7, null, false, unknown(false)],
+  ['said to be executed', 7, 'executed', false, unknown(false)],
+  ['said to be rejected', 7, 'rejected', false, unknown(true)],
+  ['swapped for a rejected one', 8, 'rejected', true, unknown(false)],
+  ['swapped for an executed one', 8, 'executed', true, unknown(false)],
+  ['rejected, without a receipt proof', null, 'rejected', true, unknown(true)],
+  ['executed, without a receipt proof', null, 'executed', true, unknown(false)],
 ]) {
-  test(`an interrupted list whose motion is ${shown} is ${stage}`, async (context) => {
-    const batch = await reviewedList();
-    responses.txs = null;
-    await assert.rejects(sendBatch(...batch));
-    Object.assign(responses, {
-      'txs/status': { status: 'succeeded', hash: 'aa' },
-      'txs/aa': opened,
-      'motions/7':
-        stage === 'unsigned' ? await provenMotion(context, status) : status && { status },
-    });
-    assert.deepEqual((await runStatus(batch[0])).statuses, [{ stage, motionStatus: shown }]);
+  test(`an interrupted list whose motion is ${name} is ${expected.stage}`, async (context) => {
+    const list = await interruptedList(id);
+    responses['motions/7'] = isStateProven
+      ? await provenMotion(context, status)
+      : status && { status };
+    assert.deepEqual(await statusOfList(list), expected);
   });
 }
+
+test('a motion’s state proves nothing after the trusting period', async (context) => {
+  const list = await interruptedList(7);
+  responses['motions/7'] = await provenMotion(context, 'rejected');
+  assert.equal((await statusOfList(list)).stage, 'unsigned');
+  trustChain('main');
+  context.after(() => trustChain());
+  assert.deepEqual(await statusOfList(list), unknown(true));
+});
+
+test('a discarded motion that release 0.4 recorded is opened again only by choice', async (context) => {
+  const [id] = await reviewedList();
+  const run = savedRun(id);
+  Object.assign(run.batches[0], { paidBy: 'aa', motion: 7 });
+  await saveRuns(run);
+  responses['motions/7'] = await provenMotion(context, 'executed');
+  assert.equal((await statusOfList(id)).stage, 'paid');
+  responses['motions/7'] = await provenMotion(context, 'rejected');
+  assert.deepEqual(await statusOfList(id), unknown(true));
+  await abandonAttempt(id, attemptOf(run.batches[0]));
+  assert.equal((await statusOfList(id)).stage, 'unsigned');
+});
 
 for (const type of ['createCommittee', 'createAccount'])
   test(`the receipt of ${type} links to the address that was signed for`, async () => {

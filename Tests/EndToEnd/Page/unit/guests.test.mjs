@@ -4,11 +4,14 @@ import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
 import { clearSiteData, module, responses, storage } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
+import { finalize } from '../support/prover.mjs';
 
 const { openInvitations } = await module('client/bulk/guests');
 const { rowsOf, savedRun } = await module('client/bulk/journal');
 const { planBatch, sendBatch } = await module('client/bulk/sender');
 const { invitationKey } = await module('client/accounts/invitations');
+const { digits } = await module('client/light/result');
+const { bytesOf, plan } = await module('client/transactions/transaction');
 
 const guest = (name, person = `${name.toLowerCase()}@a.test`) => ({
   cells: [name],
@@ -17,14 +20,14 @@ const guest = (name, person = `${name.toLowerCase()}@a.test`) => ({
   label: name,
 });
 const members = Array.from({ length: 70 }, (_, at) => guest(`Member${at}`));
-const open = (guests, from = sender) =>
+const open = (guests, from = sender, trusted) =>
   openInvitations(
-    { sender: from, notes: [], titles: ['name'], guests, expires: 1000 },
+    { sender: from, notes: [], titles: ['name'], guests, expires: 1000, trusted },
     (secret) => secret,
   );
 const rowsIn = (id) => rowsOf(savedRun(id).batches);
 const labels = (rows) => rows.map(({ label }) => label);
-let events;
+let history;
 
 async function fund(guests) {
   const id = await open(guests);
@@ -33,9 +36,9 @@ async function fund(guests) {
 }
 
 beforeEach(() => {
-  events = [];
-  responses.txs = { status: 'ok', hash: 'aa' };
-  responses[`accounts/${sender}/history`] = { items: [{ events }] };
+  history = [];
+  responses.txs = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
+  responses[`accounts/${sender}/history`] = { items: history };
   return clearSiteData();
 });
 
@@ -58,12 +61,39 @@ test('a longer list funds only the rest, and keeps the links that were saved for
   await assert.rejects(open(members), { code: 'page.already_invited', runs: [first, id] });
 });
 
+const cancel = { type: 'cancelInvitation', invitation: 1 };
+const returned = (key) => [{ type: 'invitationReturned', funder: sender, key }];
+
+/** A transaction whose proven receipt has the refund of an invitation. */
+async function refund(key, action = cancel) {
+  const events = [`3304${'01'.padEnd(16, '0')}${digits(sender)}${key}${'00'.repeat(8)}`];
+  return finalize(bytesOf((await plan(sender, [action])).transaction), { events });
+}
+
+test('an unproven refund is invited again only by choice', async () => {
+  const people = [guest('Ann'), guest('Ben')];
+  const [ann, ben] = rowsIn(await fund(people)).map(({ action }) => action.key);
+  const call = { type: 'transfer', to: sender, asset: 0, amount: 1 };
+  for (const hash of [null, 'aa', await refund(ben), await refund(ann, call)]) {
+    history[0] = { hash, events: returned(ann) };
+    await assert.rejects(open(people), {
+      code: 'page.unproven_refund',
+      rows: ['Ann'],
+      keys: [ann],
+    });
+  }
+  assert.deepEqual(labels(rowsIn(await open([...people, guest('Cy')], sender, []))), ['Cy']);
+  // The choice covers only the people whom the user saw.
+  history.push({ events: returned(ben) });
+  assert.deepEqual(labels(rowsIn(await open(people, sender, [ann]))), ['Ann']);
+});
+
 test('only a refunded invitation is made again, with a new link', async () => {
   const people = [guest('Ann'), guest('Ben')];
   const [ann, ben] = rowsIn(await fund(people)).map(({ action }) => action.key);
-  events.push(
-    { type: 'invitationAccepted', funder: sender, key: ann },
-    { type: 'invitationReturned', funder: sender, key: ben },
+  history.push(
+    { events: [{ type: 'invitationAccepted', funder: sender, key: ann }] },
+    { hash: await refund(ben), events: returned(ben) },
   );
   const again = rowsIn(await fund(people));
   assert.deepEqual(labels(again), ['Ben']);

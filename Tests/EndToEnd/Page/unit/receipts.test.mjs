@@ -3,11 +3,14 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import test from 'node:test';
-import { module } from '../support/app.mjs';
+import { module, responses } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
+import { blockProof, finalize } from '../support/prover.mjs';
 
-const { receiptsRoot, rulesOut } = await module('client/light/receipts');
-const { plan } = await module('client/transactions/transaction');
+const { concat, integer } = await module('client/bytes');
+const { ProvenState } = await module('client/light/blocks');
+const { provenOutcome, receiptsRoot, rulesOut } = await module('client/light/receipts');
+const { bytesOf, plan } = await module('client/transactions/transaction');
 
 test('only a failure, or other content at the same sequence, rules a transaction out', async () => {
   const { transaction } = await plan(sender, [{ type: 'claimStake' }]);
@@ -26,6 +29,35 @@ test('only a failure, or other content at the same sequence, rules a transaction
     const own = { ...transaction, lane, validUntil: 100 };
     const receipt = { transaction: { ...own, ...change }, isOK: true, height: 100, ...result };
     assert.equal(rulesOut(receipt, own), expected, JSON.stringify([lane, change, result]));
+  }
+});
+
+test('another lane expires by its state at the last valid height', async (context) => {
+  const { transaction } = await plan(sender, [{ type: 'claimStake' }]);
+  const own = { ...transaction, lane: 3, sequence: 1, validUntil: 100 };
+  const rival = await finalize(bytesOf({ ...own, validUntil: 90 }), { height: 80 });
+  let table;
+  context.mock.method(ProvenState.prototype, 'bytes', () => table);
+  for (const [expected, lane, served, hash] of [
+    ['expired', null, 100],
+    ['expired', [3, 1, 100], 100],
+    ['expired', [4, 2, 100], 100],
+    ['replaced', [3, 2, 90], 100, rival],
+    [undefined, [3, 2, 100], 100],
+    [undefined, [3, 2, 150], 100, rival],
+    [undefined, null, 99],
+    [undefined, null, 101],
+    [undefined, null, null],
+  ]) {
+    const entry = lane?.map((value, at) => integer(value, at ? 8 : 2));
+    table = entry && concat(integer(0, 8), [1], ...entry);
+    responses[`accounts/${sender}`] = async ({ at }) =>
+      !at
+        ? { proof: await blockProof(200) }
+        : served && at === '100'
+          ? { proof: await blockProof(served) }
+          : null;
+    assert.equal((await provenOutcome(own, hash))?.state, expected, `${lane} at ${served}`);
   }
 });
 

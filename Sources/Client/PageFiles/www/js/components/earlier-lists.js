@@ -33,11 +33,24 @@ export const runLinks = (ids) =>
   );
 
 /**
+ * Submits the form again, with the invitations whose unproven refund the user accepts.
+ * @param {string[]} keys
+ */
+const refundChoice = (keys) => html`<p class="row">
+  <button class="button plain" name="trusted" value="">Skip these people</button>
+  <button class="button plain" name="trusted" value="${keys.join()}">Invite them again</button></p>`;
+
+/**
  * Like `trouble`, with the rows and runs that an overlap names.
  * @param {Fields} problem
  */
-export const listTrouble = ({ message, hint, code, rows, runs }) =>
-  caution('bad', message, hint, [rows && nameList(rows), runs && runLinks(runs), small(code)]);
+export const listTrouble = ({ message, hint, code, rows, runs, keys }) =>
+  caution('bad', message, hint, [
+    rows && nameList(rows),
+    runs && runLinks(runs),
+    keys && refundChoice(keys),
+    small(code),
+  ]);
 
 /**
  * Runs `task`, and puts an overlap into the page's `listProblem`.

@@ -1,6 +1,6 @@
 // Reviews and sends a list of payments or invitations, in as many transactions as it needs.
 
-import { actionsOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
+import { actionsOf, attemptOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
 import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
 import { abandonAttempt, planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
 import { toBase64, utf8 } from '../client/bytes.js';
@@ -227,19 +227,24 @@ function otherRuns({ run: { skipped = [], movedRows }, unfinished }) {
   ];
 }
 
-/** @param {Data} data of a list whose motions have not all executed */
+/** @param {Data} data */
 function motionNotice({ run, statuses }) {
   const isSingle = run.batches.length === 1;
-  const links = run.batches.map(({ motion }) =>
-    link(`motions/${motion}`, isSingle ? 'See the motion' : `See motion ${motion}`),
+  const links = run.batches.flatMap(({ motion }, at) =>
+    statuses[at].motionStatus === 'open'
+      ? link(`motions/${motion}`, isSingle ? 'See the motion' : `See motion ${motion}`)
+      : [],
   );
-  const text = statuses.some(({ motionStatus }) => motionStatus === 'open')
-    ? 'Nothing in a motion is paid until the committee approves and executes it.'
-    : 'The result cannot be verified. Check the committee’s history before you pay again.';
-  return note('care', 'clock', [
-    paragraphs([bold(isSingle ? 'Motion opened' : 'Motions opened'), text]),
-    paragraph(links, 'row'),
-  ]);
+  return (
+    links.length > 0 &&
+    note('care', 'clock', [
+      paragraphs([
+        bold(isSingle ? 'Motion opened' : 'Motions opened'),
+        'Nothing in a motion is paid until the committee approves and executes it.',
+      ]),
+      paragraph(links, 'row'),
+    ])
+  );
 }
 
 /** @param {BatchStatus} status */
@@ -252,8 +257,7 @@ function controls(page) {
     state,
     data: { run, statuses, plans, problem, motions },
   } = page;
-  if (statuses.every(({ stage }) => stage === 'paid')) {
-    if (!statuses.every(isSettled)) return motionNotice(page.data);
+  if (statuses.every(isSettled)) {
     return note(
       '',
       'check',
@@ -279,14 +283,13 @@ function controls(page) {
       ({ stage }, at) => stage === 'unsigned' || (stage === 'signed' && !run.batches[at].isShared),
     )
   ) {
-    return null;
+    return motionNotice(page.data);
   }
   const needsLinks = isInviting(run) && !state.isSaved && !run.batches.some(isStarted);
   const label = plans.some(({ isWhole }) => !isWhole)
     ? 'Sign and share'
     : (openingLabel(motions?.[0]) ?? 'Sign and send');
   return [
-    state.problem && listTrouble(state.problem),
     html`<p><button class="button" @click="${() => sendAll(page)}"
       ?disabled="${state.progress || needsLinks || contact.isLost || lie}">
       ${state.progress ?? label}</button></p>`,
@@ -296,7 +299,9 @@ function controls(page) {
 
 /** @type {(batch: Batch, status: BatchStatus) => unknown} */
 function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatus }) {
-  if (motion) return paragraph(['Status of ', numbered('motion', motion), `: ${motionStatus}.`]);
+  if (stage === 'blocked') return soft('Outcome unknown.');
+  if (motionStatus)
+    return paragraph(['Status of ', numbered('motion', motion), `: ${motionStatus}.`]);
   if (outcome) return outcomeNotice(outcome);
   if (stage === 'paid')
     return paragraph([
@@ -311,17 +316,29 @@ function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatu
 
 /** @type {(page: Page, index: number) => unknown} */
 function unprovenNotice(page, index) {
-  const { id, batches } = page.data.run;
+  const { run, statuses } = page.data;
+  const [batch, { canAbandon }] = [run.batches[index], statuses[index]];
   const abandon = async () => {
-    await abandonAttempt(id, batches[index].file).catch((problem) => page.set({ problem }));
+    page.set({ problem: null });
+    await abandonAttempt(run.id, attemptOf(batch)).catch((problem) => page.set({ problem }));
     await inspectAgain(page);
   };
+  const claim = canAbandon
+    ? 'The node reports that it paid nothing, but this cannot be verified.'
+    : 'Its outcome cannot be verified.';
   return caution(
     'care',
     `Transaction ${index + 1} may have been paid.`,
-    `The node reports that it paid nothing, but gives no proof. Check the account’s history on
-    another node, or you could pay these rows twice.`,
-    !page.state.progress && button('Treat these rows as unpaid', abandon),
+    `${claim} Check the account’s history on another node, or you could pay these rows twice.`,
+    paragraph(
+      [
+        batch.motion
+          ? link(`motions/${batch.motion}`, 'See the reported motion')
+          : batch.paidBy && link(`txs/${batch.paidBy}`, 'See the reported transaction'),
+        canAbandon && !page.state.progress && button('Treat these rows as unpaid', abandon),
+      ],
+      'row',
+    ),
   );
 }
 
@@ -391,7 +408,8 @@ export function view(page) {
       ]),
       expires ? linkDownload(page) : largestPayments(rowsOf(run.batches)),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
-        ${statuses.map(({ canAbandon }, at) => canAbandon && unprovenNotice(page, at))}
+        ${statuses.map(({ stage }, at) => stage === 'blocked' && unprovenNotice(page, at))}
+        ${page.state.problem && !page.data.problem && listTrouble(page.state.problem)}
         ${controls(page)}</div>`,
     ),
     run.batches.map((batch, at) =>

@@ -84,7 +84,8 @@ async function create(typed, element) {
   const { checkpoint } = await get('status');
   const expires = Number(typed.get('days')) * 86_400_000;
   const origin = { chain: chain.genesisHash, from: me.address, checkpoint };
-  const id = await openInvitations({ ...list, sender: me.address, expires }, (secret) =>
+  const trusted = typed.get('trusted')?.toString().split(',');
+  const id = await openInvitations({ ...list, sender: me.address, expires, trusted }, (secret) =>
     invitationURL(location.origin + location.pathname, { ...origin, secret }),
   );
   location.hash = `#/bulk/${id}`;
@@ -167,7 +168,7 @@ function overview({ open, ended }) {
       [
         ['Invitation', ({ id, key }) => html`<span>#${id} ${known.get(key)}</span>`],
         ['Amount', (each) => sure(each, chain.exact(each.amount)), 'n'],
-        ['Status', status],
+        ['Status', (each) => sure(each, status(each))],
         [
           '',
           (each) =>

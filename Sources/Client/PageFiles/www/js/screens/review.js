@@ -47,7 +47,7 @@ const signerOf = ({ sender = me.address }) => membershipIn(sender)?.member ?? se
 
 /** @param {Record<string, any>} deed */
 const intentOf = ({ sender = me.address, action, typedAction = action, actions, memo }) =>
-  ({ sender, actions: actions ?? [{ ...typedAction, reason: '' }], memo });
+  ({ sender, actions: typedAction ? [{ ...typedAction, reason: '' }] : actions, memo });
 
 /** @param {Record<string, any>} page */
 function shownActions({ data: { deed, motion }, state }) {
@@ -129,7 +129,7 @@ async function submit(page, { attempt, motion }) {
   }
   const result = await sendAttempt(attempt, () => page.set({ isSilent: true }));
   result.created = await createdAccount(readFile(attempt.file, chain).transaction, chain.prefix);
-  return await executeAtOnce(motion, result) ?? result;
+  return await executeAtOnce(motion, openedMotion(result)) ?? result;
 }
 
 async function act(page, typed, isRetry = false) {

@@ -2,6 +2,7 @@
 
 import { invitationKey } from '../accounts/invitations.js';
 import { random, toHex } from '../bytes.js';
+import { isCancelledBy } from '../light/receipts.js';
 import { list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
@@ -16,15 +17,47 @@ import { matchRows } from './overlap.js';
 /** A person who was refunded before this many history entries still counts as invited. */
 const HISTORY_MAX = 2_000;
 
-/** @type {(sender: string) => Promise<Set<string>>} */
-async function refundedKeys(sender) {
+/**
+ * The keys of matched invitations that were refunded, by proof or by the user's choice.
+ * @type {(sender: string, matches: Map<BulkRow, Match[]>, trusted?: string[]) =>
+ *   Promise<Set<string>>}
+ */
+async function refundedKeys(sender, matches, trusted) {
+  const funded = [...matches.values()].map((found) => found.filter(({ isSigned }) => isSigned));
+  if (!funded.flat().length) return new Set();
   const history = await list(`accounts/${sender}/history`, { kind: 'transfers' }, HISTORY_MAX);
-  return new Set(
-    history
-      .flatMap(({ events }) => events)
-      .filter(({ type, funder }) => type === 'invitationReturned' && funder === sender)
-      .map(({ key }) => key),
+  /** @type {Map<string, string | null>} the transaction of each refund, or null for an expiry */
+  const reported = new Map(
+    history.flatMap(({ hash, events }) =>
+      [...events]
+        .filter(({ type, funder }) => type === 'invitationReturned' && funder === sender)
+        .map(({ key }) => [key, hash]),
+    ),
   );
+  // Somebody who has another invitation is skipped in any case.
+  const candidates = funded.filter((found) =>
+    found.every(({ row }) => reported.has(row.action.key)),
+  );
+  const refunded = new Set();
+  const doubtful = [];
+  for (const match of candidates.flat()) {
+    const { key } = match.row.action;
+    const hash = reported.get(key);
+    if (trusted?.includes(key) || (hash && (await isCancelledBy(hash, sender, key))))
+      refunded.add(key);
+    else doubtful.push(match);
+  }
+  if (!doubtful.length || trusted) return refunded;
+  const problem = pageProblem(
+    'unproven_refund',
+    'The node reports that these invitations were refunded, but gives no proof.',
+    'Ask these people, or check on another node. Anyone who has joined would be paid twice.',
+  );
+  throw Object.assign(problem, {
+    keys: doubtful.map(({ row }) => row.action.key),
+    rows: [...new Set(doubtful.map(({ row }) => row.label))],
+    runs: [...new Set(doubtful.map(({ run }) => run.id))],
+  });
 }
 
 /** @type {(guest: Guest, at: number, expires: number) => BulkRow} */
@@ -83,18 +116,18 @@ async function addLinks(rows, matches, linkTo) {
 /**
  * Records invitations for the guests whom this account has not invited yet, or whose invitations
  * were refunded.
- * @param {GuestList & {sender: string, expires: number}} list
+ * @param {GuestList & {sender: string, expires: number, trusted?: string[]}} list `trusted` has the
+ *   keys whose unproven refund the user accepts. Without it, such a refund is an error.
  * @param {(secret: string) => string} linkTo
  * @returns {Promise<string>} the run's ID
  */
-export const openInvitations = ({ sender, notes, titles, guests, expires }, linkTo) =>
+export const openInvitations = ({ sender, notes, titles, guests, expires, trusted }, linkTo) =>
   withStorageLock(async () => {
     const matches = await matchRows(
       guests.map((guest, at) => rowOf(guest, at, expires)),
       savedRuns().filter((run) => run.sender === sender && isInviting(run)),
     );
-    const signed = [...matches.values()].flat().filter(({ isSigned }) => isSigned);
-    const refunded = signed.length ? await refundedKeys(sender) : new Set();
+    const refunded = await refundedKeys(sender, matches, trusted);
     const resumed = resumableRun(matches);
     if (resumed && !rowsOf(resumed.batches).some(({ action }) => refunded.has(action.key)))
       return resumed.id;

@@ -19,11 +19,13 @@ import { readRecord, updateRecord } from '../storage.js';
 /**
  * @typedef {object} Batch
  * @property {BulkRow[]} rows
- * @property {string} [file] the latest attempt, committed before it leaves this browser
+ * @property {string} [file] the latest attempt, committed before it leaves this browser, and kept
+ *   until its success is proven
  * @property {boolean} [isShared] whether that attempt needs other people's signatures
  * @property {boolean} [isAbandoned] whether the user accepts, unproven, that it paid nothing
- * @property {string} [paidBy] the hash of the transaction that succeeded
+ * @property {string} [paidBy] the hash of the transaction that is said to have succeeded
  * @property {number} [motion] what that transaction opened, if the sender is a committee
+ * @property {boolean} [isProven] whether a receipt proves both; releases 0.3 and 0.4 checked neither
  */
 /**
  * @typedef {object} List
@@ -50,7 +52,10 @@ const storageKey = () => `runs.${chain.genesisHash}`;
 export const savedRuns = () => readRecord(storageKey()) ?? [];
 
 /** @param {Batch} batch */
-export const isStarted = ({ file, paidBy }) => Boolean(file ?? paidBy);
+export const attemptOf = ({ file, paidBy }) => file ?? paidBy;
+
+/** @param {Batch} batch */
+export const isStarted = (batch) => Boolean(attemptOf(batch));
 
 /** @param {Run} run */
 export const isUnfinished = ({ batches }) =>
@@ -93,10 +98,11 @@ export const saveRuns = (...runs) =>
 
 /**
  * Never fails: without this record, the batch's file still tells the node what to look up.
- * @type {(run: Run, batch: Batch, hash: string, motion?: number) => Promise<void>}
+ * @type {(run: Run, batch: Batch, result: Pick<Batch, 'paidBy' | 'motion' | 'isProven'>) =>
+ *   Promise<void>}
  */
-export function markPaid(run, batch, hash, motion) {
-  Object.assign(batch, { paidBy: hash, motion, file: undefined });
+export function markPaid(run, batch, result) {
+  Object.assign(batch, result, result.isProven && { file: undefined });
   return updateRecord(storageKey(), (/** @type {Run[]} */ saved) =>
     saved.map((each) => (each.id === run.id ? run : each)),
   ).catch(() => {});

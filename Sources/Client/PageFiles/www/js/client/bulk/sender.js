@@ -21,6 +21,7 @@ import {
 import * as wire from '../wire.js';
 import {
   actionsOf,
+  attemptOf,
   isStarted,
   markPaid,
   newRun,
@@ -30,7 +31,7 @@ import {
   savedRuns,
 } from './journal.js';
 import { refuseRepeats, takeOver } from './overlap.js';
-import { statusOf } from './status.js';
+import { proveBatch, statusOf } from './status.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import { Batch, BulkRow, List, Run } from './journal.js' */
@@ -93,18 +94,18 @@ async function signBatch(run, batch, reviewed) {
   if (!isWhole) await reserveLane(transaction, head);
   batch.file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
   Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
-  batch.isAbandoned = undefined;
+  Object.assign(batch, { isAbandoned: undefined, isProven: undefined });
   await saveRuns(...trimmed, run);
 }
 
 /**
- * Records the user's choice to trust the node that this one transaction paid nothing.
- * @type {(id: string, file: string | undefined) => Promise<void>}
+ * Records the user's choice to trust the node that this one attempt, from `attemptOf`, paid nothing.
+ * @type {(id: string, attempt: string | undefined) => Promise<void>}
  */
-export const abandonAttempt = (id, file) =>
+export const abandonAttempt = (id, attempt) =>
   withStorageLock(async () => {
     const run = savedRun(id);
-    const batch = run.batches.find((each) => each.file === file);
+    const batch = run.batches.find((each) => attemptOf(each) === attempt);
     if (!batch) throw changedProblem();
     batch.isAbandoned = true;
     await saveRuns(run);
@@ -128,6 +129,7 @@ export const sendBatch = (id, index, reviewed) =>
     const { transaction, signatures } = readFile(batch.file, chain);
     const result = await send(withSignatures(bytesOf(transaction), signatures));
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
-    await markPaid(run, batch, result.hash, openedMotion(result));
-    await executeAtOnce(reviewed?.motion, result);
+    await markPaid(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
+    await proveBatch(run, batch, result.hash);
+    await executeAtOnce(reviewed?.motion, batch.motion);
   });

@@ -1,70 +1,92 @@
-// The status of a batch. It counts as unsigned again only with a proof, or by the user's choice.
+// The status of a batch. It counts as paid only with a proof, and as unsigned again only with a
+// proof or by the user's choice. Releases 0.3 and 0.4 kept no file to prove, so their records stand.
 
 import { readFile } from '../accounts/signers.js';
-import { isProven } from '../light/seal.js';
+import { isEqual } from '../bytes.js';
+import { encoded } from '../codec.js';
+import { isTrusted, motionOpenedBy, provenOutcome } from '../light/receipts.js';
+import { isProven, known } from '../light/seal.js';
 import { get } from '../node.js';
 import { chain } from '../session.js';
 import { isExpired } from '../transactions/lanes.js';
 import { openedMotion, outcomeOfFile } from '../transactions/outcome.js';
+import * as wire from '../wire.js';
 import { markPaid } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
+/** @typedef {Record<string, any>} Fields */
 
 /**
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
- * A committee's batch counts as `paid` unless its motion is proven to have been discarded.
+ * A committee's batch counts as `paid` while its motion is open, too.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
- * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome | null,
+ * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome,
  *   motionStatus?: string, canAbandon?: boolean}} BatchStatus
  */
 
-/** @type {(id: number) => Promise<BatchStatus>} */
-async function statusOfMotion(id) {
+/** @param {Fields} problem */
+function ignoreMissing(problem) {
+  if (problem.status !== 404) throw problem;
+  return /** @type {Fields} */ ({});
+}
+
+/** @type {(batch: Batch, canAbandon: boolean) => BatchStatus} */
+const unprovenStatus = ({ isAbandoned }, canAbandon) =>
+  canAbandon && isAbandoned ? { stage: 'unsigned' } : { stage: 'blocked', canAbandon };
+
+/** @type {(batch: Batch, id: number) => Promise<BatchStatus>} */
+async function statusOfMotion(batch, id) {
   const { motionOf } = await import('../light/committees.js');
-  const motion = await motionOf(id).catch((problem) => {
-    if (problem.status !== 404) throw problem;
-    return { status: 'unknown' };
-  });
-  const { status } = motion;
-  const isDiscarded = ['rejected', 'withdrawn', 'expired', 'voided'].includes(status);
-  if (isDiscarded && !isProven(motion)) return { stage: 'paid', motionStatus: 'unverified' };
-  return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: status };
+  const motion = await motionOf(id).catch(ignoreMissing);
+  const isDiscarded = ['rejected', 'withdrawn', 'expired', 'voided'].includes(motion.status);
+  // Another motion has a valid proof too, so the ID needs its own.
+  const isOwn = batch.isProven || (!batch.file && !isDiscarded);
+  if (!isOwn || !isProven(motion) || !isTrusted(known)) return unprovenStatus(batch, isDiscarded);
+  return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: motion.status };
+}
+
+/** @type {(one: Fields, other: Fields) => boolean} */
+const paysTheSame = (one, other) =>
+  one.memo === other.memo &&
+  isEqual(encoded(wire.actions, one.actions), encoded(wire.actions, other.actions));
+
+/**
+ * Proves the outcome of a batch's file, and records a success.
+ * @param {Run} run
+ * @param {Batch} batch
+ * @param {string | null} [hash] of the transaction that used its sequence, according to the node
+ */
+export async function proveBatch(run, batch, hash) {
+  const { transaction } = readFile(batch.file, chain);
+  const outcome = await provenOutcome(transaction, hash);
+  // An abandoned attempt can take the sequence of the next one, and pay the same rows.
+  if (outcome?.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
+    const motion = await motionOpenedBy(outcome.receipt);
+    await markPaid(run, batch, { paidBy: String(hash), motion, isProven: true });
+  }
+  return outcome;
 }
 
 /** @type {(run: Run, batch: Batch) => Promise<BatchStatus>} */
 export async function statusOf(run, batch) {
-  if (batch.motion) return statusOfMotion(batch.motion);
-  if (batch.paidBy) return { stage: 'paid' };
-  if (!batch.file) return { stage: 'unsigned' };
+  if (!batch.file) {
+    if (batch.motion) return statusOfMotion(batch, batch.motion);
+    return { stage: batch.paidBy ? 'paid' : 'unsigned' };
+  }
   const { transaction } = readFile(batch.file, chain);
   const head = await get('status');
-  const outcome = await outcomeOfFile(transaction, head);
-  switch (outcome?.state) {
-    case undefined:
-    case 'queued':
-    case 'pending':
-      return { stage: 'signed' };
-    case 'succeeded':
-      if (transaction.actions[0].type === 'openMotion') {
-        const motion = openedMotion(await get(`txs/${outcome.hash}`));
-        await markPaid(run, batch, String(outcome.hash), motion);
-        return statusOfMotion(motion);
-      }
-      if (outcome.hash) await markPaid(run, batch, outcome.hash);
-      return { stage: 'paid' };
-    case 'failed':
-    case 'expired':
-    case 'replaced': {
-      const { isRuledOut } = await import('../light/receipts.js');
-      if (await isRuledOut(transaction, outcome.hash))
-        return { stage: 'unsigned', outcome: { ...outcome, isVerified: true } };
-      // A replaced file is valid again if its lane resets.
-      const canAbandon =
-        outcome.state !== 'replaced' || !transaction.lane || isExpired(transaction, head);
-      if (canAbandon && batch.isAbandoned) return { stage: 'unsigned', outcome };
-      return { stage: 'blocked', outcome, canAbandon };
-    }
-    case 'unknown':
-      return { stage: 'blocked', outcome };
+  const { state = 'pending', hash } = (await outcomeOfFile(transaction, head)) ?? {};
+  if (state === 'queued' || state === 'pending') return { stage: 'signed' };
+  const proven = await proveBatch(run, batch, hash ?? batch.paidBy);
+  if (batch.isProven) return statusOf(run, batch);
+  if (proven) return { stage: 'unsigned', outcome: { ...proven, isVerified: true } };
+  if (state === 'succeeded' && hash && !batch.paidBy) {
+    const opens = transaction.actions[0].type === 'openMotion';
+    const result = opens ? await get(`txs/${hash}`).catch(ignoreMissing) : {};
+    await markPaid(run, batch, { paidBy: hash, motion: openedMotion(result) });
   }
+  if (batch.motion) return statusOfMotion(batch, batch.motion);
+  // A replaced file is valid again if its lane resets.
+  const isReplaced = state === 'replaced' && (!transaction.lane || isExpired(transaction, head));
+  return unprovenStatus(batch, state === 'failed' || state === 'expired' || isReplaced);
 }

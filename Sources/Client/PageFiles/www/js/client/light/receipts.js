@@ -1,19 +1,39 @@
-// Proves that a transaction had no effect and never will, as "Receipts" in Proofs.md specifies.
-// Only then may its actions be signed again under another sequence.
+// Proves what became of a transaction, as "Receipts" in Proofs.md specifies. Its actions may be
+// signed again under another sequence only if a proof shows that it had no effect and never will.
 
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
-import { encoded } from '../codec.js';
+import { encoded, list, struct, u16, u64 } from '../codec.js';
 import { Problem, get } from '../node.js';
 import { chain } from '../session.js';
 import * as wire from '../wire.js';
 import { ProvenState, hashOf, refuseUnless } from './blocks.js';
-import { digits } from './result.js';
+import { digits, record } from './result.js';
 import { blockOf, finalBlock } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {{transaction: Fields, isOK: boolean, height: number}} Receipt */
+/**
+ * @typedef {object} Receipt
+ * @property {Fields} transaction
+ * @property {boolean} isOK
+ * @property {number} height
+ * @property {string} hex its canonical encoding, which includes its events
+ */
+/**
+ * `hash` and `receipt` are those of the transaction, of a copy, or of its replacement.
+ * @typedef {object} ProvenOutcome
+ * @property {'succeeded' | 'failed' | 'replaced' | 'expired'} state
+ * @property {string | null} hash
+ * @property {Receipt} [receipt]
+ */
 
 const NODE = 'alt.rcroot.v1';
+/** The tags of two events, in hexadecimal. Both continue with an ID. */
+const [MOTION_OPENED, INVITATION_RETURNED] = ['3402', '3304'];
+
+const laneTable = struct({
+  dueAfter: u64,
+  lanes: list(struct({ lane: u16, next: u64, validUntil: u64 })),
+});
 
 /** @param {Fields} response */
 export async function receiptsRoot({ receipt, index, leafCount, siblings }) {
@@ -31,10 +51,23 @@ export async function receiptsRoot({ receipt, index, leafCount, siblings }) {
   return hashOf(NODE, count, hash);
 }
 
+/** @param {Fields} known the light client's state */
+export const isTrusted = ({ kind, isForgeable }) => kind === 'dev' || !isForgeable;
+
 /** @param {Fields} block */
 function trustedHeader({ header, known }) {
-  refuseUnless(known.kind === 'dev' || !known.isForgeable, 'The trusting period has expired.');
+  refuseUnless(isTrusted(known), 'The trusting period has expired.');
   return header;
+}
+
+/**
+ * Turns a missing or invalid proof into no result. A node that is unreachable or busy may still
+ * have a proof, so those errors pass.
+ * @type {(error: unknown) => undefined}
+ */
+function unproven(error) {
+  const { status } = Object(error);
+  if (error instanceof Problem && (!status || status === 429 || status >= 500)) throw error;
 }
 
 /** @type {(hash: string) => Promise<Receipt>} */
@@ -49,41 +82,101 @@ async function provenReceipt(hash) {
     'The receipt does not match its block.',
   );
   const transaction = wire.transaction.read(new Reader(signed, chain.prefix));
-  return { transaction, isOK: receipt.u8() === 0, height: header.height };
+  const hex = toHex(fromHex(response.receipt));
+  return { transaction, isOK: receipt.u8() === 0, height: header.height, hex };
 }
+
+/** @type {(one: Fields, other: Fields) => boolean} */
+const isCopy = (one, other) =>
+  isEqual(encoded(wire.transaction, one), encoded(wire.transaction, other));
+
+/** @type {(one: Fields, other: Fields) => boolean} */
+const sharesSlot = (one, other) =>
+  ['sender', 'lane', 'sequence'].every((name) => `${one[name]}` === `${other[name]}`);
 
 /** @type {(receipt: Receipt, own: Fields) => boolean} */
 export function rulesOut({ transaction: other, isOK, height }, own) {
-  if (isEqual(encoded(wire.transaction, other), encoded(wire.transaction, own))) return !isOK;
-  if (['sender', 'lane', 'sequence'].some((name) => `${other[name]}` !== `${own[name]}`))
-    return false;
+  if (isCopy(other, own)) return !isOK;
+  if (!sharesSlot(other, own)) return false;
   // Other lanes restart at 0, so `own` could execute before or after a restart.
   const lastHeight = BigInt(own.validUntil);
   return own.lane === 0 || (height <= lastHeight && lastHeight <= BigInt(other.validUntil));
 }
 
+/** @type {(sender: string, at?: number | string) => Promise<Fields>} */
+async function provenAccount(sender, at) {
+  const { proof } = await get(`accounts/${sender}`, { proof: 1, at });
+  const header = trustedHeader(await (at === undefined ? blockOf : finalBlock)(proof));
+  return { ...header, state: new ProvenState(header.stateRoot, proof.records) };
+}
+
 /** @param {Fields} transaction */
 async function hasExpiredUnused({ sender, lane, sequence, validUntil, expiresAtMs }) {
-  const { proof } = await get(`accounts/${sender}`, { proof: 1 });
-  const { stateRoot, height, time } = trustedHeader(await blockOf(proof));
-  const account = await new ProvenState(stateRoot, proof.records).bytes(`010000${digits(sender)}`);
-  const isUnused = lane === 0 && (account ? new Reader(account).u64() : 0n) <= BigInt(sequence);
-  return isUnused && (height >= validUntil || time >= (expiresAtMs ?? Infinity));
+  const head = await provenAccount(sender);
+  // A lane other than 0 remembers a transaction only until its `validUntil`.
+  const { state, height, time } =
+    lane && head.height > validUntil ? await provenAccount(sender, validUntil) : head;
+  if (height < validUntil && time < (expiresAtMs ?? Infinity)) return false;
+  if (!lane) {
+    const account = await state.bytes(`010000${digits(sender)}`);
+    return (account ? new Reader(account).u64() : 0n) <= BigInt(sequence);
+  }
+  /** @type {{lanes: Fields[]}} */
+  const { lanes } = (await record(state, `010001${digits(sender)}`, laneTable)) ?? { lanes: [] };
+  const used = lanes.find((each) => each.lane === lane && each.validUntil >= validUntil);
+  return height <= validUntil && BigInt(used?.next ?? 0) <= BigInt(sequence);
 }
 
 /**
  * @param {Fields} transaction
  * @param {string | null} [hash] of the transaction that used its sequence, according to the node
+ * @returns {Promise<ProvenOutcome | null>} null without a proof
  * @throws only if the node is unreachable or busy
  */
-export async function isRuledOut(transaction, hash) {
-  try {
-    // This also opens the trusted state, from which an older block is verified.
-    if (await hasExpiredUnused(transaction)) return true;
-    return hash ? rulesOut(await provenReceipt(hash), transaction) : false;
-  } catch (error) {
-    const { status } = Object(error);
-    if (error instanceof Problem && (!status || status === 429 || status >= 500)) throw error;
-    return false;
-  }
+export async function provenOutcome(transaction, hash = null) {
+  const receipt = hash ? await provenReceipt(hash).catch(unproven) : undefined;
+  if (receipt && isCopy(receipt.transaction, transaction))
+    return { state: receipt.isOK ? 'succeeded' : 'failed', hash, receipt };
+  const isRuledOut =
+    (receipt && rulesOut(receipt, transaction)) ||
+    (await hasExpiredUnused(transaction).catch(unproven));
+  if (!isRuledOut) return null;
+  return receipt && sharesSlot(receipt.transaction, transaction)
+    ? { state: 'replaced', hash, receipt }
+    : { state: 'expired', hash: null };
+}
+
+/**
+ * The ID in a receipt's event that continues with `fields`. A contract could emit the same bytes,
+ * so callers first check that the transaction's actions cannot call one.
+ * @type {(receipt: Receipt, tag: string, fields: string) => number | undefined}
+ */
+function eventID({ hex }, tag, fields) {
+  const id = hex.match(`^(?:..)*?${tag}(.{16})${fields}`)?.[1];
+  return id === undefined ? undefined : Number(new Reader(fromHex(id)).u64());
+}
+
+/**
+ * The motion that a successful transaction opened with its only action.
+ * @param {Receipt} receipt
+ */
+export async function motionOpenedBy(receipt) {
+  const { sender, actions } = receipt.transaction;
+  const [action] = actions;
+  if (actions.length !== 1 || action.type !== 'openMotion') return undefined;
+  const fields = digits(action.committee) + digits(sender) + (await wire.motionHash(action));
+  return eventID(receipt, MOTION_OPENED, fields);
+}
+
+/**
+ * Whether a receipt proves that the transaction `hash` cancelled an invitation. An expiry belongs
+ * to no transaction, so nodes serve no proof of it.
+ * @type {(hash: string, funder: string, key: string) => Promise<boolean>}
+ */
+export async function isCancelledBy(hash, funder, key) {
+  const receipt = await provenReceipt(hash).catch(unproven);
+  /** @type {Fields[]} */
+  const actions = receipt?.transaction.actions ?? [];
+  if (!receipt?.isOK || actions.some(({ type }) => type !== 'cancelInvitation')) return false;
+  return eventID(receipt, INVITATION_RETURNED, digits(funder) + key) !== undefined;
 }

@@ -64,6 +64,8 @@ async function open() {
   return state;
 }
 
+const trustedState = async () => withKind(known ?? await open());
+
 /** Begins anew with what somebody vouches for whom the reader trusts. */
 export async function trust(checkpoint) {
   const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
@@ -99,7 +101,8 @@ export async function adoptCheckpoint(checkpoint) {
  * @param {object} proof
  * @param {object} [state] the trusted state
  */
-export async function finalBlock(proof, state = known) {
+export async function finalBlock(proof, state) {
+  state ??= await trustedState();
   const load = (first, limit) => getBytes(`epochs/${first}/proof`, { limit });
   for (let hasMore = true; hasMore && isAhead(state, proof);) {
     const epochs = await load(state.next.epoch, EPOCHS_PER_REQUEST);
@@ -113,7 +116,7 @@ export async function finalBlock(proof, state = known) {
 }
 
 async function confirm(proof) {
-  const state = await withKind(known ?? await open());
+  const state = await trustedState();
   const block = await finalBlock(proof, state);
   refuseUnless(block.header.time > state.time - 60_000,
     `The node returned stale data from ${date(block.header.time)}.`);

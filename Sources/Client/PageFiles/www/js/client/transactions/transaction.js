@@ -9,7 +9,7 @@ import { duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
 import { Problem, get, getBytes, list, post, sleep } from '../node.js';
-import { openedMotion, outcomeOfError } from './outcome.js';
+import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
   from '../protocol.js';
@@ -167,14 +167,13 @@ export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
  * failure must not lead back to opening it. Its page shows why it is still open.
  * @param {Record<string, any> | undefined} motion of the plan
- * @param {{events?: Record<string, any>[]}} opened the result of that plan
+ * @param {number} [id] of the motion that the plan opened
  * @returns {Promise<Record<string, any> | undefined>} the result of a successful execution
  */
-export async function executeAtOnce(motion, opened) {
-  if (!motion?.executesAtOnce || !openedMotion(opened)) return undefined;
+export async function executeAtOnce(motion, id) {
+  if (!motion?.executesAtOnce || !id) return undefined;
   const { member, title: memo, feePayer } = motion;
-  const action = { type: 'executeMotion', motion: openedMotion(opened),
-    contentHash: await wire.motionHash(motion) };
+  const action = { type: 'executeMotion', motion: id, contentHash: await wire.motionHash(motion) };
   const result = await plan(member, [action], { memo, feePayer }).then(signed).then(send)
     .catch(() => null);
   return result?.status === 'ok' ? result : undefined;
