@@ -114,6 +114,22 @@ test('a call with a relative time is a duplicate when that time has moved on', a
   assert.equal((await review(await grant('+1d', '86402000'))).earlier, undefined);
 });
 
+test('a session grant is a duplicate although its lane and expiry differ', async (context) => {
+  const { forms } = await module('screens/keys');
+  responses[`accounts/${sender}/lanes`] = { items: [] };
+  const grant = (lasts) =>
+    forms.grant.deed(
+      { key: 'ee'.repeat(32), lasts, daily: [] },
+      { account: { address: sender, sessions: [] } },
+      new URLSearchParams('may=vote'),
+    );
+  await signReview(await grant(60_000));
+  const later = Date.now() + 5_000;
+  context.mock.method(Date, 'now', () => later);
+  assert.match(await controls(await grant(60_000)), /See the signed transaction Make another/);
+  assert.equal((await review(await grant(120_000))).earlier, undefined);
+});
+
 test('a repetition that fails does not hide the payment before it', async () => {
   responses.txs = { status: 'ok', hash: 'aa' };
   const first = await record();

@@ -74,7 +74,7 @@ test('an expired batch is signed again only if its sequence is proven unused', a
     return (await statusOf({}, { file })).stage;
   };
   assert.equal(await stageOf(), 'unsigned');
-  for (const change of [{ sequence: 0 }, { validUntil: 12 }, { lane: 1 }])
+  for (const change of [{ sequence: 0 }, { validUntil: 12 }, { lane: 1, validUntil: 10 }])
     assert.equal(await stageOf(change), 'blocked');
 });
 
@@ -90,6 +90,10 @@ test('no form uses keys or decimals that have no proof', async () => {
     await assert.rejects(load(screen, 'guardians'), { code: 'page.unverified' });
   const { loadOne } = await module('screens/contracts');
   assert.deepEqual((await loadOne({ id: address, recall: (_, ask) => ask() })).assets, []);
+
+  responses[`accounts/${address}/profile`] = { name: 'Mallory', statement: '', link: '' };
+  const { loadOwnProfile } = await module('components/election');
+  assert.equal(await loadOwnProfile({ status: 'draft' }), null);
 
   const { alerts } = await module('components/rights');
   const text = mainText(alerts({ address, recovery: { authority, atMs: 0, votes: [] } }));

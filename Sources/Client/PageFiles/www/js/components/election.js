@@ -15,7 +15,7 @@ import {
 import { candidacyOf, countElection, hasPart, isLive } from '../client/governance/governance.js';
 import { verdict } from '../client/governance/tally.js';
 import { checkProfile } from '../client/light/answers.js';
-import { proven } from '../client/light/seal.js';
+import { proven, verified } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { chain, me } from '../client/session.js';
 import { date, part, percent } from '../client/text/format.js';
@@ -195,8 +195,12 @@ const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfil
 /** @param {Fields} proposal */
 const isFull = ({ election }) => election.candidates.length >= CANDIDATES_MAX;
 
-/** @param {Fields} proposal */
-export const loadOwnProfile = ({ status }) => status === 'draft' && me && profileOf(me.address);
+/**
+ * Null without a proof, because a candidacy can sign the profile again.
+ * @param {Fields} proposal
+ */
+export const loadOwnProfile = ({ status }) =>
+  status === 'draft' && me && verified(profileOf(me.address)).catch(() => null);
 
 /** @type {(proposal: Fields, deed: Fields) => void} */
 const review = ({ id, title }, deed) =>
@@ -230,6 +234,7 @@ function candidacy(proposal, typed, minimum) {
 /** @param {Fields} page */
 function standForm(page) {
   const { proposal, ownProfile } = page.data;
+  if (!ownProfile) return soft('Cannot verify your profile. Reload, or use another node.');
   const minimum = minimumDeposit(proposal.election);
   // Set once, so that a refresh cannot overwrite what is being typed.
   page.state.candidacy ??= {

@@ -156,11 +156,13 @@ export const forms = {
         ?? unusedLane(account, await lanesOf(account));
       const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
         ` --daily ${asTyped(amount, await unitOf(asset))}`));
+      const grant =
+        { type: 'grantSession', key: own, may, daily: ascending(daily, ({ asset }) => asset) };
       return { title: 'Confirm session key',
         command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
-        actions: [{ type: 'grantSession', key: own, may, lane,
-          untilMs: await signingTime() + lasts,
-          daily: ascending(daily, ({ asset }) => asset) }] };
+        actions: [{ ...grant, lane, untilMs: await signingTime() + lasts }],
+        // The lane and the expiry can differ in every review, which must not hide a repeated grant.
+        typedAction: { ...grant, lane: 0, untilMs: lasts } };
     },
   },
 };

@@ -6,6 +6,7 @@ import { depositTopUp, isDraftable, isRevisable } from '../client/governance/gov
 import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import * as check from '../client/light/answers.js';
+import { profileOf } from '../client/light/community.js';
 import { proven, verified } from '../client/light/seal.js';
 import { provenProposal } from '../client/governance/proposals.js';
 import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
@@ -25,7 +26,8 @@ import { spendActions, spendImport } from '../components/spend-import.js';
 
 /** The proposal replaces the whole profile, so its form starts with the current one. */
 const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
-  Object.entries(await get('community')).map(([name, text]) => [`0.${name}`, text])) : {});
+  Object.entries(await verified(profileOf(chain.treasury)))
+    .map(([name, text]) => [`0.${name}`, text])) : {});
 
 const REVISION = { title: 'Revise your draft', help: 'A revision replaces all of its content.' };
 
