@@ -75,7 +75,7 @@ test('an unproven refund is invited again only by choice', async () => {
   const [ann, ben] = rowsIn(await fund(people)).map(({ action }) => action.key);
   const call = { type: 'transfer', to: sender, asset: 0, amount: 1 };
   for (const hash of [null, 'aa', await refund(ben), await refund(ann, call)]) {
-    history[0] = { hash, events: returned(ann) };
+    history[0] = { tx: hash, events: returned(ann) };
     await assert.rejects(open(people), {
       code: 'page.unproven_refund',
       rows: ['Ann'],
@@ -93,7 +93,7 @@ test('only a refunded invitation is made again, with a new link', async () => {
   const [ann, ben] = rowsIn(await fund(people)).map(({ action }) => action.key);
   history.push(
     { events: [{ type: 'invitationAccepted', funder: sender, key: ann }] },
-    { hash: await refund(ben), events: returned(ben) },
+    { tx: await refund(ben), events: returned(ben) },
   );
   const again = rowsIn(await fund(people));
   assert.deepEqual(labels(again), ['Ben']);

@@ -28,10 +28,10 @@ async function refundedKeys(sender, matches, trusted) {
   const history = await list(`accounts/${sender}/history`, { kind: 'transfers' }, HISTORY_MAX);
   /** @type {Map<string, string | null>} the transaction of each refund, or null for an expiry */
   const reported = new Map(
-    history.flatMap(({ hash, events }) =>
+    history.flatMap(({ tx, events }) =>
       [...events]
         .filter(({ type, funder }) => type === 'invitationReturned' && funder === sender)
-        .map(({ key }) => [key, hash]),
+        .map(({ key }) => [key, tx]),
     ),
   );
   // Somebody who has another invitation is skipped in any case.
