@@ -6,7 +6,9 @@ import { clearSiteData, mainText, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 
-const { earlierAttempt, recordAttempt, sendAttempt } = await module('client/transactions/attempts');
+const { earlierAttempt, recordAttempt, rethrowAsRepetition, sendAttempt } = await module(
+  'client/transactions/attempts',
+);
 const { plan, signWith } = await module('client/transactions/transaction');
 const { readRecord, updateRecord } = await module('client/storage');
 const { prepareReview, signingControls } = await module('screens/review');
@@ -40,6 +42,15 @@ test('the same payment is signed again only after a review that showed the first
   assert.equal(state, 'unsent');
   assert.equal(await earlierAttempt({ ...payment, memo: 'rent' }), undefined);
   await record(attempt);
+});
+
+test('a dry run that fails after another tab has signed reports the repetition', async () => {
+  const problem = { code: 'tx.sequence_too_low' };
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await assert.rejects(rethrowAsRepetition(problem, payment), problem);
+  const attempt = await record();
+  await assert.rejects(rethrowAsRepetition(problem, payment), { code: 'page.repeated' });
+  await assert.rejects(rethrowAsRepetition(problem, payment, attempt), problem);
 });
 
 test('a confirmed payment is remembered for a day', async (context) => {

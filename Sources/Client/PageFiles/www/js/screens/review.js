@@ -4,8 +4,8 @@
 import { choose, readFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
 import { upload } from '../client/governance/attachments.js';
-import { earlierAttempt, isRepeatable, recordAttempt, sendAttempt, signsExactly }
-  from '../client/transactions/attempts.js';
+import { earlierAttempt, isRepeatable, recordAttempt, rethrowAsRepetition, sendAttempt,
+  signsExactly } from '../client/transactions/attempts.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
 import { date, localeNeutral } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
@@ -109,7 +109,8 @@ async function uploadAttachments(page, documents) {
 /** Signs the reviewed transaction, and journals it before it can leave this browser. */
 async function signAttempt(page, texts) {
   const { data, data: { deed, intent, earlier } } = page;
-  const planned = await replan(data, texts);
+  const planned = await replan(data, texts)
+    .catch((problem) => rethrowAsRepetition(problem, intent, earlier?.attempt));
   const { transaction, sets, head, isWhole, motion } = planned;
   const keys = useful(keyring, sets);
   const signatures = await signWith(choose(keys, sets) ?? keys, transaction);

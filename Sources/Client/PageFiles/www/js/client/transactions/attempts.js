@@ -116,6 +116,22 @@ const ignoreIfRepeatable = (intent) => (error) => {
 export const earlierAttempt = async (intent) =>
   attemptStatus(await idOf(intent)).catch(ignoreIfRepeatable(intent));
 
+/** @type {(intent: Intent, latest?: Attempt, reviewed?: Attempt) => boolean} */
+const isUnreviewed = (intent, latest, reviewed) =>
+  Boolean(latest && latest.signed !== reviewed?.signed && !isRepeatable(intent));
+
+const repeatedProblem = () =>
+  pageProblem('repeated', 'This browser has already signed the same transaction.');
+
+/**
+ * A dry run fails if another tab has just sent the same transaction. That is then what to report.
+ * @type {(problem: unknown, intent: Intent, reviewed?: Attempt) => Promise<never>}
+ */
+export async function rethrowAsRepetition(problem, intent, reviewed) {
+  const latest = await earlierAttempt(intent).catch(() => undefined);
+  throw isUnreviewed(intent, latest?.attempt, reviewed) ? repeatedProblem() : problem;
+}
+
 /**
  * Commits a signed transaction, which may then be sent or shared.
  * @param {Intent} intent
@@ -136,7 +152,7 @@ export async function recordAttempt(intent, signed, reviewed) {
   let isDuplicate = false;
   await updateAttempts((all) => {
     const latest = all.find(({ id }) => id === attempt.id);
-    isDuplicate = Boolean(latest && latest.signed !== reviewed?.signed && !isRepeatable(intent));
+    isDuplicate = isUnreviewed(intent, latest, reviewed);
     if (isDuplicate) return all;
     const previous = (latest && !isRepeatable(intent) ? [latest, ...previousOf(latest)] : [])
       .slice(0, PREVIOUS_MAX)
@@ -144,7 +160,7 @@ export async function recordAttempt(intent, signed, reviewed) {
     return [...all.filter((each) => each !== latest), { ...attempt, previous }];
   }).catch(ignoreIfRepeatable(intent));
   if (!isDuplicate) return attempt;
-  throw pageProblem('repeated', 'This browser has already signed the same transaction.');
+  throw repeatedProblem();
 }
 
 /**
