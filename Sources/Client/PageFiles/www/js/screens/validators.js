@@ -168,7 +168,7 @@ export function view(page) {
   return html`${heading('Validators',
     'Validators produce blocks. Delegate stake to elect them and earn rewards.')}
     <section aria-label="Compare">${table(columns(page, most), sorted,
-      html`<caption>${rows.length} validators and their recent performance</caption>`)}
+      html`<caption>Validators and their recent performance</caption>`)}
       ${small(`Voting power is a validator’s weight in consensus. Commission is its share of your
         rewards. Status, uptime and recent votes are unverified.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
