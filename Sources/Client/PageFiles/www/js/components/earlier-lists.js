@@ -38,7 +38,8 @@ export const runLinks = (ids) =>
  */
 const refundChoice = (keys) => html`<p class="row">
   <button class="button plain" name="trusted" value="">Skip these people</button>
-  <button class="button plain" name="trusted" value="${keys.join()}">Invite them again</button></p>`;
+  <button class="button plain" name="trusted" value="${keys.join()}">Invite them again</button>
+  </p>`;
 
 /**
  * Like `trouble`, with the rows and runs that an overlap names.

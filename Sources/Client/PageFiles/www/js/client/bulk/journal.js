@@ -25,7 +25,7 @@ import { readRecord, updateRecord } from '../storage.js';
  * @property {boolean} [isAbandoned] whether the user accepts, unproven, that it paid nothing
  * @property {string} [paidBy] the hash of the transaction that is said to have succeeded
  * @property {number} [motion] what that transaction opened, if the sender is a committee
- * @property {boolean} [isProven] whether a receipt proves both; releases 0.3 and 0.4 checked neither
+ * @property {boolean} [isProven] whether a receipt proves both; absent in releases 0.3 and 0.4
  */
 /**
  * @typedef {object} List

@@ -99,7 +99,7 @@ async function signBatch(run, batch, reviewed) {
 }
 
 /**
- * Records the user's choice to trust the node that this one attempt, from `attemptOf`, paid nothing.
+ * Records the user's choice to trust the node that one attempt, from `attemptOf`, paid nothing.
  * @type {(id: string, attempt: string | undefined) => Promise<void>}
  */
 export const abandonAttempt = (id, attempt) =>

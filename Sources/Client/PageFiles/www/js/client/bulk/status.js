@@ -1,5 +1,5 @@
 // The status of a batch. It counts as paid only with a proof, and as unsigned again only with a
-// proof or by the user's choice. Releases 0.3 and 0.4 kept no file to prove, so their records stand.
+// proof or by the user's choice. Releases 0.3 and 0.4 kept no paid file, so their records stand.
 
 import { readFile } from '../accounts/signers.js';
 import { isEqual } from '../bytes.js';
