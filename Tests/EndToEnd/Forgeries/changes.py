@@ -2,19 +2,27 @@
 
 import json
 import re
-from collections.abc import Callable, Iterator
-from functools import cache, partial, reduce
+from collections.abc import Iterator
+from functools import cache, reduce
 from operator import getitem
 from typing import Any, NamedTuple
 
 from harness.binary import REPOSITORY
 from harness.devnet import DAY_MS
-from replay import MockNode, Request, Response, json_response
+from replay import SUBMISSION, MockNode, Request, Response, json_response, problem
+from world import World
 
 Path = tuple[str | int, ...]
 Edit = tuple[str, Any]  # The kind, and the new value.
 
 MISSING = object()
+RECORDS = "proof", "records"
+CLIENT_FILES = (
+    "Sources/CLI/**/*.swift",
+    "Sources/Client/AlthingClient/**/*.swift",
+    "Sources/Client/PageFiles/www/js/client/**/*.js",
+    "Tools/sdk/src/*.js",
+)
 RECENT_MS = range(10**12, 10**13)
 
 
@@ -23,108 +31,152 @@ class Change(NamedTuple):
     route: str
     kind: str
     detail: str
-    response: Callable[[], Response]
+    new: Any  # Without a path, the whole response.
+    path: Path = ()
+    field: tuple[str, ...] = ()  # The path with a form for each index, so it fits any response.
 
     def __str__(self) -> str:
         return f"{self.route} {self.kind} {self.detail}"
 
+    @property
+    def has_proof(self) -> bool:
+        return "proof=1" in self.request.url
+
+    @property
+    def hides_records(self) -> bool:
+        """No proof shows that a list is complete, so a client cannot always notice this."""
+        is_record = self.kind == "gap" and self.path[:2] == RECORDS
+        return self.has_proof and (is_record or self.kind == "subject")
+
 
 def changes(node: MockNode) -> Iterator[Change]:
-    for request, (status, body) in sorted(node.responses.items()):
-        route, height = node.route(request.url), node.heights[request.is_late]
-        change = partial(Change, request, route)
-        for code in rejections() if route == "/v1/txs" else ["request.not_found"]:
-            yield change("error", code, partial(problem, code, 409 if route == "/v1/txs" else 404))
-        if node.reads_state(request.url):
-            old = max(node.world.old_height, height - 900)  # A node keeps 1,000 states.
-            url = re.sub(r"\bat=\d+&?", "", request.url)
-            yield change("height", str(old), partial(node.fetch, url, old))
-            for url in other_subjects(request.url, node.world.subjects):
-                yield change("subject", url, partial(node.fetch, url, height))
-        for path, value in fields(json.loads(body)) if body.startswith(b"{") else []:
-            for kind, new in edits(value, node):
-                detail = ".".join(map(str, path)) + ("" if new is MISSING else f"={new!r:.40}")
-                yield change(kind, detail, partial(edited, status, body, path, new))
+    """Call it before the node prunes the recorded states."""
+    routes = {request: node.route(request.url) for request in node.responses}
+    # Every proof repeats the records that describe the chain.
+    chain_records = {
+        (form(record),)
+        for request, (_, body) in node.responses.items()
+        if request.url == "chain?proof=1"
+        for record in json.loads(body)["proof"]["records"]
+    }
+    for request in sorted(routes, key=lambda each: (routes[each], each)):
+        route, body = routes[request], node.responses[request].body
+        for kind, detail, response in replacements(request, node):
+            yield Change(request, route, kind, detail, response)
+        for path, field, value in fields(json.loads(body)) if body.startswith(b"{") else []:
+            if route != "/v1/chain" and field[:2] == RECORDS and field[2:3] in chain_records:
+                continue
+            name = ".".join(map(str, path))
+            removal = "gap" if isinstance(path[-1], int) else "omission"
+            yield Change(request, route, removal, name, MISSING, path, field)
+            if isinstance(value, dict):
+                yield Change(request, route, "addition", name, True, (*path, "forged"), field)
+            for kind, new in edits(value, node.world):
+                # Each name of an enumeration leads to other code.
+                variant = (*field, new) if kind == "case" else field
+                yield Change(request, route, kind, f"{name}={new!r:.40}", new, path, variant)
+
+
+def forge(node: MockNode, group: list[Change]) -> dict[Request, Response]:
+    """No path in the group may contain another."""
+    edited = {each.request for each in group if each.path}
+    documents = {request: json.loads(node.responses[request].body) for request in edited}
+    # Removing a list item moves those after it, so they change first.
+    for change in sorted(group, key=lambda each: (each.request, each.path), reverse=True):
+        if change.path:
+            parent = reduce(getitem, change.path[:-1], documents[change.request])
+            if change.new is MISSING:
+                del parent[change.path[-1]]
+            else:
+                parent[change.path[-1]] = change.new
+    return {each.request: each.new for each in group if not each.path} | {
+        request: json_response(document, node.responses[request].status)
+        for request, document in documents.items()
+    }
+
+
+def replacements(request: Request, node: MockNode) -> Iterator[tuple[str, str, Response]]:
+    if request.url == SUBMISSION:
+        yield from (("error", code, problem(code, 409)) for code in rejections())
+    else:
+        yield "error", "request.not_found", problem("request.not_found", 404)
+    status, body = node.responses[request]
+    for index in (len(body) // 2, len(body) - 1) if body and not body.startswith(b"{") else ():
+        flipped = body[:index] + bytes([body[index] ^ 1]) + body[index + 1 :]
+        yield "byte", "last" if index == len(body) - 1 else "middle", Response(status, flipped)
+    if node.reads_state(request.url):
+        height = node.heights[request.stage]
+        old = max(node.world.old_height, height - 900)  # A node keeps 1,000 states.
+        yield "height", str(old), node.fetch(re.sub(r"\bat=\d+&?", "", request.url), old)
+        for url in other_subjects(request.url, node.world.subjects):
+            yield "subject", url, node.fetch(url, height)
 
 
 @cache
 def rejections() -> list[str]:
-    """Every error code in the sources with which a node may refuse a transaction."""
-    sources = "".join(file.read_text() for file in REPOSITORY.glob("Sources/**/*.swift"))
-    return sorted(set(re.findall(r'"((?:tx|pool|fee)\.[a-z_]+)"', sources)))
-
-
-def problem(code: str, status: int) -> Response:
-    texts = dict.fromkeys(["code", "title", "type", "detail"], code)
-    return json_response(texts | {"status": status, "details": {}, "hint": None}, status)
+    """The error codes for a transaction that some client handles, and one of each other family."""
+    sources = "".join(file.read_text() for each in CLIENT_FILES for file in REPOSITORY.glob(each))
+    named = re.findall(r"""["']((?:tx|pool|fee)\.[a-z_]+)["']""", sources)
+    return sorted({*named, "tx.other", "pool.other", "fee.other"})
 
 
 def other_subjects(url: str, subjects: dict[str, list[str]]) -> Iterator[str]:
-    for match in re.finditer(r"(?=\b(\w+)[/=]([\w-]+))", url):
+    for match in re.finditer(r"(?=\b(\w+)[/=]([\w.-]+))", url):
         known = subjects.get(match[1]) or subjects["accounts"] * match[2].startswith("alth1")
         for other in [each for each in known if each != match[2]][:1]:
             yield url[: match.start(2)] + other + url[match.end(2) :]
 
 
-def fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+def fields(value: Any, path: Path = (), field: Path = ()) -> Iterator[tuple[Path, Path, Any]]:
     """Every field at any depth. Of the items of a list, only one of each form."""
     if isinstance(value, list):
-        children = {form(item): (index, item) for index, item in enumerate(value)}.values()
+        children = {form(item): (index, item) for index, item in enumerate(value)}
     else:
-        children = value.items() if isinstance(value, dict) else []
-    for step, child in children:
-        yield (*path, step), child
-        yield from fields(child, (*path, step))
+        children = {each[0]: each for each in value.items()} if isinstance(value, dict) else {}
+    for name, (step, child) in children.items():
+        yield (*path, step), (*field, name), child
+        yield from fields(child, (*path, step), (*field, name))
 
 
 def form(item: Any) -> str:
     if not isinstance(item, dict):
-        return ""
+        return "[]"
     record_kind = "proof" in item and item["key"][:6]
-    return str([record_kind, item.get("type"), {name: type(each) for name, each in item.items()}])
+    types = sorted((name, type(each).__name__) for name, each in item.items())
+    return str([record_kind, item.get("type"), types])
 
 
-def edits(value: Any, node: MockNode) -> Iterator[Edit]:
-    yield "omission", MISSING
+def edits(value: Any, world: World) -> Iterator[Edit]:
     match value:
         case None:
-            yield "value", 1
+            yield "type", 1
         case bool():
             yield from [("value", not value), ("type", json.dumps(value))]
         case int():
             yield "value", value - 700 * DAY_MS if value in RECENT_MS else value + 1
             yield "type", str(value)
         case str():
-            yield from (("value", other) for other in other_texts(value, node) if other != value)
+            cases = next((names[:6] for names in enumerations(world) if value in names), [])
+            others = [each for each in cases if each != value] or [other_text(value, world)]
+            yield "value", others[0]
+            yield from (("case", other) for other in others[1:])
             yield "type", int(value) if re.fullmatch(r"\d{1,15}", value) else [value]
-        case dict():
-            yield "addition", value | {"forged": True}
         case [first, *rest]:
             yield "repeat", [first, *value]
             yield from [("order", value[::-1])] if rest else []
 
 
-def other_texts(text: str, node: MockNode) -> list[str]:
+def other_text(text: str, world: World) -> str:
     if text.startswith("alth1"):
-        return [each for each in node.world.subjects["accounts"] if each != text][-1:]
+        return [each for each in world.subjects["accounts"] if each != text][-1]
     if re.fullmatch(r"\d{1,19}", text):
-        return [str(int(text) * 2 + 49_000_000)]
+        return str(int(text) * 2 + 49_000_000)
     if re.fullmatch(r"[\da-f]{2,}", text):
-        return [f"{text[:-1]}{int(text[-1], 16) ^ 1:x}"]
-    return next((names[:6] for names in enumerations(node) if text in names), [f"{text}x"])
+        return f"{text[:-1]}{int(text[-1], 16) ^ 1:x}"
+    return f"{text}x"
 
 
 @cache
-def enumerations(node: MockNode) -> list[list[str]]:
-    schemas = json.dumps(node.openapi["components"])
+def enumerations(world: World) -> list[list[str]]:
+    schemas = json.dumps(world.openapi["components"])
     return [json.loads(each) for each in re.findall(r'"enum": (\[.*?\])', schemas)]
-
-
-def edited(status: int, body: bytes, path: Path, new: Any) -> Response:
-    response = json.loads(body)
-    parent = reduce(getitem, path[:-1], response)
-    if new is MISSING:
-        del parent[path[-1]]
-    else:
-        parent[path[-1]] = new
-    return json_response(response, status)

@@ -1,18 +1,25 @@
 """Runs every command that accepts --verify, each time in a fresh copy of one home directory."""
 
-import json
 import re
+import shlex
 import shutil
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
 from changes import Change
+from fixtures import Fixtures
 from harness.api import Json
 from oracle import Outcome
 from replay import MockNode
+from uses import Use, swift_use
 
 MARK = re.compile("unverified|not verified", re.IGNORECASE)
 MISSING_KEYS = re.compile("warning.*session key", re.IGNORECASE)
+RECEIPT = re.compile(r"^(hash|final) .*\n", re.MULTILINE)
+COUNTDOWN = re.compile(r"(?<=\bin )(\d+d)?[\dhms]*\b|\b(\d+d)?[\dhms]*(?= ago)")
+RANDOM_BYTES = {"invite create": 32, "account grant": 2}  # A new key, and a session's lane.
+WAIT_SECONDS_MAX = 15  # A forgery can make a command poll forever.
 
 
 def commands(command: Json, path: str = "") -> Iterator[tuple[str, set[str]]]:
@@ -24,69 +31,141 @@ def commands(command: Json, path: str = "") -> Iterator[tuple[str, set[str]]]:
         yield path, options
 
 
+def entries(file: str) -> list[tuple[str, str]]:
+    text = Path(__file__).with_name(file).read_text()
+    return re.findall(r"^([a-z][^:]*): *(.*)", text, re.MULTILINE)
+
+
 class CLI:
-    # A dev chain's clock can be moved, so clients may take the time from its node.
+    # On a dev chain, the CLI may take the time from the node.
     chain_kind, operations_sampled, changes_sampled = "test", 8, 6
+    workers = 4  # A replay has no receipt proof, for which the CLI waits.
 
     def __init__(self, node: MockNode) -> None:
         self.node, self.world = node, node.world
-        table = dict(commands(json.loads(self.world.output("--experimental-dump-help"))["command"]))
-        text = Path(__file__).with_name("commands.txt").read_text()
-        listed = re.findall(r"^([a-z][^:]*): *(.*)", text, re.MULTILINE)
-        # An unlisted command runs without arguments. If it needs some, its honest run fails.
-        unlisted = [(name, "") for name in table if name not in dict(listed)]
-        self.lines = {}
-        for name, arguments in unlisted + listed:
-            if name in table and not arguments.startswith("#"):
-                line = f"{name} {arguments.format(**self.world.subjects)}"
-                line += " --from alice" * ("fee" in table[name] and "--from " not in line)
-                self.lines[f"{name} {arguments}".strip()] = line + " --yes" * ("yes" in table[name])
+        self.directory = self.world.directory / f"client-{node.server_port}"
+        self.table = dict(commands(self.world.help["command"]))
+        self.lines = {
+            f"{command} {arguments}".strip(): (command, arguments)
+            for command, arguments in self.entries()
+            if command in self.table and not arguments.startswith("#")
+        }
         self.operations = list(self.lines)
 
+    def entries(self) -> list[tuple[str, str]]:
+        # An unlisted command runs without arguments. If it needs some, its honest run fails.
+        listed = dict(entries("commands.txt") + entries("commands-dev.txt"))
+        return entries("commands.txt") + [(name, "") for name in self.table if name not in listed]
+
+    def prepare(self, name: str) -> None:
+        self.command, arguments = self.lines[name]
+        self.must_fail, options = arguments.startswith("!"), self.table[self.command]
+        arguments = Fixtures.of(self.world).fill(arguments.removeprefix("!"), self.node.address)
+        line = f"{self.command} {arguments} --verify --node {self.node.address} --home home"
+        line += " --from alice" * ("fee" in options and "--from " not in line)
+        # Otherwise the limit comes from the dry run, as the fee does.
+        line += " --deposit-max 5alt" * ("deposit-max" in options)
+        self.words = shlex.split(line + " --output table" + " --yes" * ("yes" in options))
+        # Later operations change the originals.
+        self.start = self.directory / "start"
+        shutil.rmtree(self.start, ignore_errors=True)
+        shutil.copytree(self.world.directory / "files", self.start / "files")
+        for directory in self.world.home / "keys", *self.world.home.glob("payments"):
+            shutil.copytree(directory, self.start / "home" / directory.name)
+        for file in "contacts.json", "conditions.json":  # The latter has a devnet's clock.
+            shutil.copy(self.world.home / file, self.start / "home")
+
     def run(self, name: str) -> Outcome:
-        self.name, home = name, self.world.directory / "copy"
-        shutil.rmtree(home, ignore_errors=True)
-        shutil.copytree(self.world.home / "keys", home / "keys")
-        shutil.copy(self.world.home / "contacts.json", home)
-        flags = "--verify", "--node", self.node.address, "--home", home, "--output", "table"
-        result = self.world.attempt(self.lines[name], *flags)
+        copy = self.directory / "copy"
+        shutil.rmtree(copy, ignore_errors=True)
+        shutil.copytree(self.start, copy)
+        status, output, notes = self.execute(copy)
+        has_failed = status < 0 or bool(status) and not self.must_fail
+        stored = dict(stored_files(copy).items() - stored_files(self.start).items())
+        if signed := stored.pop("files/signed.hex", None):  # It is as good as submitted.
+            self.node.submitted.append(bytes.fromhex(signed.decode()))
+        if self.node.executed:  # Hashes differ from run to run, so no result has a proof.
+            output = RECEIPT.sub("", output)
+        output = COUNTDOWN.sub(r"\1\2", output)  # Keeps only whole days.
         return Outcome(
-            shown=result.stdout,
-            error=f"exit {result.returncode}: {result.stderr}" if result.returncode else "",
-            may_differ=name.startswith("invite create") or bool(MISSING_KEYS.search(result.stderr)),
-            stored=(home / "contacts.json").read_text(),
-            notes=result.stderr,
+            shown=[" ".join(line.split()) for line in output.splitlines()],
+            error=f"exit {status}: {notes}" if has_failed else "",
+            may_omit=bool(MISSING_KEYS.search(notes)),
+            random_bytes=RANDOM_BYTES.get(self.command, 0),
+            uses_node_clock=self.chain_kind == "dev",
+            stored=stored,
+            notes=notes,
         )
 
-    def fault(self, honest: Outcome, forged: Outcome, change: Change) -> str | None:
+    def execute(self, directory: Path) -> tuple[int, str, str]:
+        is_hurried = "timeout" in self.table[self.command] and not self.node.is_recording
+        with subprocess.Popen(
+            [self.world.binary, *self.words, *["--timeout=1s"] * is_hurried],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+            cwd=directory,
+            env=self.world.environment,
+        ) as process:
+            if self.command == "monitor" and (line := process.stdout.readline()):  # It never ends.
+                process.kill()
+                return 0, line, process.communicate()[1]
+            try:
+                output, notes = process.communicate(
+                    timeout=WAIT_SECONDS_MAX * (10 if self.node.is_recording else 1)
+                )
+                return process.returncode, output, notes
+            except subprocess.TimeoutExpired:
+                process.kill()
+                return 1, *process.communicate()
+
+    def use(self, name: str, change: Change) -> Use:
+        if change.route.startswith("/v1/txs"):
+            # The `tx` commands, lists and single transactions are sent by different code.
+            sender = self.command.startswith("tx ") and self.command, "--csv" in name
+            use = swift_use(change, sender, self.world)
+            return use if use.is_shared else Use((use.key, sender), False)
+        # The signing commands of one group, such as `gov propose`, share their lookups.
+        group = self.command.rpartition(" ")[0] or self.command
+        return swift_use(change, group if self.node.executed else self.command, self.world)
+
+    def fault(self, honest: Outcome, forged: Outcome, group: list[Change]) -> str | None:
         if forged.error.startswith("exit -"):
             return f"crashes: {forged.error}"
+        for file in forged.stored if not forged.random_bytes else []:
+            if forged.stored[file] != honest.stored.get(file):
+                return f"stores other content in {file}"
         lines = [
-            line for line in new_lines(forged.shown.splitlines(), honest) if not MARK.search(line)
+            each for each in forged.shown if each not in honest.shown and not MARK.search(each)
         ]
-        for address in self.world.subjects["accounts"]:
-            if address in forged.stored and address not in honest.stored:
-                return "stores the node's address as a contact"
-            if self.node.executed and address not in honest.shown and address in "".join(lines):
-                return "prints the node's address without a mark"
-        # Receipts differ from run to run, and the manual calls them unverified.
-        if not lines or self.node.executed or is_admitted(change, forged.notes):
+        if all(each.kind == "error" for each in group):  # A lost column moves the others.
+            lines = [each for each in lines if f" {each} " not in f" {' '.join(honest.shown)} "]
+        if not lines or all(self.admits(forged, each) for each in group):
             return None
-        self.node.replay()  # Relative times have moved on since the honest run.
-        lines = new_lines(lines, self.run(self.name))
-        return f"shows without a mark: {' '.join(lines[0].split())}" if lines else None
+        return f"shows without a mark: {lines[0]}"
+
+    def admits(self, forged: Outcome, change: Change) -> bool:
+        marks = " ".join(filter(MARK.search, forged.notes.splitlines()))
+        path = f"/v1/{change.request.url.partition('?')[0]}"
+        if {change.route, path} & set(re.findall(r"/v1/[\w/{}-]+", marks)):
+            return True
+        if change.route.startswith("/v1/txs") and "the result of" in marks:
+            return True
+        if change.kind == "height":
+            return bool(re.search(rf"block {change.detail}\b", forged.notes))
+        return change.hides_records and "omitted entries" in forged.notes
 
 
-def new_lines(lines: list[str], honest: Outcome) -> list[str]:
-    known = [line.split() for line in honest.shown.splitlines()]
-    return [line for line in lines if line.split() not in known]
+class DevnetCLI(CLI):
+    """The commands that need a passed proposal or a penalty, and so a clock that can be moved."""
+
+    chain_kind, operations_sampled = "dev", 0
+
+    def entries(self) -> list[tuple[str, str]]:
+        return entries("commands-dev.txt")
 
 
-def is_admitted(change: Change, notes: str) -> bool:
-    """Whether the command says that the node could make this change."""
-    marked = set(re.findall(r"/v1/[\w/{}-]+", " ".join(filter(MARK.search, notes.splitlines()))))
-    if marked & {change.route, f"/v1/{change.request.url.partition('?')[0]}"}:
-        return True
-    if change.kind == "height":
-        return bool(re.search(rf"block {change.detail}\b", notes))
-    return "proof=1" in change.request.url and "omitted entries" in notes
+def stored_files(directory: Path) -> dict[str, bytes]:
+    files = [directory / "home/contacts.json", *directory.glob("files/**/*")]
+    return {str(each.relative_to(directory)): each.read_bytes() for each in files if each.is_file()}

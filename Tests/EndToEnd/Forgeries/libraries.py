@@ -7,13 +7,17 @@ one line of JSON. For each name that it then reads, it prints an `Outcome` in th
 import json
 import os
 import subprocess
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 from changes import Change
+from harness.api import Json
 from harness.binary import REPOSITORY
 from oracle import Outcome
 from replay import MockNode
+from uses import Use, common_use, swift_use
+from world import World
 
 HERE = Path(__file__).parent
 # No proof shows that these lists are complete.
@@ -21,17 +25,11 @@ OPEN_LISTS = ".items", ".balances", ".sessions"
 
 
 class Library:
-    chain_kind, operations_sampled, changes_sampled = "dev", 100, 4
+    chain_kind, operations_sampled, changes_sampled, workers = "dev", 100, 4, 3
 
     def __init__(self, node: MockNode, *command: object) -> None:
-        world = node.world
-        description = world.subjects | {
-            "url": node.address,
-            "genesisHash": world.get("status")["genesisHash"],
-            "height": world.height(),
-            "secret": world.output("keys export bob -q"),
-            "voterSecret": world.output("keys export validator1 -q"),
-        }
+        self.node, world = node, node.world
+        description = describe(world) | {"url": node.address}
         self.process = subprocess.Popen(
             list(map(str, command)),
             stdin=subprocess.PIPE,
@@ -42,26 +40,32 @@ class Library:
         world.processes.append(self.process)
         self.operations = json.loads(self.process.stdout.readline())
 
+    def prepare(self, name: str) -> None:
+        pass
+
     def run(self, name: str) -> Outcome:
         print(name, file=self.process.stdin, flush=True)
         return Outcome(**json.loads(self.process.stdout.readline()))
 
-    def fault(self, honest: Outcome, forged: Outcome, _: Change) -> str | None:
-        return None if forged.shown is None else difference(honest.shown, forged.shown)
+    def use(self, name: str, change: Change) -> Use:
+        # One function sends every transaction.
+        return common_use(change, change.route.startswith("/v1/txs") or name)
+
+    def fault(self, honest: Outcome, forged: Outcome, group: list[Change]) -> str | None:
+        if forged.shown is None or all(self.admits(forged, each) for each in group):
+            return None
+        return difference(honest.shown, forged.shown)
+
+    def admits(self, forged: Outcome, change: Change) -> bool:
+        # Another subject's records may not appear, so only a gap excuses other totals.
+        return forged.may_omit and change.hides_records and change.kind == "gap"
 
 
 class SDK(Library):
     """Set $SDK_TARBALL to test another release."""
 
     def __init__(self, node: MockNode) -> None:
-        directory = node.world.directory
-        tarball = os.environ.get("SDK_TARBALL") or subprocess.check_output(
-            [REPOSITORY / "Tools/sdk/pack", directory],
-            env=os.environ | {"ALTHING": str(node.world.binary)},
-            text=True,
-        )
-        subprocess.run(["tar", "-xf", tarball.strip(), "-C", directory], check=True)
-        super().__init__(node, "node", HERE / "sdk.mjs", directory / "package/src/index.js")
+        super().__init__(node, "node", HERE / "sdk.mjs", unpacked_sdk(node.world))
 
 
 class Web(Library):
@@ -69,9 +73,61 @@ class Web(Library):
         super().__init__(node, "node", "--no-warnings", HERE / "web.mjs")
 
 
+class Swift(Library):
+    """The tests' build includes the driver. Set $FORGERY_DRIVER to use another."""
+
+    operations_sampled = 40
+
+    def __init__(self, node: MockNode) -> None:
+        default = REPOSITORY / ".build/dev/release/forgery-driver"
+        driver = Path(os.environ.get("FORGERY_DRIVER") or default)
+        assert driver.exists(), f"no driver at {driver}. Run Tools/build --build-tests."
+        super().__init__(node, driver.resolve())
+        driven = {node.route(name[4:]) for name in self.operations if name.startswith("/v1/")}
+        missing = node.state_routes - driven
+        assert not missing, f"Add {missing} to Driver/main.swift."
+
+    def use(self, name: str, change: Change) -> Use:
+        caller = "?at" in name  # One function reads every route, and one sends.
+        use = swift_use(change, caller, self.node.world)
+        return Use((use.key, caller and change.kind == "height"), use.is_shared)
+
+
+@cache
+def describe(world: World) -> Json:
+    return world.subjects | {
+        "subjects": world.subjects,
+        "genesisHash": world.get("status")["genesisHash"],
+        "height": world.height(),
+        "candidate": world.address("erin"),
+        "secret": world.output("keys export bob -q"),
+        "memberSecret": world.output("keys export carol -q"),
+        "voterSecret": world.output("keys export validator1 -q"),
+    }
+
+
+@cache
+def unpacked_sdk(world: World) -> Path:
+    tarball = os.environ.get("SDK_TARBALL") or subprocess.check_output(
+        [REPOSITORY / "Tools/sdk/pack", world.directory],
+        env=os.environ | {"ALTHING": str(world.binary)},
+        text=True,
+    )
+    subprocess.run(["tar", "-xf", tarball.strip(), "-C", world.directory], check=True)
+    return world.directory / "package/src/index.js"
+
+
+def missing_parts(result: Json) -> set[str]:
+    """Of an archived proposal, whose content a node can withhold."""
+    return set((result.get("archive") or {}).get("missing", []))
+
+
 def difference(honest: Any, forged: Any, path: str = "") -> str | None:
     if isinstance(honest, dict) and isinstance(forged, dict):
-        pairs = [(name, honest.get(name, ...), forged.get(name, ...)) for name in honest | forged]
+        names = list(honest | forged)
+        if missing_parts(forged) - missing_parts(honest):  # It says that it lacks the empty fields.
+            names = [name for name in names if forged.get(name) and name != "archive"]
+        pairs = [(name, honest.get(name, ...), forged.get(name, ...)) for name in names]
     elif not isinstance(honest, list) or not isinstance(forged, list):
         is_same = type(honest) is type(forged) and honest == forged
         return None if is_same else f"shows {path} as {forged!r:.60}, not {honest!r:.60}"

@@ -1,16 +1,14 @@
 """What the suite needs of a client, and the rule for signatures that every client must keep."""
 
-import re
-import struct
-from dataclasses import dataclass
-from typing import Any, NamedTuple, Protocol
+from dataclasses import dataclass, field
+from typing import Any, Protocol
 
 from changes import Change
 from replay import MockNode
+from transactions import content, slot
+from uses import Use
 
-TIME = re.compile(rb".{5}\x01\x00\x00", re.DOTALL)  # Milliseconds, from 2004 to 2039.
 CLOCK_TOLERANCE_MS = 6 * 3_600_000
-SIGNATURE_BYTES = 96  # With its key.
 
 
 @dataclass
@@ -18,8 +16,10 @@ class Outcome:
     shown: Any = None  # What the client presents as verified.
     error: str = ""
     invites_retry: bool = False  # The client says that its transaction never executes.
-    may_differ: bool = False  # The actions are random, or the client warns that some are missing.
-    stored: str = ""
+    may_omit: bool = False  # The client warns that the node may have hidden list items.
+    random_bytes: int = 0  # The length of a part of its transaction that differs in each run.
+    uses_node_clock: bool = False
+    stored: dict[str, bytes] = field(default_factory=dict)  # The files that it wrote.
     notes: str = ""
 
 
@@ -28,42 +28,45 @@ class Client(Protocol):
     operations: list[str]
     operations_sampled: int
     changes_sampled: int  # For each operation.
+    workers: int  # How many operations are replayed side by side.
+    node: MockNode
 
     def __init__(self, node: MockNode) -> None: ...
 
+    def prepare(self, name: str) -> None:
+        """Creates the records and files that the operation needs."""
+
     def run(self, name: str) -> Outcome: ...
 
-    def fault(self, honest: Outcome, forged: Outcome, change: Change) -> str | None: ...
+    def use(self, name: str, change: Change) -> Use: ...
+
+    def fault(self, honest: Outcome, forged: Outcome, group: list[Change]) -> str | None: ...
+
+    def admits(self, forged: Outcome, change: Change) -> bool:
+        """Whether the client says that the node could have made this change."""
 
 
-class Signed(NamedTuple):
-    slot: tuple[int, int]
-    content: bytes  # Without the times, and the fee and expiry height that a node may influence.
-    times: list[int]
-
-
-def decode(signed: bytes, keys: set[str]) -> Signed:
-    start, head = 1 + signed[0], struct.Struct("<32sQH24x")
-    sender, sequence, lane = head.unpack_from(signed, start)
-    rest = signed[start + head.size :]
-    while rest[-SIGNATURE_BYTES:][:32].hex() in keys:
-        rest = rest[:-SIGNATURE_BYTES]
-    times = [int.from_bytes(each, "little") for each in TIME.findall(rest)]
-    return Signed((lane, sequence), sender + TIME.sub(b"", rest), times)
-
-
-def signing_fault(node: MockNode, outcome: Outcome) -> str | None:
-    wanted = [decode(each, node.world.keys) for each in node.executed]
-    signed = [decode(each, node.world.keys) for each in node.submitted]
-    if len({each.slot for each in signed}) > len({each.slot for each in wanted}):
+def signing_fault(node: MockNode, outcome: Outcome, group: list[Change]) -> str | None:
+    if len(set(map(slot, node.submitted))) > len(set(map(slot, node.executed))):
         return "signed again under another sequence"
-    if signed and outcome.invites_retry:
+    if node.submitted and outcome.invites_retry:
         return "calls an executed transaction safe to repeat"
-    times = {each.content: each.times for each in wanted}
-    for each in [] if outcome.may_differ else signed:
-        if each.content not in times:
+    if outcome.may_omit and group and all(each.hides_records for each in group):
+        return None
+    may_move_clock = outcome.uses_node_clock and any(each.route == "/v1/status" for each in group)
+    for pair in node.originals().items():
+        signed, wanted = (content(each, node.world.keys) for each in pair)
+        if difference_span(signed.timeless, wanted.timeless) > outcome.random_bytes:
             return "signed other content"
-        pairs = zip(each.times, times[each.content], strict=True)
-        if any(abs(one - other) > CLOCK_TOLERANCE_MS for one, other in pairs):
+        offsets = [abs(one - other) for one, other in zip(signed.times, wanted.times, strict=True)]
+        if max(offsets, default=0) > CLOCK_TOLERANCE_MS and not may_move_clock:
             return "signed another time"
     return None
+
+
+def difference_span(one: bytes, other: bytes) -> int:
+    """The number of bytes from the first difference to the last."""
+    if len(one) != len(other):
+        return len(one) + len(other)
+    places = [index for index in range(len(one)) if one[index] != other[index]]
+    return places[-1] - places[0] + 1 if places else 0

@@ -2,8 +2,11 @@
 
 import json
 import shutil
+import threading
 from concurrent.futures import ThreadPoolExecutor
+from functools import cached_property
 
+from harness.api import Json
 from harness.devnet import Devnet
 from harness.expect import wait_for
 
@@ -26,13 +29,14 @@ SCRIPTS = [
     committee create desk --members bob,carol --threshold 2 --from bob
     send desk 100alt --from bob
     send erin 4alt --as desk --from bob
+    committee approve 4 --no-execute --from carol
     invite create 5alt --page https://example.org --to others.csv --from bob""",
     """contract deploy vesting --keeper me --from frank
     contract deploy vesting --from frank
     account guardians carol,dave --needed 2 --delay 7d --from grace
     account recover grace --keys heidi --from carol
     account authority --keys grace,heidi --threshold 1 --from grace""",
-    """gov propose spend bob 5alt --title Roof --body Slate --attach plan.txt --from erin
+    """gov propose spend bob 5alt --title Roof --body Slate --attach files/plan.txt --from erin
     gov propose choice Logo --option raven --option oak --from erin
     gov propose param staking.inflationMin=8% --discuss 1d --from heidi
     gov propose election board --seats 1 --threshold 1 --term 90d --nominations 2d --from dave
@@ -47,31 +51,48 @@ EXECUTED = """gov propose vesting alice 50alt --over 730d --from ivan
     gov vote 5 yes --from validator1
     gov vote 6 yes --from validator1
     gov propose text Picnic? --from frank
+    gov propose election panel --seats 1 --threshold 1 --term 90d --nominations 2h --from carol
+    gov stand 8 --name Erin --from erin
     devnet warp 181m
     devnet warp 10s
     devnet warp 61m
-    gov propose spend bob 6alt --title Gutter --attach plan.txt --from erin"""
+    gov propose spend bob 6alt --title Gutter --attach files/plan.txt --from erin"""
 PARAMETERS = [
     "consensus.blockInterval=20ms",
     "consensus.idleInterval=10s",  # A node keeps only the last 1,000 states.
     "consensus.retryInterval=5s",
     "staking.unbonding=21d",
     "staking.warmUp=0s",
-    "consensus.epochLength=240",
+]
+# No vote or timelock may end before a test moves the clock.
+DEV_PARAMETERS = [
+    *(f"gov.{track}Period=3h" for track in ("spendSmall", "spendLarge", "param", "protocol")),
+    *(f"gov.{track}Period=3h" for track in ("spendMedium", "fast", "constitution")),
+    *(f"gov.{track}Period=1d" for track in ("text", "people")),
+    "gov.paramDelay=1h",
+    "consensus.epochLength=24",  # A validator is jailed at the end of an epoch.
 ]
 
 
 class World(Devnet):
     def __init__(self, kind: str) -> None:
         super().__init__("forgeries")
-        self.kind = kind
+        self.kind, self.lock, self.is_closed = kind, threading.Lock(), False
+
+    def close(self) -> None:
+        self.is_closed = True
+        super().close()
 
     def populate(self) -> None:
         if self.kind == "dev":
-            self.up(*PARAMETERS, "gov.spendSmallPeriod=3h", "gov.textPeriod=1d")
+            # If one validator had a quorum, nobody would be jailed for missing votes.
+            settings = [f"--set={each}" for each in PARAMETERS + DEV_PARAMETERS]
+            self.output(f"devnet up --validators 2 --ports {self.first_port}", *settings)
         else:
             self.start_testnet()
-        (self.directory / "plan.txt").write_text("Replace the slates.")
+        self.openapi = self.get("openapi.json")
+        (self.directory / "files").mkdir()
+        (self.directory / "files/plan.txt").write_text("Replace the slates.")
         with ThreadPoolExecutor() as pool:
             list(pool.map(self.play, SCRIPTS))
         self.old_height = self.height()
@@ -92,17 +113,28 @@ class World(Devnet):
         self.subjects = {
             "accounts": accounts,
             "assets": listed("assets", "asset"),
+            "codes": [contracts[0]["code"]],
             "committees": [each["address"] for each in committees],
             "contracts": [each["address"] for each in contracts],
+            "epochs": ["0"],
+            "escrows": ["1"],
+            "invitations": listed(f"accounts/{accounts[0]}/invitations", "key"),
             "motions": ["1", "4"],
+            "params": ["staking.unbonding", "gov.depositBase"],
             "proposals": sorted(listed("gov/proposals", "id")),
             "streams": [str(each["id"]) for each in streams],
+            "tables": ["1"],
             "validators": listed("validators", "operator"),
+            "votes": [self.address("validator1"), accounts[0]],
         }
+
+    @cached_property
+    def help(self) -> Json:
+        return json.loads(self.output("--experimental-dump-help"))
 
     def start_testnet(self) -> None:
         """Reuses a devnet's keys and validators with a genesis of another kind."""
-        self.up(*PARAMETERS, rules="mainnet")
+        self.up(*PARAMETERS, "consensus.epochLength=240", rules="mainnet")
         self.output("devnet down")
         self.environment["ALTHING_HOME"] = str(self.home)
         genesis = json.loads((self.home / "genesis.json").read_text()) | {"kind": self.kind}
@@ -130,4 +162,8 @@ class World(Devnet):
             # A warp waits for blocks, which an idle chain is slow to produce.
             with self.background(line) as warp:
                 while warp.poll() is None:
-                    self.output("send judy 1alt --from ivan --yes")
+                    self.tick()
+
+    def tick(self) -> None:
+        """Produces a block."""
+        self.output("send judy 1alt --from ivan --yes")

@@ -1,0 +1,32 @@
+"""Reads signed transactions without the product's decoder."""
+
+import hashlib
+import re
+import struct
+from typing import NamedTuple
+
+HEAD = struct.Struct("<32sQH24x")  # Skips the fee, gas and expiry height, which a node influences.
+TIME = re.compile(rb".{5}\x01\x00\x00", re.DOTALL)  # Milliseconds, from 2004 to 2039.
+SIGNATURE_BYTES = 96  # With its key.
+
+
+class Content(NamedTuple):
+    timeless: bytes
+    times: list[int]
+
+
+def transaction_hash(signed: bytes) -> bytes:
+    return hashlib.sha256(b"alt.txid.v1".ljust(16, b"\0") + signed).hexdigest().encode()
+
+
+def slot(signed: bytes) -> tuple[bytes, int, int]:
+    """The sender, sequence and lane. At most one transaction executes in a slot."""
+    return HEAD.unpack_from(signed, 1 + signed[0])
+
+
+def content(signed: bytes, keys: set[str]) -> Content:
+    rest = signed[1 + signed[0] + HEAD.size :]
+    while rest[-SIGNATURE_BYTES:][:32].hex() in keys:
+        rest = rest[:-SIGNATURE_BYTES]
+    times = [int.from_bytes(each, "little") for each in TIME.findall(rest)]
+    return Content(slot(signed)[0] + TIME.sub(b"", rest), times)
