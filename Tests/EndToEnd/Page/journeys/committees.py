@@ -147,6 +147,12 @@ class Crew:
         self.send(f"send --csv payroll.csv --memo Again --as {self.address}", "carol")
         browser.go("#/motions/3", "See motion 2")
         self.audit.inspect("motion-duplicate")
+        browser.go(f"#/committees/{self.address}", "Pays 430 ALT")
+        self.audit.inspect("committee-queue")
+
+        browser.go(f"#/statements/{self.address}", "motion 2")
+        self.press("motion 2", PAYROLL)
+        self.audit.inspect("motion-executed", "Approved by")
 
     def resume_payroll(self) -> None:
         """a node that names an earlier, withdrawn motion cannot have a list paid again"""
@@ -201,11 +207,12 @@ class Crew:
         browser.wait("bob", "#switcher summary")
 
     def resign(self) -> None:
-        """a resignation that would freeze the committee has a warning"""
+        """a resignation that would freeze the committee is refused"""
         self.send(f"committee resign {self.address}", "carol")
         self.browser.go(f"#/committees/{self.address}", "2 of 2")
         self.audit.inspect("committee", "Executed", on_desktop=True)
-        self.press("Resign", "Resigning freezes this committee")
+        self.press("Resign", "committee.would_freeze")
+        assert "Sign and send" not in self.browser.run(BUTTONS)
 
     def rotate_key(self) -> None:
         """the wallet lists multisigs that accept a replaced key"""
@@ -220,9 +227,9 @@ class Crew:
         self.press("Change members", "Current members")
         self.audit.inspect("committee-members")
         browser.replace("Threshold", "1")
-        browser.press("Review")
+        self.press("Review", "from 2 of 2 to 1 of 2")
         self.press("Open motion", "Motion opened")
-        browser.press("See the motion")
+        self.press("See the motion", "from 2 of 2 to 1 of 2")
         browser.press("Review as alice")
         self.press("Approve and execute", "Motion executed")
         browser.go("#/motions/1", "Voided")

@@ -95,6 +95,7 @@ class Election(Debate):
 
     def seat_the_winners(self) -> None:
         self.skip_to("queued")
+        self.see("election-result", "the weakest such group has")
         self.skip_to("executed")
         equal(self.browser.text(".candidates").count("Seated"), 3)
         self.click("Claim candidate deposit")
@@ -104,11 +105,41 @@ class Election(Debate):
         self.record("archivedElection", "1?proof=1")
 
     def reappoint(self) -> None:
+        """a filled vacancy keeps the term"""
+        board = self.get("committees?elected=1")["items"][0]
         self.browser.go("#/propose/appoint?name=board", "Required approvals")
         self.see("appointment-form", "Members")
-        self.put({"title": "Another term"})
+        self.put({"title": "Fill a vacancy", "0.members.2.": self.net.address("erin")})
         self.click("Review proposal")
-        self.confirm("appointment-review", "Carol", "Proposal submitted")
+        self.confirm("appointment-review", "stays 2 of 3", "Proposal submitted")
+        wait_for("the vote", lambda: self.get("gov/proposals/2")["status"] == "voting")
+        proposal = self.get("gov/proposals/2")
+        seating = proposal["endsAtMs"] + proposal["rules"]["delay"]
+        drift = seating + proposal["actions"][0]["term"] - board["termEndMs"]
+        assert abs(drift) < 600_000, drift
+
+    def restructure(self) -> None:
+        """a restructuring costs more, and its ballot says so first"""
+        browser = self.browser
+        tracks = {each["track"]: int(each["deposit"]) for each in self.get("gov/kinds")["tracks"]}
+        browser.go("#/propose/election", "Nomination period")
+        browser.fill("Committee name", "board\t")
+        browser.wait(f"at least {tracks['people'] // 10**6:,} ALT")
+        browser.replace("Required approvals", "3\t")
+        browser.wait(f"at least {tracks['constitution'] // 10**6:,} ALT")
+        self.put({"title": "A unanimous board", "discuss": "1d"})
+        self.click("Review proposal")
+        self.confirm("restructuring-review", "from 2 of 3 seats to 3 of 3", "Proposal submitted")
+        for account in "bob", "carol", "dave":
+            self.cli(f"gov stand 3 --from {account}")
+        browser.go("#/proposals/3", "See proposal 2")
+        self.see("restructuring", "Vote No to keep the present structure")
+        browser.leave()
+        self.net.skip(1)
+        wait_for("the vote", lambda: self.get("gov/proposals/3")["status"] == "voting")
+        browser.open(f"{self.net.page}/#/proposals/3", "Review vote")
+        assert browser.text("#ballot").startswith("This election restructures")
+        browser.go("#/do/vote?id=3&answer=no", "This election restructures")
 
 
 def tell() -> None:
@@ -121,6 +152,7 @@ def tell() -> None:
                 story.vote,
                 story.seat_the_winners,
                 story.reappoint,
+                story.restructure,
             )
         )
         equal(story.audit.faults, [])

@@ -193,7 +193,7 @@ class Tour:
                 "contracts": "Smart contracts",
                 "contracts/<pool>": "Call a method",
                 "search?q=<nora>": "Nora Nyberg",
-                "network": "Protocol\nVersion 4",
+                "network": "Protocol\nVersion 5",
                 "devnet": "only on a devnet",
                 "nowhere": "Page not found",
             }

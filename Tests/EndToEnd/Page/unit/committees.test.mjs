@@ -11,23 +11,25 @@ const { addressText, createdAccount, electedAddress } = await module('client/add
 const { attemptOf, savedRun, saveRuns } = await module('client/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
   await module('client/bulk/sender');
-const { concat, toHex } = await module('client/bytes');
-const { address: addressType, encoded, text, u64 } = await module('client/codec');
+const { concat, digest, toHex } = await module('client/bytes');
+const { address: addressType, blob, encoded, text, u64 } = await module('client/codec');
 const { loadLabels } = await module('client/text/labels');
 const { ProvenState } = await module('client/light/blocks');
+const { checkCommittee, motionWithActions, motionsOf } = await module('client/light/committees');
+const { Lie, resultOf } = await module('client/light/result');
 const session = await module('client/session');
 const { executeAtOnce, plan } = await module('client/transactions/transaction');
-const { motionHash } = await module('client/wire');
+const { motionContent, motionHash } = await module('client/wire');
 const { motionsIn, reviewMotion } = await module('components/motions');
 const { receipt } = await module('components/outcome');
 const { terms } = await module('components/parts');
 const { eventText } = await module('components/say');
-const { stepsFor } = await module('screens/motion');
+const { load, stepsFor, view } = await module('screens/motion');
 
 const [crew, impostor, other] = [201, 202, 203].map(address);
 const board = await electedAddress('board', 'alth');
 const pay = (to, amount = 1e6) => ({ type: 'transfer', to: address(to), asset: 0, amount });
-const dryRun = { code: 'ok', events: [], proposals: [], duplicates: [], deposit: '5' };
+const dryRun = { code: 'ok', events: [], proposals: [], deposit: '5' };
 const opened = { status: 'ok', hash: 'aa', events: [{ type: 'motionOpened', motion: 7 }] };
 const members = [{ account: sender, active: true }];
 
@@ -93,6 +95,27 @@ test('a committee’s plan is a member’s motion, unless its dry run fails', as
   await assert.rejects(plan(crew, [{ type: 'unjail' }]), { code: 'motion.action_not_allowed' });
 });
 
+test('a list without a note has the title that nodes treat as generated', async () => {
+  const title = async (...actions) => (await plan(crew, actions)).motion.title;
+  const wage = { ...pay(1), type: 'payFromStream', stream: 1 };
+  assert.equal(await title(pay(1)), 'Transfer');
+  assert.equal(await title(wage, wage), 'Pay from stream (2 actions)');
+});
+
+test('a review shows only the node’s warnings, and an earlier deadline', async () => {
+  const review = (run) => {
+    responses['motions/7/dry-run'] = { ...dryRun, duplicates: [6], ...run };
+    return reviewMotion({ id: 7, committee: crew, title: 'May', actions: [pay(1)] });
+  };
+  assert.doesNotMatch(mainText((await review()).warning), /motion/);
+  const { warning, rows } = await review({
+    warnings: ['Most of these payments were already made by motion 5.'],
+    deadline: { cause: 'budget', passed: true },
+  });
+  assert.match(mainText(warning), /already made by motion 5.*See motion 5/);
+  assert.match(mainText(terms(rows)), /Cannot succeed: the budget has ended/);
+});
+
 test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
   const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, 7);
   assert.equal(await execute(), undefined);
@@ -149,6 +172,81 @@ async function provenMotion(context, status) {
     proof: await blockProof(),
   };
 }
+
+/** A state whose records have passed their Merkle proofs. */
+function stateWith(records) {
+  const state = new ProvenState(
+    '',
+    Object.entries(records).map(([key, value]) => ({ key, value })),
+  );
+  for (const record of state.records.values()) record.isRight = true;
+  return state;
+}
+
+test('a committee’s seats need a proof from version 5 on', async () => {
+  const key = toHex(encoded(addressType, crew));
+  const history = async (name) =>
+    `01${toHex(await digest('alt.version.v1', Buffer.from(name)))}${'00'.repeat(8)}`;
+  const record = `${toHex(encoded(text, 'board'))}0100000100000000`;
+  const read = async (version, tenure) => {
+    const records = { [`050080${key}`]: record, '000004': await history(version), ...tenure };
+    const { seats, appointed } = await checkCommittee({ address: crew }, stateWith(records), {});
+    return [seats, appointed];
+  };
+  assert.deepEqual(await read('4'), [undefined, undefined]);
+  assert.deepEqual(await read('5', { [`050088${key}`]: null }), [undefined, undefined]);
+  assert.deepEqual(await read('5', { [`050088${key}`]: `0501${'00'.repeat(16)}` }), [5, true]);
+  await assert.rejects(read('5'), /incomplete/);
+});
+
+test('an archived motion must match the hashes in the state', async (context) => {
+  const content = { committee: crew, title: 'March', actions: [pay(1)] };
+  const contentHash = await motionHash(content);
+  const response = { ...(await provenMotion(context, 'executed')), contentHash };
+  const stored = toHex(await new ProvenState('', []).bytes('050084'));
+  context.mock.restoreAll();
+  const hashAt = 2 * (8 + 32 + 32 + 6);
+  const record = stored.slice(0, hashAt) + contentHash + stored.slice(hashAt + 64);
+  const hash = toHex(await digest('alt.ended.v1', Buffer.from(record, 'hex')));
+  const archived = (motion, fields) =>
+    `${motion}00${fields ? `01${toHex(encoded(blob, toHex(encoded(motionContent, fields))))}` : '00'}`;
+  const stateOf = (ended) =>
+    stateWith({
+      '0500840000000000000007': null,
+      '05008b0000000000000007': ended,
+      [`050080${toHex(encoded(addressType, crew))}`]: null,
+      '000003': null,
+    });
+  const read = (motions, ended = hash) =>
+    resultOf(motionWithActions, { ...response, proof: { motions } }, stateOf(ended), { time: 0 });
+
+  assert.deepEqual((await read([archived(record, content)])).actions, [pay(1)]);
+  assert.equal((await read([archived(record)])).actions, undefined);
+  await assert.rejects(read([archived(record, { ...content, actions: [pay(2)] })]), Lie);
+  await assert.rejects(read([archived(record, content)], '11'.repeat(32)), Lie);
+  await assert.rejects(read([archived(record, content)], null), /no hash of motion 7/);
+  await assert.rejects(read([]), Lie);
+
+  const page = { items: [response], proof: { motions: [archived(record)] } };
+  const listOf = (committee) => resultOf(motionsOf(committee), page, stateOf(hash), { time: 0 });
+  assert.equal((await listOf(crew)).items[0].status, 'executed');
+  await assert.rejects(listOf(other), /another account/);
+});
+
+test('a motion without a proof is marked, and can be neither open nor signed', async (context) => {
+  const motion = { ...(await provenMotion(context, 'executed')), proof: undefined };
+  const show = async (changes) => {
+    responses['motions/7'] = ({ proof }) =>
+      proof ? null : { ...motion, actions: [pay(1, '123450000')], ...changes };
+    const page = { id: '7', query: new URLSearchParams(), state: {}, recall: (_, ask) => ask() };
+    return markup(view({ ...page, data: await load(page) }));
+  };
+  const shown = await show();
+  assert.match(shown, /Unverified.*Executed.*123\.45 ALT/s);
+  assert.doesNotMatch(shown, /<button|<form/);
+  await assert.rejects(show({ status: 'open' }), { status: 404 });
+  await assert.rejects(show({ id: 8 }), { status: 404 });
+});
 
 /** Loses the response to a list's motion. The node says that it has ID 7, and proves `id`. */
 async function interruptedList(id) {
@@ -235,7 +333,7 @@ for (const type of ['createCommittee', 'createAccount'])
 
 test('a list needs another review if a colleague has opened the same payments', async () => {
   const batch = await reviewedList();
-  responses['motions/dry-run'] = { ...dryRun, duplicates: [6] };
+  responses['motions/dry-run'] = { ...dryRun, warnings: ['These are also in the open motion 6.'] };
   await assert.rejects(sendBatch(...batch), { code: 'page.changed' });
 });
 

@@ -2,21 +2,25 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module, responses } from '../support/app.mjs';
+import { mainText, markup, module, responses } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
 const { addressText } = await module('client/address');
+const { digest, toHex, utf8 } = await module('client/bytes');
 const { allocationProblem, minimumDeposit, sharesFrom, withBallot } = await module(
   'client/governance/election',
 );
 const { splitStorageCosts } = await module('client/transactions/fees');
-const { candidateRefund, countElection } = await module('client/governance/governance');
+const { candidateRefund, countElection, hasVacancyFilledBy, isRestructuredBy } = await module(
+  'client/governance/governance',
+);
 const check = await module('client/light/proposals');
 const { Lie } = await module('client/light/result');
-const { chain } = await module('client/session');
+const { accounts, chain, learnCommittees } = await module('client/session');
 const { verdict } = await module('client/governance/tally');
-const { candidateList, loadThresholdNotice } = await module('components/election');
-const { taskList } = await module('components/tasks');
+const { candidateList, electionResult } = await module('components/election');
+const { proposalWarnings, seatingNotices } = await module('components/proposals');
+const { loadTasks, taskList } = await module('components/tasks');
 
 const people = Array.from({ length: 32 }, (_, index) =>
   addressText(new Uint8Array(32).fill(index), 'alth'),
@@ -57,7 +61,7 @@ for (const [rule, votes, winners, tied, mandate] of [
   ['the minimum share suffices', [110, 110, 20], [0, 1, 2], [], 130n],
   ['less than the minimum share wins no seat', [111, 110, 20], [0, 1], [], 221n],
   ['a seat that would break the mandate stays empty', [60, 50, 20], [0, 1], [], 110n],
-  ['a leader with a full quota is never dropped', [45, 40, 35], [], [], 75n],
+  ['version 4 never drops a leader with a full quota', [45, 40, 35], [], [], 75n],
   ['one favourite is not enough', [500, 10, 10], [], [], null],
 ]) {
   test(rule, () => {
@@ -76,16 +80,120 @@ test('empty seats that force unanimity get a warning', () => {
   assert.deepEqual([warns(50, 50, 0), warns(50, 50, 50), warns(500, 1, 1)], [true, false, false]);
 });
 
-test('an election discloses a change of the threshold', async () => {
-  const proposal = election([0]);
-  proposal.election.committee = people[9];
-  const notice = async (address, threshold) => {
-    responses.committees = { items: [{ address, threshold }] };
-    return mainText(await loadThresholdNotice(proposal));
+test('version 5 drops a leader with a full quota, and so does a receipt that passed', () => {
+  const old = election([45, 40, 35]);
+  const winners = (changes) => countElection({ ...old, ...changes }).winners;
+  const count = countElection({ ...old, election: { ...old.election, restructures: false } });
+  assert.deepEqual([count.winners, count.mandate], [people.slice(0, 2), 85n]);
+  assert.deepEqual(winners({ isReceipt: true, tally: { passing: true } }), people.slice(0, 2));
+  assert.deepEqual(winners({ isReceipt: true, tally: { passing: false } }), []);
+  assert.deepEqual(winners({ tally: { passing: true } }), []);
+});
+
+const DAY = 86_400_000;
+/** An elected board of the first three people, with a threshold of two. */
+const board = (changes) => ({
+  name: 'board',
+  address: people[9],
+  members: people.slice(0, 3).map((account) => ({ account, active: true })),
+  threshold: 2,
+  seats: 3,
+  appointed: false,
+  termEndMs: null,
+  ...changes,
+});
+
+for (const [change, committee, seats, threshold, expected] of [
+  ['keeps the structure', {}, 3, 2, false],
+  ['adds a seat', {}, 4, 2, true],
+  ['raises the threshold', {}, 3, 3, true],
+  ['drops a vacant seat', { seats: 4 }, 3, 2, true],
+  ['adds a seat without a tenure', { seats: undefined }, 4, 2, false],
+  ['drops a seat without a tenure', { seats: undefined }, 2, 2, true],
+  ['ends an unlimited appointment', { appointed: true }, 3, 2, true],
+  ['comes 91 days early', { appointed: true, termEndMs: Date.now() + 91 * DAY }, 3, 2, true],
+  ['comes 89 days early', { appointed: true, termEndMs: Date.now() + 89 * DAY }, 3, 2, false],
+])
+  test(`an election that ${change} ${expected ? 'restructures' : 'is ordinary'}`, () => {
+    assert.equal(isRestructuredBy(board(committee), { seats, threshold }), expected);
+  });
+
+test('a vacancy is a minor change to an elected board within its seats', () => {
+  const fills = (indexes, committee, threshold = 2) =>
+    hasVacancyFilledBy(board(committee), { members: indexes.map((at) => people[at]), threshold });
+  assert.deepEqual([fills([0, 1, 5]), fills([0, 1, 2, 5], { seats: 4 })], [true, true]);
+  for (const given of [
+    [[0, 1, 2]],
+    [[0, 4, 5]],
+    [[0, 1, 2, 5]],
+    [[0, 1, 5], {}, 3],
+    [[0, 1, 5], { appointed: true }],
+  ])
+    assert.equal(fills(...given), false, JSON.stringify(given));
+});
+
+test('an election discloses a restructuring under either version', async () => {
+  const notice = async (restructures, committee) => {
+    const proposal = { ...election([0]), actions: [{ type: 'electCommittee', name: 'board' }] };
+    proposal.election.restructures = restructures;
+    responses.committees = { items: [board(committee)] };
+    return mainText((await seatingNotices(proposal)).restructuring);
   };
-  assert.match(await notice(people[9], 3), /threshold from 3 to 2/);
-  assert.equal(await notice(people[9], 2), '');
-  assert.equal(await notice(people[8], 3), '');
+  assert.match(await notice(undefined, { threshold: 3 }), /from 3 of 3 seats to 2 of 3.*Vote No/);
+  assert.match(await notice(true, { appointed: true }), /appointed members in mid-term.*Vote No/);
+  // The proven flag decides, whatever the node says about the committee.
+  assert.match(await notice(true, { name: 'other' }), /restructures.*Vote No/);
+  assert.equal(await notice(false, { seats: 2 }), '');
+  assert.equal(await notice(undefined, {}), '');
+});
+
+test('an appointment shows who joins, who leaves and both thresholds', async () => {
+  responses.committees = { items: [board({ threshold: 3 })] };
+  const members = [people[0], people[1], people[5]];
+  const actions = [{ type: 'appointCommittee', name: 'board', members, threshold: 2 }];
+  const { rosters } = await seatingNotices({ status: 'voting', actions });
+  assert.match(markup(rosters), new RegExp(`Joins.*${people[5]}.*Leaves.*${people[2]}`, 's'));
+  assert.ok(!markup(rosters).includes(people[0]));
+  assert.match(mainText(rosters), /from 3 of 3 to 2 of 3/);
+});
+
+test('a result leads with the winners, and a failure offers an appointment', () => {
+  const result = (status) => {
+    const proposal = { ...election([50, 90, 0, 70], ['Ada', 'Bob', 'Cleo', 'Dan']), id: 4, status };
+    proposal.election.name = 'board';
+    proposal.petitions = { reopen: { open: true } };
+    return electionResult({ proposal, seating: { sitting: board() } });
+  };
+  assert.match(mainText(result('queued')), /Winners.*Bob.*Dan.*Ada.*has 12%/);
+  assert.match(markup(result('queued')), new RegExp(`Joins.*${people[3]}.*Leaves.*=reopen`, 's'));
+  for (const status of ['rejected', 'expired'])
+    assert.match(markup(result(status)), /propose\/appoint\?name=board/);
+  for (const status of ['voting', 'cancelled']) assert.equal(markup(result(status)), '');
+});
+
+test('a proposal links to its rivals, and an older node has no warnings', async () => {
+  const proposal = { id: 4, status: 'voting', actions: [{ type: 'spend' }] };
+  assert.equal(await proposalWarnings(proposal), null);
+  responses['gov/proposals/4/warnings'] = { warnings: ['Also in the open proposal 3.'] };
+  assert.match(markup(await proposalWarnings(proposal)), /Also in.*#\/proposals\/3"/s);
+});
+
+test('a node cannot hide or invent a restructuring', async () => {
+  const terms = 'records.05008a0000000000000001';
+  const read = async (changes, omitted) => {
+    const response = recorded('election', { 'election.restructures': undefined, ...changes });
+    delete response.records[omitted?.split('.')[1]];
+    return (await verify(response)).election.restructures;
+  };
+  const four = toHex(await digest('alt.version.v1', utf8('4')));
+  assert.equal(await read({ 'records.000004': `01${four}${'00'.repeat(8)}` }, terms), undefined);
+  assert.equal(await read({ [terms]: null }), undefined);
+  assert.equal(await read(), false);
+  assert.equal(await read({ [terms]: '0100', 'election.restructures': true }), true);
+  await assert.rejects(read({ [terms]: '0100' }), Lie);
+  await assert.rejects(read({ 'election.restructures': true }), Lie);
+  for (const omitted of [terms, 'records.000004'])
+    await assert.rejects(read({}, omitted), /incomplete/);
 });
 
 test('points become shares that the ledger accepts', () => {
@@ -188,6 +296,34 @@ test('a review does not count a candidate’s deposit as storage', () => {
   const events = [paid('100'), { type: 'nominated' }, paid('3')];
   const transaction = { sender: from, actions: [{ type: 'stand' }, { type: 'setProfile' }] };
   assert.equal(splitStorageCosts(events, transaction, { depositAccount: to }).deposit, 3n);
+});
+
+test('Home warns 45 days before a term ends, unless a membership vote is under way', async (context) => {
+  accounts.push({ id: 'a', address: people[0] });
+  chain.protocolVersion = 5;
+  context.after(() => {
+    accounts.pop();
+    chain.protocolVersion = undefined;
+  });
+  const warns = async (days, proposal) => {
+    responses.committees = { items: [board({ termEndMs: Date.now() + days * DAY })] };
+    responses['gov/proposals'] = ({ status }) => ({
+      items: status === proposal?.status ? [proposal] : [],
+    });
+    await learnCommittees(0);
+    const agendas = await loadTasks((_, ask) => ask(), Promise.resolve({ items: [] }));
+    return /Term ends soon.*propose\/election\?name=board/s.test(markup(taskList(agendas)));
+  };
+  const vote = (status, name, missing = '0') => ({
+    status,
+    deposit: { missing },
+    actions: [{ type: 'electCommittee', name }],
+  });
+  assert.equal(await warns(44), true);
+  assert.equal(await warns(46), false);
+  assert.equal(await warns(10, vote('draft', 'board')), false);
+  assert.equal(await warns(10, vote('voting', 'council')), true);
+  assert.equal(await warns(10, vote('deposit', 'board', '1')), true);
 });
 
 test('Home offers a candidate’s deposit without the account’s history', () => {

@@ -1,5 +1,7 @@
 // A committee's standing, and the form for its members.
 
+import { protocolVersion } from '../client/protocol.js';
+import { chain } from '../client/session.js';
 import { date } from '../client/text/format.js';
 import { Mistake, inputs, read, reading } from './forms.js';
 import { form } from './parts.js';
@@ -79,6 +81,8 @@ export function termText({ termEnded, termEndMs }) {
  * @param {Fields} committee
  */
 export function resignationRisk({ members, threshold, elected }) {
+  // The ledger refuses to freeze a self-governed committee, and the dry run says so.
+  if (!elected && protocolVersion(chain) >= 5) return false;
   const consequence = elected
     ? 'It can execute nothing until a proposal seats it again.'
     : 'Its funds are then lost permanently. Lower the threshold or move the funds by motion first.';

@@ -16,7 +16,6 @@ import { candidacyOf, countElection, hasPart, isLive } from '../client/governanc
 import { verdict } from '../client/governance/tally.js';
 import { checkProfile } from '../client/light/answers.js';
 import { proven, verified } from '../client/light/seal.js';
-import { get } from '../client/node.js';
 import { chain, me } from '../client/session.js';
 import { date, part, percent } from '../client/text/format.js';
 import { inputText } from '../client/text/numbers.js';
@@ -25,6 +24,7 @@ import { html } from './dom.js';
 import { Mistake, handOver, inputs, read, reading } from './forms.js';
 import {
   accountTag,
+  asked,
   bar,
   bold,
   button,
@@ -46,6 +46,7 @@ import {
   userText,
 } from './parts.js';
 import { profileStatement } from './profile.js';
+import { rosterChange } from './proposals.js';
 import { series } from './say.js';
 import { sure } from './verification.js';
 
@@ -113,18 +114,57 @@ const unanimityNotice = ({ election: { seats, threshold } }, { winners }) =>
     'Any one of them can block motions, or freeze the committee by resigning.',
   );
 
-/** @type {(proposal: Fields) => Promise<unknown>} */
-export async function loadThresholdNotice(proposal) {
-  if (!isLive(proposal)) return null;
-  const { committee, threshold } = proposal.election;
-  const { items } = await get('committees', { elected: 1, limit: 100 });
-  const sitting = [...items].find(({ address }) => address === committee);
-  if (!sitting || sitting.threshold === threshold) return null;
-  return caution(
-    'care',
-    sure(null, `This election changes the threshold from ${sitting.threshold} to ${threshold}.`),
-    'Vote No unless you can back that many candidates whom you trust.',
-  );
+/**
+ * Null before the vote, and for a receipt whose rules the node lacks.
+ * @param {Fields} proposal
+ */
+const countOf = (proposal) =>
+  proposal.totalPower && proposal.election.seats && hasPart(proposal, 'timeline')
+    ? countElection(proposal)
+    : null;
+
+/** @param {Fields} election */
+const failureNotice = ({ name }) =>
+  section('elected', 'Nobody was seated', [
+    paragraph('Any sitting members stay, and an appointment can fill the committee instead.'),
+    paragraph(
+      link(
+        asked('propose/appoint', name ? { name } : {}),
+        'Propose an appointment',
+        'button plain',
+      ),
+    ),
+  ]);
+
+/**
+ * Leads the screen once the vote has ended.
+ * @param {Fields} data of the proposal screen
+ */
+export function electionResult({ proposal, seating: { sitting } }) {
+  const { id, status, election, totalPower, petitions } = proposal;
+  if (status !== 'queued' && status !== 'executed')
+    return !isLive(proposal) && status !== 'cancelled' && failureNotice(election);
+  const { threshold, committee, candidates } = election;
+  const count = countOf(proposal);
+  const members =
+    status === 'queued' && count
+      ? count.winners
+      : [...candidates].filter(({ seated }) => seated).map(({ account }) => account);
+  return section('elected', 'Winners', [
+    members.map((each) => paragraph(bold(sure(proposal, candidateNames(proposal, [each]))))),
+    sitting && rosterChange(sitting, { members, threshold }),
+    count?.mandate != null &&
+      paragraph([
+        `Any ${threshold} of them can act; the weakest such group has `,
+        counted(proposal, percent(count.mandate, totalPower)),
+        ' of the voting power.',
+      ]),
+    petitions.reopen.open &&
+      paragraph(link(`do/petition?kind=reopen&id=${id}`, 'Petition to reopen the vote')),
+    status === 'executed' &&
+      committee &&
+      paragraph(link(`committees/${committee}`, 'See the committee')),
+  ]);
 }
 
 /** @type {(proposal: Fields, count: Count) => unknown} */
@@ -142,9 +182,8 @@ function countingRules(proposal, { winners }) {
 
 /** @param {Fields} proposal */
 export function candidateList(proposal) {
-  const { status, totalPower, election } = proposal;
-  const count =
-    totalPower && election.seats && hasPart(proposal, 'timeline') ? countElection(proposal) : null;
+  const { status, election } = proposal;
+  const count = countOf(proposal);
   const ranked = [...election.candidates].sort((one, other) =>
     Number(BigInt(other.votes) - BigInt(one.votes)),
   );
@@ -157,9 +196,6 @@ export function candidateList(proposal) {
       listed('stack support candidates', ranked, row.bind(null, proposal, count)),
     ],
     [
-      status === 'executed' &&
-        election.committee &&
-        paragraph(link(`committees/${election.committee}`, 'See the committee')),
       count && countingRules(proposal, count),
       ranked.length > 0 &&
         small('Names and statements come from current profiles, which candidates can change.'),

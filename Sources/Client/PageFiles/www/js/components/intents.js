@@ -10,8 +10,8 @@ import { fileText } from '../client/accounts/signers.js';
 import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
-import { caution, inFull, link, mono, note, paragraph, paragraphs, plainText, rankingText,
-  untranslated, userText } from './parts.js';
+import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, untranslated,
+  userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
   whileUnbonding } from './say.js';
@@ -194,11 +194,6 @@ export const storageRows = ({ deposit, fee }) => [
   ],
   fee > 0n && ['Storage fee', chain.exact(fee), 'Paid to the treasury, in addition to the fee.'],
 ];
-
-/** @param {Record<string, any>} dryRun its warnings include repeated payments */
-export const motionWarnings = ({ warnings = [], duplicates = [] }) =>
-  warnings.length > 0 && note('care', 'alert', [paragraphs(warnings), duplicates.length > 0
-    && paragraph(duplicates.map((id) => link(`motions/${id}`, `See motion ${id}`)), 'row')]);
 
 /** @param {Record<string, any>} [motion] of a plan */
 export const openingLabel = (motion) =>

@@ -1,13 +1,14 @@
 // The review of a motion's actions, wherever a member approves or executes them.
 
-import { motionOf } from '../client/light/committees.js';
+import { committeeOf, motionOf } from '../client/light/committees.js';
 import { isProven, learnCode, learnUnit } from '../client/light/seal.js';
 import { Problem, get, pageProblem } from '../client/node.js';
+import { date } from '../client/text/format.js';
 import { simulateMotion } from '../client/transactions/transaction.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { motionContent, motionHash } from '../client/wire.js';
 import { allFields } from './details.js';
-import { intents, labelledRanking, likenesses, motionWarnings, paymentsIn } from './intents.js';
+import { intents, labelledRanking, likenesses, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';
 import {
   bold,
@@ -16,6 +17,7 @@ import {
   icon,
   inFull,
   listed,
+  nodeWarnings,
   paragraph,
   paragraphs,
   section,
@@ -23,9 +25,10 @@ import {
   trouble,
   userText,
 } from './parts.js';
-import { changes } from './proposals.js';
+import { changes, rosterChange } from './proposals.js';
 import { contractWarning } from './recipients.js';
 import { eventText, fill, totals } from './say.js';
+import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {{id?: number, committee: string, title: string, actions: Fields[]}} Content */
@@ -108,6 +111,56 @@ function dryRunView(run, actions) {
 }
 
 /**
+ * The motion's own expiry is part of its status.
+ * @param {Fields} run
+ */
+const deadlineRow = ({ deadline }) =>
+  deadline &&
+  deadline.cause !== 'motion' && [
+    'Deadline',
+    sure(
+      null,
+      deadline.passed
+        ? bold(`Cannot succeed: the ${deadline.cause} has ended.`)
+        : `${date(deadline.timeMs)}, when the ${deadline.cause} ends`,
+    ),
+  ];
+
+/** @param {Content} content */
+async function rosterRows({ committee, actions }) {
+  /** @type {any[]} */
+  const rosters = actions.filter(({ type }) => type === 'setMembers');
+  if (!rosters.length) return [];
+  const sitting = await committeeOf(committee);
+  return rosters.map((roster) => ['Changes', rosterChange(sitting, roster)]);
+}
+
+/**
+ * Loads the assets and contract code that the actions name.
+ * @param {Fields[]} actions
+ */
+const learnNames = (actions) =>
+  Promise.all(
+    [...actions, ...actions.flatMap((each) => each.actions ?? [])].flatMap((each) => [
+      learnCode(each),
+      ...[each, ...(each.payments ?? [])].map(({ asset }) => asset && learnUnit(asset)),
+    ]),
+  );
+
+/**
+ * What an ended motion did, or would have done.
+ * @type {(content: Content) => Promise<Fields>}
+ */
+export async function describeEnded(content) {
+  await learnNames(content.actions);
+  const { total, sentences, list } = describe(content.actions);
+  return {
+    rows: [total, ...sentences],
+    details: [list, allFields(motionContent, content, 'Raw motion content')],
+  };
+}
+
+/**
  * @param {Content} content proven, or without an `id` and from a transaction that opens it
  * @param {string} [executor]
  * @returns {Promise<Fields>} with the `contentHash` of exactly what it shows
@@ -115,7 +168,7 @@ function dryRunView(run, actions) {
 export async function reviewMotion(content, executor) {
   const { id, committee, actions } = content;
   const decisions = actions.flatMap((each) => each.actions ?? []);
-  const [run, contracts, alike, rankings] = await Promise.all([
+  const [run, contracts, alike, rankings, rosters] = await Promise.all([
     id ? get(`motions/${id}/dry-run`, { executor }) : simulateMotion(content, String(executor)),
     contractWarning([...paymentsIn(actions), ...decisions]),
     likenesses(
@@ -123,17 +176,16 @@ export async function reviewMotion(content, executor) {
       actions.flatMap(({ to }) => to ?? []),
     ),
     Promise.all(actions.map(labelledRanking)),
-    ...[...actions, ...decisions].flatMap((each) => [
-      learnCode(each),
-      ...[each, ...(each.payments ?? [])].map(({ asset }) => asset && learnUnit(asset)),
-    ]),
+    // Anyone can send a file that opens a motion, even in a committee that does not exist.
+    rosterRows(content).catch(() => []),
+    learnNames(actions),
   ]);
   const { total, sentences, largest, list } = describe(actions);
   return {
     contentHash: await motionHash(content),
     succeeds: run.code === 'ok',
     warning: [
-      motionWarnings(run),
+      nodeWarnings(run),
       contracts,
       actions.some(({ documents }) => documents?.length) &&
         caution(
@@ -146,8 +198,10 @@ export async function reviewMotion(content, executor) {
     rows: [
       total,
       ...(id ? sentences : []),
+      ...rosters,
       ...rankings.flat(),
       ...alike,
+      deadlineRow(run),
       ['If executed now', dryRunView(run, actions)],
     ],
     largest,

@@ -163,6 +163,17 @@ export const caution = (tone, head, text, rest) =>
   note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
 
 /**
+ * A node's unverified warnings, with links to the proposals and motions that they name.
+ * @param {{warnings?: string[]}} response
+ */
+export function nodeWarnings({ warnings = [] }) {
+  const named = [...new Set(warnings.join().match(/\b(motion|proposal) \d+/g))];
+  const links = named.map((name) => link(name.replace(' ', 's/'), `See ${name}`));
+  return warnings.length > 0
+    && note('care', 'alert', [paragraphs(warnings), links.length > 0 && paragraph(links, 'row')]);
+}
+
+/**
  * What went wrong, whether anything happened, and what can be done; the code last.
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */

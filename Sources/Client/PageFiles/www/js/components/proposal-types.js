@@ -71,6 +71,10 @@ const FIELDS = {
   'appoint.name': COMMITTEE_NAME,
   'election.threshold': ['Required approvals', 'For each motion. More than half of the seats.'],
   'appoint.threshold': ['Required approvals', 'For each motion.'],
+  'appoint.term': [
+    'Term',
+    'For example, 12 months. Empty means no limit, or the present term if you fill a vacancy.',
+  ],
   'members.': ['Member'],
   'param.name': ['Parameter'],
   'schedule.amount': ['Total amount'],

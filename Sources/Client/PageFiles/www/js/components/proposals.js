@@ -2,18 +2,18 @@
 
 import { chainNow } from '../client/clock.js';
 import { date, duration, exact, grouped, left, ratioPercent } from '../client/text/format.js';
-import { canCastBallot, expectsSecondCall, hasPart, outflowWaitEnd }
+import { canCastBallot, expectsSecondCall, hasPart, isLive, isSeating, outflowWaitEnd, seatsOf }
   from '../client/governance/governance.js';
 import { units } from '../client/light/seal.js';
-import { get } from '../client/node.js';
+import { get, list } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
 import { isRanked, winnerOf } from '../client/governance/ranking.js';
 import { accounts, chain, me } from '../client/session.js';
 import { streamFundings } from '../client/treasury/streams.js';
 import { answerText, verdict } from '../client/governance/tally.js';
 import { html } from './dom.js';
-import { bdi, caution, futureAccount, icon, link, listed, paragraph, prose, rankingText, small,
-  soft, time, untranslated, userText, who } from './parts.js';
+import { bdi, bold, caution, futureAccount, icon, link, listed, nodeWarnings, paragraph, paragraphs,
+  prose, rankingText, small, soft, time, untranslated, userText, who } from './parts.js';
 import { voteBar, voterCount } from './results.js';
 import { amountOf, effects, series } from './say.js';
 import { sure } from './verification.js';
@@ -101,6 +101,67 @@ export async function openingNotices({ id, track, actions }) {
   return waits ? { delay: `This vote cannot open before about ${date(end.atMs)}, because a new chain
     waits for its members’ stake to warm up.${pauses}` } : {};
 }
+
+/** @typedef {Record<string, any>} Fields */
+
+/**
+ * Who joins and leaves a committee, and its old and new threshold.
+ * @type {(sitting: Fields, roster: {members: string[], threshold: number}) => unknown}
+ */
+export function rosterChange(sitting, { members, threshold }) {
+  const before = sitting.members.map(({ account }) => account);
+  const line = (label, some, others) => {
+    const names = some.filter((each) => !others.includes(each)).map(who);
+    return [bold(label), sure(sitting, names.length ? series(names) : 'nobody')];
+  };
+  const [old, next] =
+    [`${sitting.threshold} of ${before.length}`, `${threshold} of ${members.length}`];
+  return paragraphs([line('Joins: ', members, before), line('Leaves: ', before, members),
+    [bold('Threshold: '), sure(sitting, old === next ? `stays ${old}` : `from ${old} to ${next}`)]]);
+}
+
+/**
+ * Under the rules of protocol version 4, only the sitting committee reveals a change.
+ * @type {(proposal: Fields, sitting?: Fields) => unknown}
+ */
+function restructuringNotice({ election: { seats, threshold, restructures } }, sitting) {
+  const isResized = sitting && (sitting.threshold !== threshold || seatsOf(sitting) !== seats);
+  if (!(restructures ?? isResized)) return null;
+  const change = isResized
+    ? `The threshold goes from ${sitting.threshold} of ${seatsOf(sitting)} seats to ${threshold} of
+      ${seats}. `
+    : sitting?.appointed && 'It replaces appointed members in mid-term. ';
+  return caution('care', 'This election restructures the committee.', [change && sure(null, change),
+    'Vote No to keep the present structure: a vote for any candidate counts as Yes.']);
+}
+
+/**
+ * What a live proposal changes in the committees that it seats. `sitting` is unverified.
+ * @type {(proposal: Fields) =>
+ *   Promise<{sitting?: Fields, restructuring?: unknown, rosters?: unknown}>}
+ */
+export async function seatingNotices(proposal) {
+  const seatings = isLive(proposal) ? proposal.actions.filter(isSeating) : [];
+  if (!seatings.length) return {};
+  const committees = await list('committees', { elected: 1 });
+  const sittingFor = ({ name }) => committees.find((each) => each.name === name);
+  if (proposal.election) {
+    const sitting = sittingFor(seatings[0]);
+    return { sitting, restructuring: restructuringNotice(proposal, sitting) };
+  }
+  const heading = (action) => seatings.length > 1 && small(['With ',
+    series(action.members.map(who)), ` on ${action.name}:`]);
+  return { rosters: seatings.filter(sittingFor).map((action) =>
+    [heading(action), rosterChange(sittingFor(action), action)]) };
+}
+
+/**
+ * Never throws, because nodes before release 0.5 lack the route.
+ * @param {Fields} proposal
+ */
+export const proposalWarnings = async (proposal) => isLive(proposal) && proposal.actions.length > 0
+  && get(`gov/proposals/${proposal.id}/warnings`, {}, { isOptional: true })
+    .then(nodeWarnings, () => null);
 
 /**
  * Why a ballot counts for less than the account had at the snapshot; empty if it does not.

@@ -1,7 +1,8 @@
 // The home page's to-do list, for all accounts in this browser.
 
 import { rightsOf } from '../client/accounts/authority.js';
-import { candidacyOf, stakeVotes } from '../client/governance/governance.js';
+import { chainNow } from '../client/clock.js';
+import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
@@ -13,9 +14,10 @@ import {
   maturedStake,
   me,
   membershipIn,
+  memberships,
   nativeOf,
 } from '../client/session.js';
-import { left } from '../client/text/format.js';
+import { date, left } from '../client/text/format.js';
 import {
   candidateClaims,
   claimsOf,
@@ -32,8 +34,11 @@ import { sure } from './verification.js';
 /** @typedef {[subject: string, detail: unknown, button: string, path: string]} Task */
 /**
  * @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null,
- *   motions?: Fields[] | null}} Agenda null: failed
+ *   motions?: Fields[] | null, terms?: Fields[] | null}} Agenda null: failed
  */
+
+/** An election with nominations, a vote and a timelock takes several weeks. */
+const TERM_NOTICE_MS = 45 * 86_400_000;
 
 /** A committee's own tasks, such as milestones, appear while it is the active account. */
 const owners = () => (me?.member ? [...accounts, me] : accounts);
@@ -49,6 +54,32 @@ function loadWallet(address) {
     milestones: streams.then((all) => dueMilestones(address, all)),
     stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
   });
+}
+
+/** The names of the committees whose members are being decided. */
+async function contestedCommittees() {
+  const statuses = ['draft', 'deposit', 'voting', 'queued'];
+  const lists = await Promise.all(statuses.map((status) => list('gov/proposals', { status }, 100)));
+  return lists
+    .flat()
+    .filter(({ status, deposit }) => status !== 'deposit' || deposit.missing === '0')
+    .flatMap(({ actions }) => [...actions].filter(isSeating).map(({ name }) => name));
+}
+
+/**
+ * A member's committees whose term ends soon, or has just ended, without a membership vote.
+ * @type {(member: string, contested: () => Promise<string[]>) => Promise<Fields[]>}
+ */
+async function endingTerms(member, contested) {
+  /** @type {Fields[]} */
+  const ending = memberships.filter(
+    (/** @type {Fields} */ each) =>
+      each.member === member &&
+      each.termEndMs != null &&
+      Math.abs(each.termEndMs - chainNow()) <= TERM_NOTICE_MS,
+  );
+  const names = ending.length ? await contested() : [];
+  return ending.filter(({ name }) => !names.includes(name));
 }
 
 /**
@@ -85,6 +116,9 @@ export function loadTasks(recall, voting) {
               ).catch(() => null)
             : [],
         votes: votesOf(owner.address).catch(() => null),
+        terms: endingTerms(owner.address, () =>
+          recall('contested', contestedCommittees, 'gov'),
+        ).catch(() => null),
       }),
     ),
   );
@@ -122,6 +156,19 @@ const motionTasks = ({ owner, motions }) =>
       'Review',
       `motions/${id}`,
     ]);
+
+/** @type {(committee: Fields) => Task} */
+const termTask = ({ address, name, appointed, termEnded, termEndMs }) => [
+  termEnded ? 'Term has ended' : 'Term ends soon',
+  [
+    who(address),
+    ' can pay nothing after ',
+    sure(null, date(termEndMs)),
+    ', and no membership vote is under way.',
+  ],
+  'Propose',
+  `propose/${appointed ? 'appoint' : 'election'}?name=${name}`,
+];
 
 /** @type {(claim: import('../client/transactions/pending.js').Claim) => Task} */
 const claimTask = ({ text, path, amount, asset }) => [
@@ -180,6 +227,7 @@ const TASK_KINDS = [
   ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
   ({ votes }) => voteTasks(votes ?? []),
   motionTasks,
+  ({ terms }) => terms?.map(termTask) ?? [],
   ({ wallet }) => wallet?.milestones.map(milestoneTask) ?? [],
   ({ wallet }) => (wallet ? [...wallet.claims.map(claimTask), ...stakeClaims(wallet.stake)] : []),
   firstSteps,
@@ -235,7 +283,7 @@ export function taskList(agendas, proposals = []) {
     agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
   );
   const failed = agendas.filter(
-    ({ wallet, votes, motions }) => !wallet || !votes || motions === null,
+    ({ wallet, votes, motions, terms }) => !wallet || !votes || motions === null || terms === null,
   );
   if (!entries.length && !failed.length) return null;
   return section('tasks', 'To do', [

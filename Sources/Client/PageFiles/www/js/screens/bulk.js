@@ -19,13 +19,7 @@ import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { clearDraft } from '../components/drafts.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
-import {
-  likenesses,
-  motionWarnings,
-  openingLabel,
-  openingRows,
-  paymentsIn,
-} from '../components/intents.js';
+import { likenesses, openingLabel, openingRows, paymentsIn } from '../components/intents.js';
 import { largestPayments, rowView } from '../components/list-review.js';
 import { outcomeNotice } from '../components/outcome.js';
 import {
@@ -40,6 +34,7 @@ import {
   link,
   listed,
   note,
+  nodeWarnings,
   numbered,
   paragraph,
   paragraphs,
@@ -108,7 +103,7 @@ async function dryRun(run, statuses) {
     fee: ceiling,
     deposit,
     motions,
-    warning: [await contractWarning(payments), motions.map(motionWarnings)],
+    warning: [await contractWarning(payments), motions.map(nodeWarnings)],
     alike: await likenesses(
       run.sender,
       payments.map(({ recipient }) => recipient),

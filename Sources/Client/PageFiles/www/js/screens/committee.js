@@ -1,9 +1,10 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
 import { rightsOf } from '../client/accounts/authority.js';
-import { checkMotion, committeeOf } from '../client/light/committees.js';
+import { committeeOf, motionsOf } from '../client/light/committees.js';
 import { checkStream, provenList } from '../client/light/community.js';
-import { gather } from '../client/node.js';
+import { proven } from '../client/light/seal.js';
+import { gather, get, list } from '../client/node.js';
 import { actAs, chain, identityOf, learnCommittees, membershipIn } from '../client/session.js';
 import { capital, date, inUnits, left } from '../client/text/format.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
@@ -18,10 +19,12 @@ import {
   copy,
   goTo,
   heading,
+  icon,
   link,
   listed,
   lookalikeWarning,
   mono,
+  more,
   paragraph,
   paragraphs,
   section,
@@ -39,16 +42,62 @@ import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-/** A full queue and history. */
-const MOTIONS_MAX = 256 + 24;
+/** A full queue. */
+const MOTIONS_MAX = 256;
+const HISTORY_PAGE_SIZE = 50;
+/** Each dry run counts against the node's rate limit. */
+const DRY_RUNS_MAX = 20;
+
+/** @type {(id: string, query: object) => Promise<Fields>} */
+const provenMotions = (id, query) => proven(`committees/${id}/motions`, query, motionsOf(id));
+
+/**
+ * The open motions, and the unverified dry runs of those that expire first.
+ * @param {string} id
+ */
+async function loadQueue(id) {
+  /** @type {any} */
+  const request = (/** @type {string} */ _, /** @type {object} */ query) =>
+    provenMotions(id, query);
+  const motions = await list('', { status: 'open' }, MOTIONS_MAX, request);
+  const urgent = motions.toSorted((one, other) => one.expiresMs - other.expiresMs);
+  /** @type {(motion: Fields) => Promise<[number, Fields | undefined]>} */
+  const dryRun = async (motion) => [
+    motion.id,
+    await get(`motions/${motion.id}/dry-run`, {}, { isOptional: true }).catch(() => undefined),
+  ];
+  return {
+    motions,
+    dryRuns: new Map(await Promise.all(urgent.slice(0, DRY_RUNS_MAX).map(dryRun))),
+  };
+}
+
+/**
+ * A page with a proof omits the motions that left the state before protocol version 5, so those
+ * come from a page without one, and stay unverified.
+ * @type {(id: string, cursor: string | null) => Promise<Fields>}
+ */
+async function loadHistory(id, cursor) {
+  const query = { archived: 1, limit: HISTORY_PAGE_SIZE, cursor };
+  const reported = await get(`committees/${id}/motions`, query).catch((problem) => {
+    // Nodes before release 0.5 have no archive of motions, and reject the parameter.
+    if (problem.status !== 400) throw problem;
+  });
+  const page = await provenMotions(id, { ...query, archived: reported && 1 });
+  const { items, next } = reported ?? page;
+  const verified = new Map([...page.items].map((each) => [each.id, each]));
+  const motions = [...items].map((each) => verified.get(each.id) ?? each);
+  return { items: motions.filter(({ status }) => status !== 'open'), next };
+}
 
 /** @param {Fields} page */
-export function load({ id, recall }) {
+export function load({ id, query, recall }) {
   requireCommittees();
   const fetchAll = () =>
     gather({
       committee: committeeOf(id),
-      motions: provenList(`committees/${id}/motions`, {}, MOTIONS_MAX, checkMotion),
+      queue: loadQueue(id),
+      history: loadHistory(id, query.get('cursor')),
       account: rightsOf(id),
       streams: provenList('streams', { recipient: id }, 100, checkStream),
       own: learnCommittees(0),
@@ -76,6 +125,7 @@ function memberForm(page) {
       { type: 'setMembers', ...roster },
       {
         title: 'Change the members',
+        sitting: { members, threshold },
         back: [`committees/${address}?members`, 'Back to the form'],
         command: `committee set-members ${address} ${rosterFlags(roster)}`,
         done: 'Members changed',
@@ -146,7 +196,7 @@ function memberActions(committee, membership) {
 
 /** @param {Fields} committee */
 function memberRows(committee) {
-  const { members, threshold, elected, tracks, creator, deposit } = committee;
+  const { members, threshold, elected, seats, appointed, tracks, creator, deposit } = committee;
   const names = [...members].map(({ account, active }) => [
     who(account),
     !active && html` <span class="small soft">has not acted yet</span>`,
@@ -154,6 +204,10 @@ function memberRows(committee) {
   return terms([
     [sure(committee, 'Members'), names.length ? paragraphs(names) : 'None'],
     ['Threshold', sure(committee, `${threshold} of ${members.length} must approve a motion.`)],
+    seats && [
+      'Seats',
+      sure(committee, `${seats}, filled by ${appointed ? 'appointment' : 'election'}`),
+    ],
     elected && ['Term', sure(committee, termText(committee))],
     elected && [
       'Membership votes',
@@ -164,16 +218,31 @@ function memberRows(committee) {
   ]);
 }
 
-/** @param {Fields} motion */
-function motionRow(motion) {
+/** @param {Fields} dryRun */
+function outlook({ code, deadline, totals = [] }) {
+  const amounts = [...totals].map((each) => inUnits(each.amount, each));
+  const obstacle = deadline?.passed
+    ? `Cannot succeed: the ${deadline.cause} has ended.`
+    : code !== 'ok' && 'Would fail now.';
+  return [
+    amounts.length > 0 && paragraph(['Pays ', sure(null, amounts.join(', '))]),
+    obstacle && paragraph([icon('alert', 'care'), ' ', sure(null, obstacle)]),
+  ];
+}
+
+/** @type {(motion: Fields, dryRun?: Fields) => unknown} */
+function motionRow(motion, dryRun) {
   const { id, title, author, status, approvals, threshold, expiresMs, endedAtMs } = motion;
+  const { passed, timeMs = expiresMs } = dryRun?.deadline ?? {};
+  const remaining = timeMs < expiresMs ? sure(null, left(timeMs)) : left(expiresMs);
   const [standing, when] =
     status === 'open'
-      ? [`${approvals.length} of ${threshold} approvals`, left(expiresMs)]
+      ? [`${approvals.length} of ${threshold} approvals`, !passed && remaining]
       : [capital(status), endedAtMs && date(endedAtMs)];
   return html`<b>${sure(motion, standing)}</b>
     <div><p>${link(`motions/${id}`, [`Motion ${id}: `, userText(title)])}</p>
-      ${small(['By ', whoAt(author, null)])}</div><span class="small soft">${when}</span>`;
+      ${dryRun && outlook(dryRun)}${small(['By ', whoAt(author, null)])}</div>
+    <span class="small soft">${when}</span>`;
 }
 
 /** @param {Fields} data */
@@ -211,20 +280,18 @@ const unanimityNotice = ({ members, threshold, elected }) =>
   caution(
     'care',
     'Every member must approve each motion.',
-    'One resignation or lost account freezes this committee and its funds permanently.',
+    'The loss of one member freezes this committee and its funds permanently.',
   );
 
 /** @param {Fields} page */
 export function view(page) {
-  const { committee } = page.data;
+  const { committee, queue, history } = page.data;
   const { address, elected, members } = committee;
   const own = membershipIn(address);
   const membership = [...members].some(({ account }) => account === own?.member) ? own : undefined;
   if (page.query.has('members') && membership && !elected) return memberForm(page);
-  /** @type {Fields[]} */
-  const motions = page.data.motions;
-  const open = motions.filter(({ status }) => status === 'open');
-  const ended = motions.filter(({ status }) => status !== 'open');
+  /** @param {Fields} motion */
+  const row = (motion) => motionRow(motion, queue.dryRuns.get(motion.id));
   const identity = identityOf(address);
   const act = () => actAs(membership.id).then(() => goTo('wallet'));
   return [
@@ -242,7 +309,7 @@ export function view(page) {
       ],
     ),
     section('queue', 'Open motions', [
-      open.length ? listed('voices', open, motionRow) : soft('No motions are open.'),
+      queue.motions.length ? listed('voices', queue.motions, row) : soft('No motions are open.'),
       small(html`Follow its motions with the <a href="v1/gov/feed.atom?account=${address}">feed</a>
       or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
       membership &&
@@ -253,13 +320,11 @@ export function view(page) {
     ]),
     section('members', 'Membership', [memberRows(committee), memberActions(committee, membership)]),
     funds(page.data),
-    ended.length > 0 &&
-      section(
-        'history',
-        'History',
-        listed('voices', ended, motionRow),
-        small('The chain keeps only recent motions: at most 12 executed and 12 others.'),
-      ),
+    (history.items.length > 0 || history.next) &&
+      section('history', 'History', [
+        listed('voices', history.items, motionRow),
+        more(`committees/${address}`, history, 'Older motions'),
+      ]),
     terminal(`committee show ${address}`, `committee queue ${address}`),
   ];
 }

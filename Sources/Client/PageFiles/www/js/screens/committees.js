@@ -52,7 +52,7 @@ function reviewCreation(roster, typed) {
     risk: roster.threshold === roster.members.length && [
       'care',
       'Every member must approve.',
-      'One resignation or lost account would freeze the committee’s funds permanently.',
+      'The loss of one member would freeze the committee’s funds permanently.',
     ],
     after: [['Next step', 'Tell the members. They get no tasks until they first act on a motion.']],
     back: ['committees?new', 'Back to the form'],

@@ -4,8 +4,7 @@ import { hasCrypto } from '../client/bytes.js';
 import { pageProblem } from '../client/node.js';
 import { me, refreshParameters } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { motionWarnings } from '../components/intents.js';
-import { heading, link, terms } from '../components/parts.js';
+import { heading, link, nodeWarnings, terms } from '../components/parts.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /**
@@ -32,12 +31,14 @@ const withoutKey = () => html`${heading(
 /** @param {Record<string, any>} page */
 export function view(page) {
   const {
-    data: { deed, motion },
+    data: { deed, motion, simulation },
     state,
   } = page;
   if (!deed) return withoutKey();
+  const delegatesVotes = (deed.action ?? deed.actions?.[0])?.type === 'setRepresentatives';
+  const dryRun = motion ?? (delegatesVotes && simulation);
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
-    ${deed.warning}${motion && motionWarnings(motion)}
+    ${deed.warning}${dryRun && nodeWarnings(dryRun)}
     ${terms([...deed.terms, ...signingRows(page)])}
     ${signingControls(page)}
     ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}

@@ -25,7 +25,8 @@ import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
 import { bdi, bold, caution, inFull, paragraph, paragraphs, plainText, quoted, time, userText, who }
   from '../components/parts.js';
-import { depositLoss, exclusionText, openingNotices, titleOf } from '../components/proposals.js';
+import { depositLoss, exclusionText, openingNotices, proposalWarnings, rosterChange, seatingNotices,
+  titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
   topics, whileUnbonding } from '../components/say.js';
@@ -122,7 +123,7 @@ export function token() {
 
 /** Actions that a form has handed over, described as they are to co-signers. */
 async function draftedActions() {
-  const { subject, risk, after = [], ...draft } = draftOf('actions');
+  const { subject, risk, sitting, after = [], ...draft } = draftOf('actions');
   const { actions, memo, sender = me.address } = draft;
   const [{ type, to, validator }] = actions;
   if (to) after.push(['Irreversible', 'Only the recipient can return the tokens.']);
@@ -137,7 +138,8 @@ async function draftedActions() {
   return {
     next: draft.back, ...draft, after, lead: subject && userText(subject),
     warning: [risk && caution(...risk), await contractWarning(paymentsIn(actions))],
-    terms: [...intents(actions), to && await likeness(sender, to),
+    terms: [...intents(actions), sitting && ['Changes', rosterChange(sitting, actions[0])],
+      to && await likeness(sender, to),
       memo && ['Public note', userText(memo)]],
   };
 }
@@ -290,12 +292,14 @@ async function voting(proposal, id, { isInFavour, rows = [], fields }) {
   }
   const isOpen = proposal.status === 'voting';
   const unread = isInFavour && caveat(await held(proposal));
+  const { restructuring, rosters } = await seatingNotices(proposal);
   return {
-    warning: [slateWarning(proposal), await contractWarning(proposal.actions)],
+    warning: [restructuring, await proposalWarnings(proposal), slateWarning(proposal),
+      await contractWarning(proposal.actions)],
     terms: [
       ...rows,
       [isRanked(proposal) ? 'Options' : 'If it passes',
-        [sentences(proposal), proposalDetails(proposal)]],
+        [sentences(proposal), rosters, proposalDetails(proposal)]],
       unread && ['Before you sign', unread],
       isOpen && ['Voting power', bold(chain.exact(weight.cappedPower ?? weight.power)),
         !weight.ballot && followers(weight)],
@@ -355,10 +359,12 @@ export const elect = about('castAllocation', async (proposal, { id, shares: text
   });
   const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
   const warning = spreadWarning(proposal.election, shares);
+  const review = await voting(proposal, id, { isInFavour: true, rows, fields });
   return {
-    ...await voting(proposal, id, { isInFavour: true, rows, fields }),
+    ...review,
     title: 'Confirm your candidates',
-    warning: warning && caution('care', 'Consider backing more candidates.', warning),
+    warning:
+      [review.warning, warning && caution('care', 'Consider backing more candidates.', warning)],
     command: `gov vote ${id} --for ${sharesText(shares)}`,
   };
 });

@@ -1,14 +1,20 @@
 // A motion. For a member, the screen is also the review of the next step, so one tap signs it.
 
 import { motionOf } from '../client/light/committees.js';
+import { toHex } from '../client/bytes.js';
+import { decoded, encoded } from '../client/codec.js';
+import { RENAMED } from '../client/light/result.js';
 import { isProven } from '../client/light/seal.js';
+import { get } from '../client/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
 import { capital, date, left } from '../client/text/format.js';
-import { reviewMotion, unverifiedProblem } from '../components/motions.js';
+import { motionContent } from '../client/wire.js';
+import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bdi,
   bold,
   button,
+  caution,
   column,
   heading,
   inFull,
@@ -81,7 +87,9 @@ function deedOf(step, { id, title, committee }, contentHash) {
 async function inspect(motion, query) {
   const account = personalAddress();
   const [review] = await Promise.all([
-    motion.actions && reviewMotion(motion, canVote(motion, account) ? account : undefined),
+    motion.endedHeight === null
+      ? reviewMotion(motion, canVote(motion, account) ? account : undefined)
+      : motion.actions && describeEnded(motion),
     refreshParameters(),
   ]);
   const steps = stepsFor(motion, account, review?.succeeds);
@@ -96,12 +104,46 @@ async function inspect(motion, query) {
 }
 
 /**
+ * A response's actions in the encoder's form; undefined if they do not encode.
+ * @param {Fields} response
+ */
+function reportedActions({ committee, title, actions }) {
+  /** @param {Fields} action */
+  const renamed = (action) =>
+    Object.fromEntries(
+      Object.entries(action).map(([name, value]) => [RENAMED[action.type]?.[name] ?? name, value]),
+    );
+  try {
+    const bytes = encoded(motionContent, { committee, title, actions: actions.map(renamed) });
+    return decoded(motionContent, toHex(bytes), chain.prefix).actions;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A motion that left the state before protocol version 5 has no proof. It offers nothing to sign.
+ * @type {(id: string, problem: Fields) => Promise<Fields>}
+ */
+async function loadUnproven(id, problem) {
+  if (problem.status !== 404) throw problem;
+  const response = await get(`motions/${id}`);
+  if (`${response.id}` !== id || response.endedHeight == null || response.status === 'open')
+    throw problem;
+  const record = { ...response, actions: reportedActions(response) };
+  const review = record.actions && (await describeEnded(record));
+  return { record, review, steps: [], isUnproven: true };
+}
+
+/**
  * A motion's content never changes, so its votes and dry run can refresh during the review.
  * @param {Fields} page
  */
 export async function load(page) {
   const { id, query, recall, state } = page;
-  const record = await recall(`motion ${state.step}`, () => motionOf(id), 'gov');
+  const request = recall(`motion ${state.step}`, () => motionOf(id), 'gov');
+  const [{ value: record, reason }] = /** @type {Fields[]} */ (await Promise.allSettled([request]));
+  if (reason) return loadUnproven(id, reason);
   if (!isProven(record)) return page.data ?? {};
   const { status, approvals, rejections, endedHeight } = record;
   const version = JSON.stringify([personalAddress(), status, approvals, rejections, endedHeight]);
@@ -127,7 +169,10 @@ function statusRow({ status, approvals, threshold, expiresMs, endedHeight, ended
   return [
     'Status',
     [bold(capital(status)), place],
-    status === 'voided' && 'The committee’s members or threshold changed.',
+    status !== 'executed' && [
+      status === 'voided' && 'The committee’s members or threshold changed. ',
+      'None of its actions took effect.',
+    ],
   ];
 }
 
@@ -177,7 +222,7 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
 
 /** @param {Fields} page */
 export function view(page) {
-  const { record, review, deed } = page.data;
+  const { record, review, deed, isUnproven } = page.data;
   if (!record) return column(heading('Motion'), trouble(unverifiedProblem()));
   const { id, title, committee, author } = record;
   return column(
@@ -186,6 +231,8 @@ export function view(page) {
       [userText(title), ', opened by ', who(author)],
       link(`committees/${committee}`, 'Back to the committee'),
     ),
+    isUnproven &&
+      caution('care', 'Unverified.', 'This record comes from the node’s archive, without a proof.'),
     review?.warning,
     terms([
       ['Committee', inFull(committee)],
@@ -193,15 +240,7 @@ export function view(page) {
       ...(review?.rows ?? []),
       ...(deed ? signingRows(page) : []),
     ]),
-    !review && soft('The chain no longer stores the actions of this motion.'),
-    record.status === 'executed' &&
-      paragraph([
-        'Find any payments under its title in the ',
-        link(`statements/${committee}`, 'committee’s statement'),
-        ', or see all effects in ',
-        numbered('block', record.endedHeight),
-        '.',
-      ]),
+    !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
     deed && signingControls(page),
     otherSteps(page),

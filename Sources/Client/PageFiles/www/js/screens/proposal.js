@@ -27,7 +27,8 @@ import { answered, asked, button, caution, goTo, heading, icon, instant, link, l
   paragraph, prose, section, senderFlags, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
 import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
-  petitionSizes, phaseOf, reducedTestText, secondCallNotice, titleOf }
+  petitionSizes, phaseOf, proposalWarnings, reducedTestText, seatingNotices, secondCallNotice,
+  titleOf }
   from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
@@ -43,9 +44,7 @@ const BALLOTS_PER_PAGE = 200;
 /** Other proposals never load this module. */
 async function loadElection(proposal) {
   const electionViews = await import('../components/election.js');
-  return { electionViews,
-    thresholdNotice: await electionViews.loadThresholdNotice(proposal),
-    ownProfile: await electionViews.loadOwnProfile(proposal) };
+  return { electionViews, ownProfile: await electionViews.loadOwnProfile(proposal) };
 }
 
 /**
@@ -75,6 +74,7 @@ export function load({ id, recall, state }) {
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
       opening: proposal.then(openingNotices),
+      seating: proposal.then(seatingNotices), related: proposal.then(proposalWarnings),
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
     Object.assign(data, await state.thread.load(data.proposal));
@@ -152,7 +152,8 @@ export function effect(data) {
   const head = status === 'executed' ? 'Effects'
     : isLive(proposal) ? 'If this passes' : 'If it had passed';
   return section('effect', cards ? 'Options' : head,
-    [warning, cards, particulars(proposal), !cards && dryRunReport(proposal),
+    [warning, cards, particulars(proposal), data.seating?.rosters,
+      !cards && dryRunReport(proposal),
       !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
       proposalDetails(proposal)],
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
@@ -282,9 +283,6 @@ function story(proposal, canReopen, delay) {
       ${depositText(proposal.deposit)}`];
   }
   if (status === 'executed' && election) return ['The winners were seated.'];
-  if (status === 'rejected' && election) {
-    return ['Nobody was seated. Any sitting members stay.', depositLoss(proposal)];
-  }
   switch (status) {
     case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
@@ -427,7 +425,7 @@ function actionPanel(page) {
   if (data.proposal.status === 'voting') {
     const form = data.electionViews?.electionBallot
       ?? (isRanked(data.proposal) ? rankingForm : ballotForm);
-    return [bystander(data) ?? [ownVote(data), form(page, remarks)],
+    return [bystander(data) ?? [data.seating?.restructuring, ownVote(data), form(page, remarks)],
       data.proposal.proposer === me?.address && !data.proposal.election
       && !data.proposal.tally.secondCall?.started
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
@@ -449,8 +447,9 @@ export function view(page) {
   const { weight, proposal } = data;
   const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
   return html`<div class="two">
-    <div class="main">${top(data)}${archiveNotice(proposal)}
-      ${secondCallNotice(proposal)}${outflowWarning(proposal)}${data.thresholdNotice}
+    <div class="main">${top(data)}${data.electionViews?.electionResult(data)}
+      ${data.seating?.restructuring}${data.related}${archiveNotice(proposal)}
+      ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${effect(data)}${data.upgrades?.map(upgradePreview)}
       ${proposal.body && proposalText(proposal.body)}${documentList(page)}

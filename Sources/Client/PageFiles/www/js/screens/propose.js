@@ -2,7 +2,9 @@
 
 import { attach, isLoaded, requireLoaded } from '../client/governance/attachments.js';
 import { hasCrypto } from '../client/bytes.js';
-import { depositTopUp, isDraftable, isRevisable } from '../client/governance/governance.js';
+import { chainNow } from '../client/clock.js';
+import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
+  from '../client/governance/governance.js';
 import { duration, grouped } from '../client/text/format.js';
 import { get, list, pageProblem } from '../client/node.js';
 import * as check from '../client/light/answers.js';
@@ -45,18 +47,53 @@ async function revisableDraft(id) {
 
 const seatsCommittee = (kind) => kind === 'election' || kind === 'appoint';
 
+/** @type {(data: Record<string, any>, name?: string) => Record<string, any> | undefined} */
+const sittingCommittee = ({ committees }, name) =>
+  committees.find((each) => each.name === name?.trim());
+
 /** Starts from the sitting committee. */
-function committeeForm({ fields }, { name, members, threshold }) {
+function committeeForm({ fields }, sitting) {
+  const { name, members, threshold } = sitting;
   const [typed, counts] = [{}, {}];
-  const seats = Array.from({ length: Math.max(members.length, threshold) },
-    (_, index) => members[index]?.account);
+  const seats = Array.from({ length: seatsOf(sitting) }, (_, index) => members[index]?.account);
   prefill(fields, { name, threshold, members: seats, seats: seats.length }, '0',
     { typed, counts, assets: [] });
   return { typed, counts };
 }
 
+/**
+ * Fills the empty fields once the user has named a sitting committee.
+ * @type {(page: Record<string, any>, kind: Record<string, any>) => void}
+ */
+function adoptSitting({ data, state }, kind) {
+  const sitting = sittingCommittee(data, state.typed['0.name']);
+  if (!sitting) return;
+  const { typed, counts } = committeeForm(kind, sitting);
+  const hasMembers = Boolean(state.typed['0.members.0.']);
+  if (!hasMembers) Object.assign(state.counts, counts);
+  for (const [name, text] of Object.entries(typed)) {
+    if (!hasMembers || !name.startsWith('0.members')) state.typed[name] ||= text;
+  }
+}
+
+/**
+ * What is left of the present term when an appointment that fills a vacancy executes; otherwise 0.
+ * @type {(data: Record<string, any>, appointment: Record<string, any>, discuss: number) => number}
+ */
+function restOfTerm(data, { name, members, threshold }, discuss) {
+  const sitting = sittingCommittee(data, name);
+  const roster = { members, threshold: Number(threshold) };
+  if (!sitting?.termEndMs || !hasVacancyFilledBy(sitting, roster)) return 0;
+  const tracks = ['people', ...sitting.tracks];
+  const rows = data.kinds.tracks.filter(({ track }) => tracks.includes(track));
+  const longest = (column) => Math.max(...rows.map(({ rules }) => Number(rules[column])));
+  const rest = sitting.termEndMs - chainNow() - discuss - longest('period') - longest('delay');
+  if (rest > 0) return Math.ceil(rest / 60_000) * 60_000;
+  throw new Mistake('0.term', 'The present term ends before this could execute. Enter a new term.');
+}
+
 async function initialForm({ id, query }, data) {
-  const sitting = data.committees.find(({ name }) => name === query.get('name'));
+  const sitting = sittingCommittee(data, query.get('name'));
   if (sitting) return committeeForm(data.all.find(({ kind }) => kind === id), sitting);
   if (data.draft) return revisionForm(data.draft, data);
   if (id === 'choice') return emptyChoice();
@@ -133,13 +170,15 @@ const simpleContent = ({ data, state }, kind, typed) => ({
 const review = (page, kind) => reading((typed) => {
   const { data, data: { draft }, state: { outline, documents } } = page;
   if (seatsCommittee(kind.kind)) checkSeating(read(kind.fields, typed, '0', []));
+  const content = outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed);
+  const discuss = discussionFrom(typed, kind.kind === 'election');
+  const [action] = content.actions;
+  if (kind.kind === 'appoint') action.term ||= restOfTerm(data, action, discuss);
   handOver('propose', {
     ...draft ? { kind: `revise?id=${draft.id}`, proposal: draft.id, sender: draft.proposer }
       : { kind: kind.kind },
-    ...outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed),
-    title: typed.get('title').trim(), documents,
+    ...content, title: typed.get('title').trim(), documents, discuss,
     body: typed.get('body') === draft?.body ? draft.body : typed.get('body').trim(),
-    discuss: discussionFrom(typed, kind.kind === 'election'),
     isMinimumDeposit: typed.get('deposit') === 'minimum',
     canLowerDeposit: typed.get('deposit') === 'full',
   });
@@ -158,16 +197,27 @@ const draftFields = ({ id, data, state: { typed } }) => [
 ];
 
 /**
+ * A vote on a committee's members takes the strictest rules of these tracks.
+ * @type {(data: Record<string, any>, kind: Record<string, any>, typed: object) => string[]}
+ */
+function seatingTracks(data, { kind }, typed) {
+  const sitting = sittingCommittee(data, typed['0.name']);
+  if (!sitting) return ['people'];
+  const plan = { seats: Number(typed['0.seats']), threshold: Number(typed['0.threshold']) };
+  const restructures =
+    kind === 'election' && protocolVersion(chain) >= 5 && isRestructuredBy(sitting, plan);
+  return ['people', ...sitting.tracks, ...restructures ? ['constitution'] : []];
+}
+
+/**
  * The deposit, as far as the form can tell. The review's dry run determines the final track.
  * @type {(page: Record<string, any>, kind: Record<string, any>) => object}
  */
-function depositCost({ data: { kinds, draft, committees }, state: { typed, documents } }, kind) {
+function depositCost({ data, data: { kinds, draft }, state: { typed, documents } }, kind) {
   if (draft) return { payer: draft.proposer, text: 'any top-up that the revised deposit needs' };
   const parameter = chain.entry(typed['0.name']) ?? chain.parameters[0];
   const track = { text: 'text', param: parameter.track }[kind.kind] ?? kind.track;
-  // A vote on a committee's members takes the strictest track that has funded it.
-  const roles = committees.find(({ name }) => name === typed['0.name']?.trim())?.tracks ?? [];
-  const tracks = seatsCommittee(kind.kind) ? ['people', ...roles] : track && [track];
+  const tracks = seatsCommittee(kind.kind) ? seatingTracks(data, kind, typed) : track && [track];
   const full = kinds.tracks.filter((each) => !tracks || tracks.includes(each.track))
     .map(({ deposit }) => BigInt(deposit)).sort((one, other) => Number(one - other))
     .at(tracks ? -1 : 0);
@@ -229,6 +279,7 @@ export function view(page) {
   // Some fields decide which others there are.
   const change = ({ target }) => {
     state.typed[target.name] = target.value;
+    if (seatsCommittee(id) && target.name === '0.name') adoptSitting(page, kind);
     if (target instanceof HTMLSelectElement || seatsCommittee(id)) page.redraw();
   };
   const edit = ({ target }) => page.set({ body: target.value });

@@ -3,6 +3,7 @@
 
 import { choose, readFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
+import { chainNow } from '../client/clock.js';
 import { upload } from '../client/governance/attachments.js';
 import { earlierAttempt, isRepeatable, recordAttempt, rethrowAsRepetition, sendAttempt,
   signsExactly } from '../client/transactions/attempts.js';
@@ -84,7 +85,7 @@ async function replan(reviewed, texts) {
     || (fresh.isWhole !== reviewed.isWhole
       && ['keys_changed', 'The number of signatures needed has changed.'])
     || (hasMotionChanged(fresh, reviewed)
-      && ['committee_changed', 'The committee’s threshold or motions have changed.'])
+      && ['committee_changed', 'The threshold has changed, or the motion has a new warning.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
   if (!change) return fresh;
@@ -219,10 +220,12 @@ function repetition(page) {
 }
 
 /** @param {Record<string, any>} deed */
-function suggestedTitle({ memo, title, action }) {
+function suggestedTitle({ memo, title, action, actions = [action] }) {
   const subject = action?.proposal && !action.title ? ` (proposal ${action.proposal})` : '';
+  // A node takes a repeated title as a sign of a repeated payment, so next month's must differ.
+  const day = paymentsIn(actions).length ? ` (${new Date(chainNow()).toJSON().slice(0, 10)})` : '';
   // A title with markup has names instead of amounts.
-  return memo || (typeof title === 'string' ? localeNeutral(title) : textOf(title)) + subject;
+  return memo || (typeof title === 'string' ? localeNeutral(title) : textOf(title)) + subject + day;
 }
 
 function form(page) {
@@ -233,7 +236,7 @@ function form(page) {
     return html`<div id="result" tabindex="-1">${trouble(state.problem,
       'Nothing was sent from this tab.')}</div>${paragraph(retry('Check its status'))}`;
   }
-  // The dry run of a motion warns of duplicates that are already on the chain.
+  // The dry run of a motion warns of repetitions that are already on the chain.
   const isHarmless = earlier?.state === 'succeeded' && (motion || isRepeatable(intent));
   if (earlier && !isHarmless && !state.isRepeating) return repetition(page);
   if (problem) {

@@ -19,12 +19,13 @@ import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, labelledRanking, likenesses, linkTo, motionWarnings, paymentsIn, storageRows }
+import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
   from '../components/intents.js';
 import { motionsIn } from '../components/motions.js';
 import { outcomeNotice, receipt } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
-  paragraphs, save, small, terminal, terms, trouble, userText } from '../components/parts.js';
+  nodeWarnings, paragraphs, save, small, terminal, terms, trouble, userText }
+  from '../components/parts.js';
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
@@ -216,7 +217,7 @@ export function view(page) {
   const proposed = actions.filter((each) => each.conditions);
   const mark = (key) => (among(signatures, key) ? [icon('check', 'good'), ' has signed']
     : [icon('ring', 'care'), ' has not signed']);
-  const warnings = [data.warning, !motions.length && motionWarnings(simulation),
+  const warnings = [data.warning, !motions.length && nodeWarnings(simulation),
     motions.map((each) => (each.problem ? trouble(each.problem) : each.warning))];
   return column(heading('Sign a shared transaction'), notice, warnings, terms([
     ...summary, ...motions.flatMap(({ rows = [] }) => rows), ...data.alike,

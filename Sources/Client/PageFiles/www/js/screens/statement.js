@@ -124,13 +124,14 @@ function summary(page) {
 }
 
 /** @param {Fields} entry */
-function description({ kind, amount, counterparty, proposal, memo }) {
+function description({ kind, amount, counterparty, proposal, motions = [], memo }) {
   const relation = amount === '0' ? 'with ' : amount < 0 ? 'to ' : 'from ';
   const isOwnFee = kind === 'fee' && amount < 0;
   const isCompounded = kind === 'reward' && amount === '0';
   return html`<div>${isCompounded ? 'Compounded reward' : capital(kind)}
     ${counterparty && !isOwnFee && [relation, who(counterparty)]}
     ${proposal != null && ['(', numbered('proposal', proposal), ')']}
+    ${[...motions].map((id) => [' (', numbered('motion', id), ')'])}
     ${kind === 'unrecorded' && small('The net change in blocks that this node lacks')}
     ${memo && small(userText(memo))}</div>`;
 }

@@ -2,7 +2,12 @@
 
 import { requireLoaded } from '../client/governance/attachments.js';
 import { proposalFile } from '../client/governance/draft.js';
-import { REVISIONS_MAX, depositTopUp, mayGetSecondCall } from '../client/governance/governance.js';
+import {
+  REVISIONS_MAX,
+  depositTopUp,
+  isSeating,
+  mayGetSecondCall,
+} from '../client/governance/governance.js';
 import { isRanked, optionsOf } from '../client/governance/ranking.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { chain, me } from '../client/session.js';
@@ -18,8 +23,13 @@ import { plan } from '../client/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
-import { bold, note, paragraphs, quoted, userText } from '../components/parts.js';
-import { changes, openingNotices, outflowWarning } from '../components/proposals.js';
+import { bold, nodeWarnings, paragraphs, quoted, userText } from '../components/parts.js';
+import {
+  changes,
+  openingNotices,
+  outflowWarning,
+  seatingNotices,
+} from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { effects, particulars, refund } from '../components/say.js';
 
@@ -60,9 +70,10 @@ const thresholdText = ({ quorum, approve, minYes }) =>
     minYes.numerator > 0 ? ` Yes also needs ${ratioPercent(minYes)} of eligible stake.` : ''
   }`;
 
-/** @type {(track: string, actions: Fields[]) => string} */
-function trackReason(track, actions) {
-  if (actions.some(({ type }) => type === 'electCommittee' || type === 'appointCommittee')) {
+/** @type {(track: string, actions: Fields[], election?: Fields) => string} */
+function trackReason(track, actions, election) {
+  if (election?.restructures) return ', tightened by “constitution” for a restructuring';
+  if (actions.some(isSeating)) {
     return ', tightened by every track that gave the committee funds or a role';
   }
   if (track === 'constitution' && actions.some(({ name }) => name === 'staking.maxValidators')) {
@@ -82,12 +93,12 @@ function trackReason(track, actions) {
 
 /** @type {(proposal: Fields) => unknown[]} */
 function votingRows(proposal) {
-  const { rules, track, actions } = proposal;
+  const { rules, track, actions, election } = proposal;
   const timelock = rules.delay > 0 && `, followed by a timelock of ${duration(rules.delay)}`;
   const doubled = rules.delay > 0 ? ' and a doubled timelock' : '';
   const source = isRanked(proposal)
     ? 'Ranking an option above None counts as Yes. The strictest rules of any option apply to all'
-    : `These are the rules of the “${track}” track${trackReason(track, actions)}`;
+    : `These are the rules of the “${track}” track${trackReason(track, actions, election)}`;
   return [
     [
       'Voting period',
@@ -192,6 +203,7 @@ export async function propose() {
     `, for a total of ${chain.exact(deposited + deposit)}.
     Voting requires ${chain.exact(required)}.`;
   const { delay } = await openingNotices({ track: proposal.track, actions: proposal.actions });
+  const { restructuring, rosters } = await seatingNotices(proposal);
   const files = documents.map((/** @type {Fields} */ { name, length }) => [
     userText(name),
     `, ${grouped(length)} bytes`,
@@ -205,9 +217,10 @@ export async function propose() {
     next: id ? [`proposals/${id}`, 'See the proposal'] : ['proposals', 'See all proposals'],
     remedy: draft.canLowerDeposit ? `Or go back and choose the minimum deposit of ${minimum}.` : '',
     warning: [
+      restructuring,
       outflowWarning(proposal),
       await contractWarning(proposal.actions),
-      warnings.map((/** @type {string} */ text) => note('care', 'alert', text)),
+      nodeWarnings({ warnings }),
     ],
     terms: [
       [
@@ -216,6 +229,7 @@ export async function propose() {
           paragraphs(effects(proposal)),
           cards,
           particulars(proposal),
+          rosters,
           changes(proposal.dryRun, proposal.actions),
         ],
       ],

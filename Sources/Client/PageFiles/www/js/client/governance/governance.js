@@ -102,9 +102,11 @@ export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecond
  *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
  */
 export function countElection({
-  election: { seats, threshold, candidates },
+  election: { seats, threshold, candidates, restructures },
   rules: { minYes },
   totalPower,
+  isReceipt,
+  tally,
 }) {
   // The sort is stable, so a tie goes to the earlier nomination.
   const ranked = [...candidates]
@@ -117,7 +119,12 @@ export function countElection({
   const yes = total(ranked);
   const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
   const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
-  const assured = leaders.filter(({ votes }) => votes * BigInt(seats + 1) > yes).length;
+  // Version 4 never drops a leader with a full quota. A receipt does not record its version, but
+  // both select the same winners if the vote has passed.
+  const keepsAssured = restructures == null && !(isReceipt && tally.passing);
+  const assured = leaders.filter(
+    ({ votes }) => keepsAssured && votes * BigInt(seats + 1) > yes,
+  ).length;
   const lineups = leaders
     .map((_, index) => leaders.slice(0, index + 1))
     .slice(Math.max(threshold, assured) - 1);
@@ -136,6 +143,44 @@ export function countElection({
     mandate: lineups.length ? total((winners ?? lineups[0]).slice(-threshold)) : null,
   };
 }
+
+/** Matches `CommitteeStructure.handoverPeriod`. */
+const HANDOVER_MS = 90 * 86_400_000;
+
+/**
+ * Without a recorded number, resignations may have left fewer members than the threshold.
+ * @param {Record<string, any>} committee
+ */
+export const seatsOf = ({ seats, members, threshold }) =>
+  seats ?? Math.max(members.length, threshold);
+
+/**
+ * Whether an election that opens now restructures a committee (“Restructuring” in the manual).
+ * @type {(committee: Record<string, any>, plan: {seats: number, threshold: number}) => boolean}
+ */
+export function isRestructuredBy({ seats, members, threshold, appointed, termEndMs }, plan) {
+  const isMidTerm = termEndMs == null || termEndMs > chainNow() + HANDOVER_MS;
+  const keepsSeats = seats == null ? plan.seats >= members.length : plan.seats === seats;
+  return !keepsSeats || plan.threshold !== threshold || Boolean(appointed && isMidTerm);
+}
+
+/**
+ * Whether an appointment fills a vacancy (“Competing votes” in the manual).
+ * @type {(committee: Record<string, any>, roster: {members: string[], threshold: number}) =>
+ *   boolean}
+ */
+export function hasVacancyFilledBy({ seats, members, threshold, appointed }, roster) {
+  const sitting = [...members].map(({ account }) => account);
+  const newcomers = roster.members.filter((each) => !sitting.includes(each)).length;
+  const size = roster.members.length;
+  const fits =
+    sitting.length <= size && size <= (seats ?? Math.max(sitting.length, 2 * threshold - 1));
+  const isMinor = newcomers > 0 && 2 * newcomers < size;
+  return !appointed && roster.threshold === threshold && fits && isMinor;
+}
+
+/** @param {Record<string, any>} action */
+export const isSeating = ({ type }) => type === 'electCommittee' || type === 'appointCommittee';
 
 /** @param {Record<string, any>} proposal */
 export const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);

@@ -1,9 +1,25 @@
 // Derives committees and motions from their proven records.
 
-import { address, bytes, choice, list, optional, struct, text, u32, u64 } from '../codec.js';
-import { short } from '../session.js';
+import { digest, fromHex, toHex } from '../bytes.js';
+import {
+  address,
+  blob,
+  bytes,
+  choice,
+  decoded,
+  encoded,
+  list,
+  optional,
+  struct,
+  text,
+  u32,
+  u64,
+  u8,
+} from '../codec.js';
+import { chain, short } from '../session.js';
 import { motionContent } from '../wire.js';
 import { about } from './answers.js';
+import { refuseUnless } from './blocks.js';
 import {
   UNVERIFIED,
   addressFrom,
@@ -13,6 +29,7 @@ import {
   numbered,
   pageOf,
   record as read,
+  recordsTenures,
   same,
   stalledMs,
 } from './result.js';
@@ -37,6 +54,22 @@ const motionRecord = struct({
   votes: list(struct({ member: address, approves: flag, rightsVersion: u64 })),
   end: optional(struct({ status: motionStatus, height: u64, time: u64 })),
 });
+
+const archivedMotion = struct({ motion: motionRecord, isFetched: flag, content: optional(blob) });
+const tenureRecord = struct({ seats: u8, appointed: flag, openedHeight: u64, proposal: u64 });
+
+/** @typedef {Map<number, Fields>} Archive unchecked records, by motion */
+
+/** @type {(response: Fields) => Archive} */
+const archiveOf = ({ proof }) =>
+  new Map(
+    [...(proof?.motions ?? [])]
+      .map((hex) => decoded(archivedMotion, hex, chain.prefix))
+      .map((each) => [each.motion.id, each]),
+  );
+
+/** @type {(domain: string, data: Uint8Array) => Promise<string>} */
+const hashOf = async (domain, data) => toHex(await digest(domain, data));
 
 /**
  * In the API's form; null if the committee does not exist.
@@ -68,7 +101,9 @@ export async function checkCommittee(committee, state, { time }) {
   const name = `committee ${short(committee.address)}`;
   const signed = await readCommittee(committee.address, state, time);
   same(`${name} exists:`, true, Boolean(signed));
-  return signed;
+  const hasTenure = signed.elected && (await recordsTenures(state));
+  const tenure = hasTenure && (await read(state, `050088${digits(signed.address)}`, tenureRecord));
+  return { ...signed, seats: tenure?.seats, appointed: tenure?.appointed };
 }
 
 export const checkPage = pageOf(checkCommittee, 'address');
@@ -87,13 +122,24 @@ async function validVotes(votes, state) {
 }
 
 /**
- * Verifies a list item, which has no actions.
- * @type {Read}
+ * A motion that has left its committee's history must match the hash that the state keeps.
+ * @type {(id: number, state: State, archive: Archive) => Promise<Fields>}
  */
-export async function checkMotion(motion, state, { time }) {
-  const name = `motion ${motion.id}`;
-  const record = await read(state, `050084${key(motion.id)}`, motionRecord);
-  same(`${name} exists:`, true, Boolean(record));
+async function recordOf(id, state, archive) {
+  const stored = await read(state, `050084${key(id)}`, motionRecord);
+  const archived = archive.get(id)?.motion;
+  same(`motion ${id} exists:`, true, Boolean(stored ?? archived));
+  if (stored) return stored;
+  const hash = await read(state, `05008b${key(id)}`, bytes);
+  refuseUnless(hash, `The chain has no hash of motion ${id}.`);
+  const found = await hashOf('alt.ended.v1', encoded(motionRecord, archived));
+  same(`motion ${id} has the hash`, found, hash);
+  return archived;
+}
+
+/** @type {(id: number, state: State, time: number, archive: Archive) => Promise<Fields>} */
+async function readMotion(id, state, time, archive) {
+  const record = await recordOf(id, state, archive);
   const { contentBytes: _, expiry, deposit, votes: cast, end, ...stored } = record;
   const committee = await readCommittee(record.committee, state, time);
   const expiresMs = expiry + (await stalledMs(state));
@@ -125,13 +171,35 @@ export async function checkMotion(motion, state, { time }) {
 }
 
 /**
- * A motion has actions until it ends. They are in the encoder's form, unlike the node's.
+ * One page of a committee's motions, which have no actions.
+ * @type {(committee: string) => Read}
+ */
+export const motionsOf = (committee) => (page, state, header) => {
+  const archive = archiveOf(page);
+  return pageOf(async ({ id }) => {
+    const motion = await readMotion(id, state, header.time, archive);
+    refuseUnless(motion.committee === committee.toLowerCase(), 'The list is another account’s.');
+    return motion;
+  })(page, state, header);
+};
+
+/**
+ * An ended motion has actions only if the node's archive does. They are in the encoder's form,
+ * unlike the node's.
  * @type {Read}
  */
-export async function motionWithActions(response, state, header) {
-  const motion = await checkMotion(response, state, header);
-  if (motion.endedHeight !== null) return motion;
-  const { actions } = await read(state, `050085${key(motion.id)}`, motionContent);
+export async function motionWithActions(response, state, { time }) {
+  const archive = archiveOf(response);
+  const motion = await readMotion(response.id, state, time, archive);
+  if (motion.endedHeight === null) {
+    const { actions } = await read(state, `050085${key(motion.id)}`, motionContent);
+    return { ...motion, actions: () => actions };
+  }
+  const content = archive.get(motion.id)?.content;
+  if (!content) return motion;
+  const hash = await hashOf('alt.motion.v1', fromHex(content));
+  same(`the content of motion ${motion.id} has the hash`, hash, motion.contentHash);
+  const { actions } = decoded(motionContent, content, chain.prefix);
   return { ...motion, actions: () => actions };
 }
 

@@ -114,7 +114,7 @@ export function provenList(path, query, limit, read) {
   const owner = (query.recipient ?? path.split('/')[1])?.toLowerCase();
   const readPage = pageOf(async (...input) => {
     const item = await read(...input);
-    const parties = [item.recipient, item.managed?.manager, item.committee, item.funder];
+    const parties = [item.recipient, item.managed?.manager, item.funder];
     refuseUnless(!owner || parties.includes(owner), 'The list is another account’s.');
     return item;
   });

@@ -33,6 +33,7 @@ import {
   pageOf,
   readAll,
   record,
+  recordsTenures,
   resolve,
   same,
   stalledMs,
@@ -388,6 +389,15 @@ const candidatesOf = async (id, state) =>
   (await record(state, `050087${key(id)}`, candidateList)) ?? [];
 
 /**
+ * Undefined for a receipt, and for an election under the rules of protocol version 4.
+ * @type {(id: number, state: State) => Promise<boolean | undefined>}
+ */
+async function restructures(id, state) {
+  const terms = (await recordsTenures(state)) && (await state.bytes(`05008a${key(id)}`));
+  return terms ? terms[0] === 1 : undefined;
+}
+
+/**
  * A receipt proves who stood and who was seated, but not their votes. Clients compute the winners
  * with `countElection`.
  * @type {(stored: Fields, plan: Fields, state: State, hasProfiles: boolean) => Promise<Fields>}
@@ -412,6 +422,7 @@ async function electionOf(
     candidates,
     committee: name && (await electedAddress(name, chain.prefix)),
     candidatesHash: await encoding.candidatesHash(candidates),
+    restructures: await restructures(id, state),
     ...unverified('leaders winners tied mandate minimumDeposit minimumVotes'),
   };
 }

@@ -5,8 +5,8 @@
 // reaches the result only if the reader names it as unverified, so a forgotten field is absent.
 
 import { addressBytes, addressText } from '../address.js';
-import { fromHex, toHex } from '../bytes.js';
-import { decoded } from '../codec.js';
+import { digest, fromHex, toHex, utf8 } from '../bytes.js';
+import { bytes as hash, decoded, list, struct, u64 } from '../codec.js';
 import { chain } from '../session.js';
 import { decimal } from '../text/format.js';
 import { parameterUnit } from '../transactions/actions.js';
@@ -158,6 +158,18 @@ export async function record(state, recordKey, type) {
  * @param {State} state
  */
 export const stalledMs = async (state) => Number(await state.amount('000003'));
+
+const versionHistory = list(struct({ version: hash, since: u64 }));
+
+/**
+ * Whether a chain with committees is past protocol version 4, whose proofs lack the records of
+ * tenures and restructurings. The version needs a proof, or a node could omit those records.
+ * @param {State} state
+ */
+export async function recordsTenures(state) {
+  const latest = (await record(state, '000004', versionHistory))?.at(-1);
+  return Boolean(latest) && latest.version !== toHex(await digest('alt.version.v1', utf8('4')));
+}
 
 // MARK: Display fields, as a node computes them
 

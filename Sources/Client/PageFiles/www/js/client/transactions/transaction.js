@@ -5,7 +5,7 @@ import { concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { readIdentity } from '../light/genesis.js';
 import { atPrice, automaticFee } from './fees.js';
-import { duration, pace } from '../text/format.js';
+import { capital, duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
 import { Problem, get, getBytes, list, post, sleep } from '../node.js';
@@ -138,30 +138,43 @@ export const simulateMotion = (content, executor) =>
   post('motions/dry-run', encoded(wire.motionContent, content), { executor });
 
 /**
+ * Matches `MotionContent.defaultTitle` for a list. A node takes any other repeated title as a sign
+ * of a repeated payment.
+ * @param {{type: string}[]} actions
+ */
+function listTitle(actions) {
+  const words = actions[0].type.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  return capital(words) + (actions.length > 1 ? ` (${actions.length} actions)` : '');
+}
+
+/**
  * The plan's simulation has the effects of the motion's actions, because those need the review.
  * @type {(membership: any, actions: object[], options: any) => Promise<any>}
  */
 async function planMotion({ address: committee, member }, actions, { memo, feePayer }) {
-  const noun = actions[0].type === 'createInvitation' ? 'invitation' : 'payment';
   // Only a list without a note is signed with the default title.
-  const title = memo || `${actions.length} ${noun}${actions.length === 1 ? '' : 's'}`;
+  const title = memo || listTitle(actions);
   const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
   const [run, { threshold }] =
     await Promise.all([simulateMotion(opening, member), get(`committees/${committee}`)]);
   if (run.code !== 'ok') throw new Problem({ ...run, detail: run.error }, 422);
   const planned = await plan(member, [opening], { feePayer });
-  const { events, proposals, deposit, duplicates, warnings } = run;
+  const { events, proposals, deposit, warnings = [] } = run;
   return {
     ...planned,
     simulation: { ...planned.simulation, events, proposals, warnings: [] },
-    motion: { ...opening, member, feePayer, threshold, deposit, duplicates, warnings,
+    motion: { ...opening, member, feePayer, threshold, deposit, warnings,
       executesAtOnce: threshold === 1 && planned.isWhole },
   };
 }
 
-/** @type {(fresh: Record<string, any>, reviewed: Record<string, any>) => boolean} */
+/**
+ * Counts the warnings, because their text can contain a time that changes with every block.
+ * @type {(fresh: Record<string, any>, reviewed: Record<string, any>) => boolean}
+ */
 export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
-  ['member', 'threshold', 'duplicates'].some((name) => `${now?.[name]}` !== `${before?.[name]}`);
+  now?.member !== before?.member || now?.threshold !== before?.threshold
+  || now?.warnings.length > before?.warnings.length;
 
 /**
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
