@@ -27,7 +27,8 @@ test('the last approval executes a motion', async () => {
     'id, actions, approvals',
   );
   assert.deepEqual([actions, approvals], [[payment('2000000')], [wallet.address]]);
-  assert.equal((await client.motion(id)).status, 'executed');
+  const ended = await client.motion(id);
+  assert.deepEqual([ended.status, ended.actions], ['executed', actions]);
   assert.equal(await client.balance(recipient), 12_000_000n);
   await fails('motion.not_open', () => wallet.executeMotion(id));
 });
@@ -76,5 +77,6 @@ test('an election lists its verified candidates, and a ballot must name them', a
   for (const choice of [[], [recipient], [v3.address, v3.address], { [v3.address]: 60 }, null])
     await fails('input.invalid', () => v3.elect(id, choice));
   await fails('gov.not_voting', () => v3.elect(id, [v3.address]));
+  assert.equal((await client.election(id)).restructures, false);
   await fails('input.invalid', () => client.election(1));
 });

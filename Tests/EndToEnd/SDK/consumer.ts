@@ -64,6 +64,8 @@ const motion = await client.motion(
 );
 expect<string[]>(motion.approvals);
 expect<number>((await client.committee(motion.committee)).threshold);
+expect<number | undefined>((await client.committee(motion.committee)).seats);
+expect<boolean | null>((await client.election(1)).restructures);
 await wallet.approveMotion(motion.id, { execute: false });
 await wallet.elect(1, (await client.election(1)).count?.winners ?? { [text]: 10_000 });
 

@@ -58,7 +58,7 @@ export async function readElection(verifier, id, options) {
   const proposal = await derivedProposal(verifier, id, options);
   const { election, isReceipt, verifiedAt } = proposal;
   ensure(election, `Proposal ${id} is not an election.`);
-  const { committee = null, candidatesHash } = election;
+  const { committee = null, candidatesHash, restructures = null } = election;
   // A receipt proves who was seated, but not their votes.
   const candidates = [...election.candidates].map((each) => ({
     ...each,
@@ -67,7 +67,7 @@ export async function readElection(verifier, id, options) {
   // Before the vote, the rules are unverified and cannot affect the count.
   const rules = proposal.totalPower ? proposal.rules : { minYes: { numerator: 0, denominator: 1 } };
   const count = isReceipt ? null : verifier.layer.countElection({ ...proposal, rules });
-  return { committee, candidates, candidatesHash, count, verifiedAt };
+  return { committee, candidates, candidatesHash, restructures, count, verifiedAt };
 }
 
 /** @type {(verifier: Verifier, address: string, options?: SDK.ReadOptions) => Promise<any>} */

@@ -50,10 +50,10 @@ export type VerifiedProposal = Verified<
 >;
 
 export type VerifiedMotion = Verified<
-  Omit<API.Motion, 'actions' | 'duplicates'> & {
-    /** Undefined once the motion has ended. */
+  Omit<API.Motion, 'actions' | 'duplicates' | 'unverified'> & {
+    /** Undefined for an ended motion whose actions the node's archive lacks. */
     actions: Extract<API.Action, { type: Action['type'] }>[] | undefined;
-    /** Other open or recently executed motions that make the same payments. */
+    /** Other open or recently executed motions with the same payments, even intended ones. */
     unverified: { duplicates: number[] };
   }
 >;
@@ -71,6 +71,11 @@ export interface Election {
     seated: boolean;
   }[];
   candidatesHash: string;
+  /**
+   * Whether it changes the seats or the threshold, or replaces appointed members in mid-term. Null
+   * once the proposal is pruned, and under the rules of protocol version 4.
+   */
+  restructures: boolean | null;
   /** Null once the proposal is pruned. */
   count: {
     /** The votes that a leader needs. */
@@ -127,10 +132,10 @@ export interface Client {
   /** Verifies a proposal's candidates, and counts their votes. */
   election(proposal: Integer, options?: ReadOptions): Promise<Verified<Election>>;
   election(proposal: Integer): Promise<Verified<Election>>;
-  /** Verifies the members, threshold, term and the complete queue. */
+  /** Verifies the members, seats, threshold, term and the complete queue. */
   committee(address: string, options?: ReadOptions): Promise<Verified<API.Committee>>;
   committee(address: string): Promise<Verified<API.Committee>>;
-  /** Verifies the actions, status and valid votes. */
+  /** Verifies the actions, status and valid votes. Fails for an old motion without a proof. */
   motion(id: Integer, options?: ReadOptions): Promise<VerifiedMotion>;
   motion(id: Integer): Promise<VerifiedMotion>;
   /** Verifies a contract's code hash and admin, and loads its method descriptions. */
