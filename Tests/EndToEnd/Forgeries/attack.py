@@ -34,7 +34,7 @@ class Attack:
             self.search(queue)
 
     def report(self, change: object, fault: str) -> None:
-        print(f"FAULT {self.name} | {change} | {fault[:400]}\n", end="", flush=True)
+        print(f"FAULT {self.name} | {change} | {fault[:500]}\n", end="", flush=True)
         self.counts["faults"] += 1
 
     def plan(self, found: list[Change]) -> list[list[Change]]:

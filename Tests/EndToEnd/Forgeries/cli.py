@@ -5,11 +5,13 @@ import shlex
 import shutil
 import subprocess
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 from changes import Change
 from fixtures import Fixtures
 from harness.api import Json
+from harness.expect import DEADLINE_SECONDS
 from oracle import Outcome
 from replay import MockNode
 from uses import Use, swift_use
@@ -19,7 +21,7 @@ MISSING_KEYS = re.compile("warning.*session key", re.IGNORECASE)
 RECEIPT = re.compile(r"^(hash|final) .*\n", re.MULTILINE)
 COUNTDOWN = re.compile(r"(?<=\bin )(\d+d)?[\dhms]*\b|\b(\d+d)?[\dhms]*(?= ago)")
 RANDOM_BYTES = {"invite create": 32, "account grant": 2}  # A new key, and a session's lane.
-WAIT_SECONDS_MAX = 15  # A forgery can make a command poll forever.
+EXTRA_REQUESTS_MAX = 30  # A forgery can make a command poll forever.
 
 
 def commands(command: Json, path: str = "") -> Iterator[tuple[str, set[str]]]:
@@ -110,15 +112,18 @@ class CLI:
         ) as process:
             if self.command == "monitor" and (line := process.stdout.readline()):  # It never ends.
                 process.kill()
-                return 0, line, process.communicate()[1]
-            try:
-                output, notes = process.communicate(
-                    timeout=WAIT_SECONDS_MAX * (10 if self.node.is_recording else 1)
-                )
-                return process.returncode, output, notes
-            except subprocess.TimeoutExpired:
-                process.kill()
-                return 1, *process.communicate()
+                notes, report = process.communicate()[1], line.partition(" ")[2]  # After the time.
+                return (1, "", report) if "has not responded" in report else (0, report, notes)
+            # Requests are counted, because a short time limit would also stop a slow machine.
+            limit = self.node.recorded_requests + EXTRA_REQUESTS_MAX
+            for _ in range(DEADLINE_SECONDS):
+                with suppress(subprocess.TimeoutExpired):
+                    output, notes = process.communicate(timeout=1)
+                    return process.returncode, output, notes
+                if not self.node.is_recording and self.node.requests > limit:
+                    break
+            process.kill()
+            return 1, *process.communicate()
 
     def use(self, name: str, change: Change) -> Use:
         if change.route.startswith("/v1/txs"):

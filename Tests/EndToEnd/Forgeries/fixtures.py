@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable
 from functools import cache, cached_property
+from pathlib import Path
 from string import Formatter
 from typing import Self
 
@@ -217,7 +218,8 @@ class Fixtures:
     def node_home(self) -> str:
         """Of a node that never starts."""
         home = self.new_file("node")
-        self.world.output(f"init --home {home} --genesis", self.world.home / "genesis.json")
+        moniker, genesis = f"node{Path(home).stem}", self.world.home / "genesis.json"
+        self.world.output(f"init --home {home} --moniker {moniker} --genesis", genesis)
         return home
 
     @property

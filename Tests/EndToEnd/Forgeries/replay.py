@@ -41,12 +41,14 @@ class MockNode(proxy.Server):
         self.is_recording, self.executed = True, self.submitted
         self.responses: dict[Request, Response] = {}
         self.receipts: dict[int, Response] = {}
+        self.recorded_requests = 0
         self.heights = {0: self.world.height()}  # By stage.
 
     def replay(self, forged: dict[Request, Response] | None = None) -> None:
         self.is_recording, self.forged = False, forged or {}
         self.submitted: list[bytes] = []
         self.posts: list[str] = []
+        self.requests = 0
 
     def route(self, url: str) -> str:
         """The OpenAPI path. Literal segments sort before placeholders."""
@@ -66,6 +68,8 @@ class MockNode(proxy.Server):
     def serve(self, http: proxy.Request) -> None:
         if not http.path.startswith("/v1/"):  # A webhook.
             return http.reply(200)
+        self.requests += 1
+        self.recorded_requests += self.is_recording
         url = http.path.removeprefix("/v1/")
         url = SUBMISSION if url.partition("?")[0] == "txs" else url
         # The CLI chooses a random expiry, so its transactions have other hashes in each run.
