@@ -42,6 +42,9 @@ package struct MonitorCommand: AsyncParsableCommand {
         guard pause >= 100 else {
             throw CommandError("duration.invalid", "--every must be at least 100ms", exit: .usage)
         }
+        if try options.client().isChecked {
+            Console.note("not verified: anything on the dashboard")
+        }
         let client = try Client(base: options.address(), patience: 10)
         let voter = try voter ?? Profile.read(home: options.home).from
         var source = MonitorSource(client, voter: voter, home: options.home)
