@@ -208,6 +208,10 @@ let programs: [Target] = [
 let tests: [Target] = [
     .target(name: "TestScale", path: "Tests/TestScale"),
     .target(name: "FileFaults", dependencies: ["HomeDirectory"], path: "Tests/FileFaults"),
+    .executableTarget(
+        name: "forgery-driver",
+        dependencies: ["AlthingClient", "API", "Chain", "Codec", "Cryptography"],
+        path: "Tests/EndToEnd/Forgeries/Driver"),
     // Shared by the ledger's tests and its fuzz target.
     .target(
         name: "LedgerFixtures",
@@ -284,7 +288,7 @@ let tests: [Target] = [
         name: "APITests",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
-            "ContractKit", "Discovery", "Sockets", "Metering", "StateQueries",
+            "ContractKit", "Discovery", "Sockets", "Metering", "StateQueries", "AlthingClient",
             .product(name: "NIOCore", package: "swift-nio"),
             .product(name: "NIOPosix", package: "swift-nio"),
             lifecycle, log,

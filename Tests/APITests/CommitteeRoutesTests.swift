@@ -134,7 +134,7 @@ struct CommitteeRoutesTests {
             }
             #expect(try await client.get("/v1/motions/2")["duplicates"] as? [Int] == [1])
             let run: MotionDryRunJSON = try await client.get("/v1/motions/2/dry-run").decoded()
-            #expect(run.code == "ok" && run.warnings?.first?.hasPrefix("Motion 1 has") == true)
+            #expect(run.code == "ok" && run.warnings?.first?.contains("made by motion 1") == true)
             #expect(try await client.get("/v1/motions/3/dry-run")["warnings"] == nil)
             #expect(try await client.get("/v1/motions/1/dry-run").code == "motion.not_open")
             #expect(try await client.get("/v1/motions/2").string("status") == "open")
@@ -185,10 +185,73 @@ struct CommitteeRoutesTests {
             try await chain.run([resign], from: carol)
             #expect(try await client.get("/v1/motions/1").string("status") == "voided")
             #expect(try await warning(resign).contains("its funds permanently"))
-            try await chain.run([resign], from: bob)
+        }
+    }
+
+    @Test func `payers and voters are warned of a committee that version 4 froze`() async throws {
+        let chain = FakeChain(revision: .four)
+        let crew = try await Self.create(by: alice, on: chain)
+        let payment = TreasuryPayment(recipient: crew, asset: .native, amount: Amount(5_000))
+        let draft = ProposalDraft(
+            title: "t", body: "", decisions: [.spend(TreasurySpend(payments: [payment]))],
+            deposit: chain.genesis.parameters.depositBase)
+        try await chain.run([.submitProposal(draft)])
+        for member in [bob, carol] {
+            try await chain.run([.committee(.resign(committee: crew))], from: member)
+        }
+        try await withServer(chain) { client throws in
+            let transfer = intent([.transfer(to: crew, asset: .native, amount: Amount(5_000))])
+            #expect(try await client.post("/v1/txs/build", transfer).text.contains("are lost"))
+            #expect(try await client.get("/v1/gov/proposals/1/warnings").text.contains("are lost"))
+        }
+    }
+
+    @Test func `a forgotten motion is served from the archive, with a proof`() async throws {
+        try await chain.run(approveAndExecute, from: bob)
+        for id in (2...14).map({ MotionID($0) }) {
+            let content = motion([pay(1)])
+            try await chain.run([open(content)])
+            try await chain.run(
+                [CommitteeAction.approve, CommitteeAction.execute].map {
+                    .committee($0(id, content.hash))
+                }, from: bob)
+        }
+        chain.keepState()
+        try await withServer(chain) { client throws in
+            let answer = try await client.get("/v1/motions/1?proof=1")
+            let found: MotionJSON = try answer.decoded()
             #expect(
-                try await warning(.transfer(to: crew, asset: .native, amount: Amount(1))).contains(
-                    "lost"))
+                found.approvals.map(\.text) == [alice.text, bob.text] && found.unverified == nil)
+            #expect(try found.content(ChainDescription(chain.genesis)) == payroll)
+            #expect(answer.proves(.committees(.endedMotion(found.id))))
+            for (query, count) in [("", 12), ("archived=1", 14), ("archived=1&proof=1", 14)] {
+                let page = try await client.get("/v1/committees/\(crewText)/motions?\(query)")
+                #expect(page.items.count == count)
+            }
+        }
+    }
+
+    @Test func `a motion's dry run names its total, its real deadline and its rivals`() async throws
+    {
+        let poll = ProposalDraft(
+            title: "t", body: "", decisions: [], deposit: chain.genesis.parameters.depositBase)
+        try await chain.run([.submitProposal(poll), .cancelProposal(ProposalID(1))])
+        let ballot = BallotCast(
+            proposal: ProposalID(1), contentHash: .zero, weights: .init(yes: 10_000))
+        try await chain.run([
+            open(motion([pay(48), pay(49)])), open(motion([.castBallot(ballot)])),
+        ])
+        try await withServer(chain) { client throws in
+            let large: MotionDryRunJSON = try await client.get("/v1/motions/2/dry-run").decoded()
+            #expect(large.first.totals?.map(\.amount) == [Amount(97_000_000)])
+            #expect(
+                large.first.deadline?.cause == "motion" && large.first.deadline?.passed == false)
+            #expect(
+                large.warnings == [
+                    "Together with the open motion 1, this spends more than is available."
+                ])
+            let late: MotionDryRunJSON = try await client.get("/v1/motions/3/dry-run").decoded()
+            #expect(late.first.deadline?.cause == "vote" && late.first.deadline?.passed == true)
         }
     }
 

@@ -1,3 +1,4 @@
+import AlthingClient
 import Chain
 import Cryptography
 import Ledger
@@ -41,6 +42,17 @@ struct ElectionRoutesTests {
             #expect(election.minimumDeposit == chain.genesis.parameters.depositBase)
             #expect(election.tally == nil && election.leaders.isEmpty)
             #expect(answer.proves(.committees(.candidates(id))))
+        }
+    }
+
+    @Test func `the library builds a ballot that the ledger accepts`() async throws {
+        chain.makeBlock(afterSeconds: 61)
+        chain.makeBlock()
+        try await withServer(chain) { client throws in
+            let proposal: ProposalJSON = try await client.get(path).decoded()
+            let shares = [bob, alice].map { VoteShare($0.address, weight: 5_000) }
+            try await chain.run([try #require(Action.elect(shares, in: proposal))], from: voter)
+            #expect(try await (client.get(path).decoded() as ProposalJSON).tally.passing)
         }
     }
 

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import Ledger
+import StateQueries
 import StateTree
 import Synchronization
 
@@ -76,6 +77,7 @@ final class FakeChain: Sendable {
         var keepsPowers = false
         var keptState: FinalState?
         var views: [ViewJSON] = []
+        var endedMotions: [ArchivedMotion] = []
         /// The node has listed by account what is above.
         var listedFrom = Height(1)
     }
@@ -86,14 +88,14 @@ final class FakeChain: Sendable {
 
     /// - Parameter kind: only on a chain of development every block moves the chain's own clock by
     ///   all that passed.
-    init(kind: ChainKind = .development) {
-        genesis = FakeChain.makeGenesis(kind)
+    init(kind: ChainKind = .development, revision: Revision = .newest) {
+        genesis = FakeChain.makeGenesis(kind, revision)
         var content = Content()
         content.state.apply(Ledger.genesis(genesis).changes)
         self.content = Mutex(content)
     }
 
-    private static func makeGenesis(_ kind: ChainKind) -> Genesis {
+    private static func makeGenesis(_ kind: ChainKind, _ revision: Revision) -> Genesis {
         guard let chainID = ChainID("test-chain") else { preconditionFailure("a valid name") }
         func entry(_ number: UInt8, moniker: String) -> GenesisEntry {
             GenesisEntry(
@@ -108,7 +110,7 @@ final class FakeChain: Sendable {
             kind == .development
             ? [] : [210, 220, 230].map { entry($0, moniker: "other \($0)") }
         return Genesis(
-            chainID: chainID, revision: .newest, time: Timestamp(1_700_000_000_000),
+            chainID: chainID, revision: revision, time: Timestamp(1_700_000_000_000),
             prefix: "alth", nativeAsset: Asset(symbol: "alt", decimals: 6),
             parameters: Parameters(kind: kind),
             accounts: [alice, bob, validator].map { person in
@@ -160,6 +162,7 @@ final class FakeChain: Sendable {
             content.mempool = []
             content.blocks.append(block.block)
             content.state.apply(block.execution.changes)
+            content.endedMotions += block.execution.endedMotions
             return block.block
         }
         if isAnnounced {
@@ -359,6 +362,14 @@ final class FakeChain: Sendable {
             }
         }
         if let kept = content.withLock({ $0.keptState }) { access.finalState = { _ in kept } }
+        access.archive.motion = { [self] id, _ in
+            content.withLock { $0.endedMotions.first { $0.motion.id == id } }
+        }
+        access.archive.motions = { [self] committee, before, limit in
+            let all = content.withLock { $0.endedMotions.map(\.motion) }
+            let ids = all.filter { $0.committee == committee && $0.id < before }.map(\.id)
+            return Array(ids.sorted(by: >).prefix(limit))
+        }
         access.views = { [self] in content.withLock { $0.views } }
         access.history = { [self] question in
             content.withLock {

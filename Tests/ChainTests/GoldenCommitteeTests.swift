@@ -116,13 +116,24 @@ import Testing
         try expect(ballot, released + " 00 01 04 1027")
     }
 
+    @Test func `tenures and seating terms`() throws {
+        let vote = VoteOrder(openedHeight: Height(3), proposal: proposal)
+        try expect(Tenure(seats: 5, isAppointed: true, vote: vote), "05 01 #3 #8")
+        try expect(SeatingTerms(isRestructuring: true), "01 00")
+        let vacancy = SeatingTerms.Vacancy(
+            Appointment(name: "a", roster: roster), seatedBy: proposal)
+        try expect(SeatingTerms(vacancies: [vacancy]), "00 01 0161 02 B A 01 #0 01 #8")
+    }
+
     @Test func `state keys`() {
         let keys: KeyValuePairs<CommitteeKey, String> = [
             .committee(a): "80 A", .elected(a): "81 A",
             .membership(.init(a, isActive: true), committee: b): "82 A 01 B", .lastMotion: "83",
             .motion(motion): "84 0000000000000007", .motionContent(motion): "85 0000000000000007",
             .motionExpiry(Timestamp(9), motion): "86 0000000000000009 0000000000000007",
-            .candidates(proposal): "87 0000000000000008",
+            .candidates(proposal): "87 0000000000000008", .tenure(a): "88 A",
+            .filledVacancy(a): "89 A", .seatingTerms(proposal): "8a 0000000000000008",
+            .endedMotion(motion): "8b 0000000000000007",
         ]
         let module = Array(StateKey.lastProposal.bytes.prefix(2)).hex
         for (key, bytes) in keys {

@@ -15,6 +15,9 @@ extension AuditedChain {
             State.decode($0.value, as: Motion.self)
         }
         let pending = motions.filter { $0.end == nil }
+        try require(
+            pending.allSatisfy { Set($0.votes.map(\.member)).count == $0.votes.count },
+            "a member has two votes on an open motion")
         var (memberships, remembered) = (0, [MotionID]())
         for entry in records.entries(in: .committees, limit: .max) {
             let address = Address(Array(entry.key.suffix(32)))
@@ -25,6 +28,9 @@ extension AuditedChain {
                     records.contains(.committees(.membership(member, committee: address))),
                     "a member of \(address) is not indexed")
             }
+            let tenure: Tenure? = records.read(.committees(.tenure(address)))
+            try require(
+                tenure.map { members.count <= $0.seats } ?? true, "\(address) has too many members")
             for queued in committee.queue {
                 let motion = pending.first { $0.id == queued.motion && $0.committee == address }
                 try require(
@@ -46,6 +52,42 @@ extension AuditedChain {
         let first = CommitteeKey.membership(.init(zero, isActive: false), committee: zero)
         try require(
             count(from: first, to: .lastMotion) == memberships, "a former member is still indexed")
+    }
+
+    /// Checks the motions that a block ends against its events and payments. Call this before the
+    /// block is applied.
+    func auditMotions(in executed: ExecutedBlock) throws(AuditFailure) {
+        var ended = executed.execution.endedMotions[...]
+        var refunds = executed.execution.movements.filter { $0.from == ModuleAccounts.deposits }
+        var rosters: [Address: Roster] = [:]
+        for case .committee(let event) in executed.events {
+            if case .membersChanged(let change) = event {
+                rosters[change.committee] = change.roster
+            }
+            guard case .motionEnded(let id, let address, let status) = event else { continue }
+            guard let record = ended.popFirst(), record.motion.id == id,
+                record.motion.end?.status == status, record.content(of: record.motion) != nil
+            else { return try require(false, "motion \(id) ended without its archive record") }
+            let motion = record.motion
+            let refund = refunds.firstIndex {
+                $0.to == motion.author && $0.amount == motion.deposit
+            }
+            try require(
+                refund != nil || motion.deposit == .zero, "motion \(id) kept its author's deposit")
+            if let refund { refunds.remove(at: refund) }
+            try require(
+                Set(motion.votes.map(\.member)).count == motion.votes.count,
+                "a member has two votes on motion \(id)")
+            guard status == .executed else { continue }
+            let roster =
+                rosters[address]
+                ?? CommitteeQueries.committee(address, over: state)?.committee.roster
+            let approvers = Set(motion.votes.filter(\.approves).map(\.member))
+            try require(
+                approvers.intersection(roster?.members ?? []).count >= roster?.threshold ?? .max,
+                "motion \(id) executed below its threshold")
+        }
+        try require(ended.isEmpty, "the archive has a motion that did not end")
     }
 
     func auditCounters(of vote: ProposalVote, _ ballots: [Ballot]) throws(AuditFailure) {

@@ -135,6 +135,7 @@ struct AuditedChain {
     mutating func append(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
         let executed = try execute(draft)
         try checkMovements(of: executed.execution)
+        try auditMotions(in: executed)
         state.apply(executed.execution.changes)
         log?.append(executed)
         head = executed.block.header.summary

@@ -102,6 +102,23 @@ extension Generator {
             .map { chain.signed($0) }
     }
 
+    /// Opens the next motion, on which members repeat and change votes, resign and withdraw.
+    func contestedMotion() -> [SignedTransaction] {
+        let id = CommitteeQueries.lastMotion(over: state).advanced(by: 1)
+        let (content, author) = motion(.setProfile)
+        let record = CommitteeQueries.committee(content.committee, over: state)?.committee
+        let choices: [CommitteeAction] = [
+            .approve(id, contentHash: content.hash), .approve(id, contentHash: content.hash),
+            .reject(id, contentHash: content.hash), .execute(id, contentHash: content.hash),
+            .resign(committee: content.committee),
+        ]
+        let moves =
+            [(author, CommitteeAction.open(content, lifetime: Motion.defaultLifetime))]
+            + (0..<4).map { _ in (member(of: record), dice.pick(choices)) }
+            + (dice.oneIn(2) ? [(author, .withdraw(id))] : [])
+        return moves.map { chain.signed(chain.transaction([.committee($1)], from: $0)) }
+    }
+
     // MARK: Elections
 
     func electionPlan() -> ElectionPlan {

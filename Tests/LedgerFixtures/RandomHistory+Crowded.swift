@@ -153,7 +153,8 @@ extension RandomHistory {
             [.setMembers, .payFromStream, .castBallot, .undelegate],
         ])
         // First in the block, where the motion's ID is predictable.
-        var all = try passage(dice.pick(kinds), generator)
+        var all =
+            try dice.oneIn(4) ? generator.contestedMotion() : passage(dice.pick(kinds), generator)
         if dice.oneIn(2) { all += ballots(dice) }
         // Streams and elections come only from proposals, and many actions need one.
         let needed: [DecisionKind] = [.stream, .budget, .grant, .vesting, .electCommittee]

@@ -104,7 +104,12 @@ extension NodeClientTests {
             title: "End", actions: [.committee(.dissolve)])
         _ = try await send(.openMotion(content), by: 1)
         _ = try await send(.approve(node.verified(Routes.motion, "1").value), by: 2)
-        #expect(try await node.verified(Routes.motion, "1").value.approvals.count == 2)
+        let approved = try await node.verified(Routes.motion, "1").value
+        #expect(approved.approvals.count == 2)
+        _ = try await send(.execute(approved), by: 1)
+        // The dissolution leaves only the motion's hash in the state.
+        let archived = try await node.verified(Routes.motion, "1").value
+        #expect(archived.status == .executed && archived.actions?.count == 1)
     }
 
     private struct WrongSigner: TransactionSigner {

@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Host
 import LegacyStorage
@@ -12,11 +13,11 @@ import Testing
 
     init() throws { directory = try TemporaryDirectory() }
 
-    @Test func `a new database has format 5 and needs no migration`() throws {
+    @Test func `a new database has format 6 and needs no migration`() throws {
         let path = directory.path("db")
         #expect(throws: StorageError.missing(path: path)) { try Migration.open(path) }
         let database = try Migration.open(path, createIfMissing: true, freeBytes: 0)
-        #expect(database.recordedFormat == 5)
+        #expect(database.recordedFormat == 6)
         #expect(Set(database.columns.map(\.name) + ["default"]) == LegacyChain.migratedNames)
     }
 
@@ -26,8 +27,23 @@ import Testing
             switch Revision.newest {
             case .one, .two, .three: .initial
             case .four: .protocolFour
+            case .five: .protocolFive
             }
         #expect(required.rawValue <= Database.format)
+    }
+
+    @Test(arguments: [(Revision.four, 5), (.five, 6)] as [(Revision, UInt32)])
+    func `a migrated database keeps its format until version 5 activates`(
+        revision: Revision, format: UInt32
+    ) throws {
+        let chain = try LegacyChain()
+        let tables = NodeTables(database: try Migration.open(chain.path))
+        let state = try #require(tables.state())
+        let active = ProtocolVersion(number: 2, hash: revision.version, since: Epoch(1))
+        let write = StateWrite(key: StateKey.upgrades(.version).bytes, value: active.encoded())
+        tables.commit(
+            StateTree.apply([write], version: state.height.value + 1, over: state), with: [])
+        #expect(tables.database.recordedFormat == format)
     }
 
     @Test(arguments: UInt32(1)...4)
@@ -50,8 +66,8 @@ import Testing
 
     @Test func `a newer format is refused before any column is dropped`() throws {
         let chain = try LegacyChain()
-        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(6)))
-        let error = StorageError.newerFormat(path: chain.path, found: 6, supported: 5)
+        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(7)))
+        let error = StorageError.newerFormat(path: chain.path, found: 7, supported: 6)
         #expect(throws: error) { try Database(path: chain.path) }
         #expect(throws: error) { try Migration.open(chain.path) }
         #expect(chain.columnNames() == LegacyChain.legacyNames)

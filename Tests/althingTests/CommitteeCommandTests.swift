@@ -45,10 +45,10 @@ import Testing
 
     @Test func `the default title names the actions`() {
         let claim = Action.claimStream(StreamID(1))
-        #expect(ActingCommittee.title(of: [claim]) == "Claim stream")
-        #expect(ActingCommittee.title(of: [claim, claim]) == "Claim stream (2 actions)")
+        #expect(MotionContent.defaultTitle(for: [claim]) == "Claim stream")
+        #expect(MotionContent.defaultTitle(for: [claim, claim]) == "Claim stream (2 actions)")
         let draft = ProposalDraft(title: "Logo", body: "", decisions: [], deposit: .zero)
-        #expect(ActingCommittee.title(of: [.submitProposal(draft)]) == "Propose: Logo")
+        #expect(MotionContent.defaultTitle(for: [.submitProposal(draft)]) == "Propose: Logo")
     }
 
     @Test func `a new key takes over the weight of the old one`() {

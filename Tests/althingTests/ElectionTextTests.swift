@@ -98,11 +98,17 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
         }
     }
 
-    @Test(arguments: [nil, 2, 3] as [UInt8?])
-    func `an election discloses a change of the threshold`(sitting: UInt8?) throws {
-        var shown = try view()
-        shown.sittingThreshold = sitting
-        #expect(try shown.thresholdLines(election([0])).isEmpty == (sitting != 3))
+    @Test(arguments: [(2, 3, false), (3, 3, true), (2, 2, true)])
+    func `an election discloses a change of the seats or the threshold`(
+        threshold: Int, seats: Int, warns: Bool
+    ) throws {
+        var (shown, proposal) = try (view(), election([0]))
+        proposal.election = try Sample.value(
+            #"{"committee": "a", "seats": 3, "threshold": 2, "restructures": null}"#,
+            of: ElectionJSON.self)
+        shown.committees[AddressJSON("a")] = try Sample.value(
+            #"{"threshold": \#(threshold), "seats": \#(seats)}"#, of: CommitteeJSON.self)
+        #expect(shown.restructuringLines(proposal).joined().contains("vote No") == warns)
     }
 
     @Test func `the deposit follows the committee's strictest track`() throws {

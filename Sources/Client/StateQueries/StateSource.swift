@@ -34,6 +34,7 @@ package struct StateSource: Sendable {
         self.init(
             chain: ChainDescription(over: state),
             status: { NodeStatus(after: header, over: state) }, state: { state })
+        archive.needsProof = true
     }
 }
 

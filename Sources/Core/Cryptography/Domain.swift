@@ -79,6 +79,7 @@ public enum Domain: String, CaseIterable, Sendable {
     case committee = "alt.committee.v1"
     case motion = "alt.motion.v1"
     case motionPayments = "alt.payments.v1"
+    case endedMotion = "alt.ended.v1"
     case candidates = "alt.nominees.v1"
 
     // A block hashes under these many thousands of times.

@@ -336,6 +336,6 @@ struct BlockRun {
                 receiptsRoot: Receipt.root(of: receipts, blockEvents: blockEvents),
                 gasUsed: gasUsed, nextSetHash: nextSetHash),
             changes: changes, receipts: receipts, blockEvents: blockEvents,
-            movements: state.movements.all)
+            movements: state.movements.all, endedMotions: state.endedMotions)
     }
 }

@@ -15,6 +15,7 @@ public struct BlockExecution: Sendable {
     public let blockEvents: [Event]
     /// Every change of a balance, in order.
     public let movements: [Movement]
+    public let endedMotions: [ArchivedMotion]
 }
 
 /// Why a block is invalid, whichever validator proposed it.

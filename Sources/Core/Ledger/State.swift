@@ -12,8 +12,10 @@ public struct State {
     /// What happened since the events were last taken.
     public private(set) var events: [Event] = []
     var movements = MovementLog()
+    /// For the archive, because a motion can open, end and be forgotten within one block.
+    var endedMotions: [ArchivedMotion] = []
     let violation = ViolationFlag()
-    private var marks: [(events: Int, movements: Int)] = []
+    private var marks: [(events: Int, movements: Int, motions: Int)] = []
     /// Bytes of keys and values written so far: what storage gas is charged for. It never falls:
     /// work that was undone was done.
     public private(set) var writtenByteCount: UInt64 = 0
@@ -375,7 +377,7 @@ public struct State {
 
     public mutating func checkpoint() {
         overlay.checkpoint()
-        marks.append((events.count, movements.count))
+        marks.append((events.count, movements.count, endedMotions.count))
     }
 
     /// Undoes all writes and events since the last open checkpoint.
@@ -386,6 +388,7 @@ public struct State {
         overlay.revert()
         events.removeSubrange(mark.events...)
         movements.revert(to: mark.movements)
+        if endedMotions.count > mark.motions { endedMotions.removeSubrange(mark.motions...) }
     }
 
     /// Keeps all writes and events since the last open checkpoint.

@@ -46,6 +46,12 @@ extension Sentences {
         committee.seated_during_vote
             The committee {committee} was seated after this funding vote opened.
             - Submit the proposal again, so that voters know whom they fund.
+        committee.superseded
+            Proposal {proposal} has since seated the committee {committee}, and its decision stands.
+            - Submit a new proposal if you still want to change the members.
+        committee.would_freeze
+            Your resignation would permanently freeze the committee {committee} and its funds.
+            - Replace yourself with `committee set-members`, or run `committee dissolve`.
         motion.title
             The motion's title is invalid.
             - Use one line of 1 to 256 bytes.
@@ -82,6 +88,9 @@ extension Sentences {
         election.lowers_threshold
             An election cannot lower a funded committee's threshold, which is {threshold}.
             - Keep the threshold, or lower it with an appointment first.
+        election.became_restructuring
+            The committee {committee} changed during the vote, so this election would restructure it.
+            - Propose the election again.
         election.not_alone
             An election must be its proposal's only action, and cannot be a ranked option.
             - Submit the other actions in a separate proposal.

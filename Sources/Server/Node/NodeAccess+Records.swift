@@ -43,6 +43,10 @@ extension NodeAccess {
         archive.ballot = { store.ballot(of: $1, on: $0) }
         archive.comment = { store.comment($1, on: $0) }
         archive.revision = { store.revision($1, of: $0) }
+        let motions = MotionArchive(blocks)
+        archive.motion = { motions.motion($0, withContent: $1) }
+        archive.motions = { motions.motions(of: $0, before: $1, limit: $2) }
+        archive.executedMotions = { motions.motions(executedBy: $0) }
 
         let journal = Journal(blocks)
         books.movements = { journal.movements(at: $0) }

@@ -1,5 +1,9 @@
-/// What a release must understand to open a database. `Migration` converts all earlier formats to
-/// the newest. Each format includes the protocol versions of the earlier ones, and a new protocol
+import Chain
+import Codec
+import StateTree
+
+/// What a release must understand to open a database. `Migration` converts the first four formats
+/// to the fifth. Each format includes the protocol versions of the earlier ones, and a new protocol
 /// version needs a new format.
 enum DataFormat: UInt32 {
     case initial = 1
@@ -11,6 +15,22 @@ enum DataFormat: UInt32 {
     case protocolFour = 4
     /// Account records lie together, history is stored as changesets, and the tree is in files.
     case changesets = 5
+    /// The state, blocks and receipts can follow protocol version 5. An existing database gets this
+    /// format only when that version activates, so that operators can go back until then.
+    case protocolFive = 6
 
-    static let newest = DataFormat.changesets
+    static let newest = DataFormat.protocolFive
+
+    /// Nil unless the write activates a protocol version that raises the format.
+    init?(requiredBy write: StateWrite) {
+        guard write.key == Self.versionKey, let value = write.value,
+            let active = try? ProtocolVersion(decoding: value)
+        else { return nil }
+        switch Revision(version: active.hash) {
+        case nil, .one, .two, .three, .four: return nil
+        case .five: self = .protocolFive
+        }
+    }
+
+    private static let versionKey = StateKey.upgrades(.version).bytes
 }

@@ -101,7 +101,10 @@ public final class StateStore: Sendable {
             // Nothing can be asked below the first version, so it needs no history.
             precondition(versions.count == 1, "the first state comes alone")
         }
-        for write in run.newest { batch.set(write.key, to: write.value) }
+        for write in run.newest {
+            batch.set(write.key, to: write.value)
+            if let format = DataFormat(requiredBy: write) { batch.put(format: format) }
+        }
         for changes in versions {
             tree.apply(changes)
             let status = StateStatus(version: changes.version, oldest: oldest, root: changes.root)

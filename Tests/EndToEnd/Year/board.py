@@ -2,7 +2,7 @@
 
 import hashlib
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import phones
@@ -22,7 +22,8 @@ DEPOSIT = 100
 BUDGET = 800  # On the spend-S track.
 STAFF = 40
 WAGES = {"April": 4, "May": 5, "June": 6}
-UNSPENT = BUDGET - STAFF * sum(WAGES.values())
+INVOICES = 12  # As many executed motions as the state remembers.
+UNSPENT = BUDGET - STAFF * sum(WAGES.values()) - INVOICES
 
 
 def seed(name: str) -> str:
@@ -47,7 +48,13 @@ def execute(net: Community, proposal: str) -> None:
     net.run(f"gov claim {net.proposals[proposal]} --from dave")
 
 
-def hold_election(net: Community, election: str, winners: list[str], runner_up: str) -> None:
+def hold_election(
+    net: Community,
+    election: str,
+    winners: list[str],
+    runner_up: str,
+    meanwhile: Callable[[], None] = lambda: None,
+) -> None:
     net.run("devnet warp 25h")
     net.wait_for_vote(election)
     number = net.proposals[election]
@@ -67,6 +74,8 @@ def hold_election(net: Community, election: str, winners: list[str], runner_up: 
     shares = net.get(f"gov/proposals/{number}/votes/{net.web_member}")["ballot"]["allocation"]
     equal({each["candidate"]: each["weight"] for each in shares}, dict.fromkeys(addresses, 2_000))
 
+    equal(net.get(f"gov/proposals/{number}")["election"]["restructures"], False)
+    meanwhile()
     execute(net, election)
     seated = net.get(f"committees/{net.address('board')}")["members"]
     equal({member["account"] for member in seated}, addresses)
@@ -93,6 +102,14 @@ def payroll(net: Community, month: str) -> Iterator[int]:
     yield motion
     equal(net.get(f"motions/{motion}")["status"], "executed")
     equal(net.balances(staff), [balance + wage * ALT for balance in before])
+
+
+def pay_invoices(net: Community, count: int, approvers: str) -> None:
+    for _ in range(count):
+        motion = open_motion(net, f"stream pay {net.stream('board budget')} emil 1alt")
+        for name in approvers.split():
+            net.run(f"committee approve {motion} --from {name}")
+        equal(net.get(f"motions/{motion}")["status"], "executed")
 
 
 def approve_by_phone(net: Community, name: str, month: str, result: str = "approved") -> None:
@@ -153,11 +170,17 @@ def recover_from_a_lost_phone(net: Community) -> None:
 
 
 def replace_two_members(net: Community) -> None:
-    leftover = open_motion(net, f"stream pay {net.stream('board budget')} emil 50alt")
+    leftovers = []
+
+    def keep_paying() -> None:
+        pay_invoices(net, INVOICES // 2, "bjorn cleo emil")
+        leftovers.append(open_motion(net, f"stream pay {net.stream('board budget')} emil 50alt"))
+
     nominate(net, "second board", CANDIDATES[1:])
     phones.stand(net, net.phones["ada"], {})
-    hold_election(net, "second board", SECOND_BOARD, runner_up="cleo")
-    equal(net.get(f"motions/{leftover}")["status"], "voided")
+    hold_election(net, "second board", SECOND_BOARD, runner_up="cleo", meanwhile=keep_paying)
+    equal([net.get(f"motions/{motion}")["status"] for motion in leftovers], ["voided"])
+    pay_invoices(net, INVOICES // 2, "bjorn freya gunnar")
 
 
 def continue_the_budget(net: Community) -> None:
@@ -173,6 +196,17 @@ def continue_the_budget(net: Community) -> None:
     for name in ("bjorn", "freya", "gunnar"):
         events = net.run(f"committee approve {motion} --from {name}")["events"]
     equal([int(e["returned"]) for e in events if e["type"] == "streamClosed"], [UNSPENT * ALT])
+
+
+def read_the_first_payroll(net: Community) -> None:
+    """The state has forgotten the motion, and this node has pruned its blocks."""
+    motions = f"committees/{net.address('board')}/motions"
+    first = net.items(motions, PRUNED, archived=1)[-1]
+    assert first["id"] not in [motion["id"] for motion in net.items(motions, PRUNED)], first
+    assert first["endedHeight"] < net.get("status", PRUNED)["oldestHeight"], first
+    motion = net.run(f"committee motion {first['id']} --verify --node {net.apis[PRUNED]}")
+    equal((motion["title"], len(motion["actions"])), ("April", STAFF))
+    equal(set(motion["approvals"]), {net.address(name) for name in (TREASURER, *PHONE_OWNERS)})
 
 
 CHAPTERS = (

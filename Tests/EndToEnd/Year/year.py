@@ -73,6 +73,7 @@ CHAPTERS = (
     *board.CHAPTERS,
     finish_the_year,
     debate.read_the_receipt,
+    board.read_the_first_payroll,
     founding.claim_vested_tokens,
     funding.claim_the_rest_of_the_stream,
     funding.settle_the_community_funds,

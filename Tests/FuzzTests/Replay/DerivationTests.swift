@@ -51,7 +51,7 @@ import Testing
                 let target = String(generator.call(to: route).target.prefix { $0 != "?" })
                 let body = Data(try api.send(InProcessAPI.Call(target: target + "?proof=1")).body)
                 guard let proof = try? JSONDecoder().decode(Proven.self, from: body).proof,
-                    proof.archived == nil
+                    proof.archived == nil, proof.motions == nil
                 else { continue }
                 let path = try #require(
                     PathPattern(route.path).parameters(in: PathPattern.parts(of: target)))

@@ -39,11 +39,21 @@ extension FuzzTarget {
         ) {
             _ = ($0.winners(of: .max, minYes: Ratio(1, 2)), $0.mandate)
         },
+        Decoder(Tenure.self), Decoder(VoteOrder.self), Decoder(SeatingTerms.self),
+        Decoder(SeatingTerms.Vacancy.self),
         Decoder(Committee.Seating.self, [.init(height: Height(1), row: Track.people.standardRow)]),
     ]
 
     private static let motion = MotionContent(
         committee: Fixture.address(1), title: "t", actions: Array(Fixture.actions.prefix(3)))
+
+    private static var archivedMotion: ArchivedMotion {
+        var record = Motion(
+            motion, id: MotionID(1), author: Fixture.address(2), openedHeight: Height(1),
+            expiry: Timestamp(2), deposit: .zero)
+        record.end = Motion.End(.executed, height: Height(3), time: Timestamp(4))
+        return ArchivedMotion(record, encodedContent: motion.encoded())
+    }
 
     private static let versionFourRecords = [
         Decoder(ActivationIndex.self), Decoder(ActivationCheckpoint.self),
@@ -60,6 +70,7 @@ extension FuzzTarget {
         Decoder(ArchiveRequest.self), Decoder(ArchivePage.self), Decoder(ArchivePart.self),
         Decoder(ArchivedProposal.self), Decoder(ArchiveInventory.self),
         Decoder(ArchiveInventory.Holding.self),
+        Decoder(ArchivedMotion.self, [archivedMotion]) { _ = $0.content(of: $0.motion) },
         Decoder(Movement.self), Decoder(Movement.Kind.self), Decoder(BlockJournal.self),
         Decoder(BlockJournal.Source.self),
         Decoder(JournalGap.self), Decoder(TreasuryFlow.self),

@@ -43,8 +43,8 @@ import Testing
         }
     }
 
-    @Test func `an address that has a stream cannot become a committee`() throws {
-        let net = try Mainnet(age: 0)
+    @Test func `an address that has a stream cannot become a committee in version 4`() throws {
+        let net = try Mainnet(.four, age: 0)
         try net.skipOpeningDelay()
         _ = try net.approve(.budgeting(500))
         #expect(try net.skipToEnd(of: net.approve(.appointing())) == .expired)

@@ -74,8 +74,9 @@ import Testing
         }
     }
 
-    @Test func `every member can resign, and the threshold stays`() throws {
-        let world = try CommitteeWorld()
+    @Test(arguments: [true, false])
+    func `every member can resign, and the threshold stays`(isElected: Bool) throws {
+        let world = try isElected ? CommitteeWorld(term: 0) : CommitteeWorld(revision: .four)
         let resign = Action.committee(.resign(committee: world.address))
         for member in [carol, bob] { try world.net.send(resign, from: member) }
         #expect(try world.net.attempt(world.opening([.give(1)])) == "committee.frozen")

@@ -15,8 +15,8 @@ struct CommitteeWorld {
     let address: Address
 
     /// A self-governed committee that Alice has created.
-    init(_ roster: Roster = trio, tokens: UInt64 = 1_000) throws {
-        net = try Mainnet(age: 0)
+    init(_ roster: Roster = trio, tokens: UInt64 = 1_000, revision: Revision = .newest) throws {
+        net = try Mainnet(revision, age: 0)
         address = Address(creator: Mainnet.alice, lane: 0, sequence: 0, actionIndex: 0)
         try net.send(.committee(.create(name: "crew", roster)))
         if tokens > 0 { try net.send(.give(tokens, to: address)) }
@@ -24,8 +24,11 @@ struct CommitteeWorld {
     }
 
     /// The board of a genesis that is 15 days old.
-    init(term: UInt64, _ roster: Roster = trio, edit: (inout Genesis) -> Void = { _ in }) throws {
-        net = try Mainnet(age: 0) {
+    init(
+        term: UInt64, _ roster: Roster = trio, revision: Revision = .newest,
+        edit: (inout Genesis) -> Void = { _ in }
+    ) throws {
+        net = try Mainnet(revision, age: 0) {
             $0.committees = [Appointment(name: "board", roster: roster, term: term)]
             edit(&$0)
         }

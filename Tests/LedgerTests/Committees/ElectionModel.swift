@@ -1,6 +1,6 @@
 import Cryptography
 
-/// A naive model of one election on the *people* track, written from the specification. It shares
+/// A naive model of one election, written from the specification. It shares
 /// no code with the ledger and updates no counter: it recounts all ballots after each one.
 struct ElectionModel {
     enum Choice: Equatable {
@@ -9,8 +9,22 @@ struct ElectionModel {
         case no, abstain, veto
     }
 
+    /// A track's thresholds.
+    struct Rules {
+        static let people = Rules(quorum: 20, approval: (3, 5), minYes: 8, days: 7, confirmDays: 1)
+        static let constitution = Rules(
+            quorum: 40, approval: (2, 3), minYes: 25, days: 21, confirmDays: 3)
+
+        let quorum: UInt64
+        let approval: (numerator: UInt64, denominator: UInt64)
+        let minYes: UInt64
+        let days: UInt64
+        let confirmDays: UInt64
+    }
+
     let seats: Int
     let threshold: Int
+    let isVersionFour: Bool
     /// In nomination order.
     var candidates: [(account: Address, deposit: UInt64)] = []
     var stake: [Address: UInt64] = [:]
@@ -20,6 +34,9 @@ struct ElectionModel {
         didSet { votes = recount() }
     }
     private(set) var votes: [UInt64] = []
+
+    /// The sitting committee is 2 of 3, and no vote has seated it.
+    var rules: Rules { isVersionFour || threshold == 2 && seats == 3 ? .people : .constitution }
 
     // MARK: Nominations
 
@@ -85,6 +102,8 @@ struct ElectionModel {
         votes[candidate] * 4 * UInt64(seats) >= max(1, yes)
     }
 
+    func hasQuota(_ candidate: Int) -> Bool { votes[candidate] * UInt64(seats + 1) > yes }
+
     /// Candidates with the minimum share whom fewer than `seats` others beat.
     var leaders: [Int] {
         votes.indices.filter { candidate in
@@ -96,8 +115,7 @@ struct ElectionModel {
     /// The leaders who remain after weak ones have been dropped for lack of a mandate.
     var survivors: [Int] {
         var rest = leaders.sorted { (votes[$0], $1) > (votes[$1], $0) }
-        while !hasMandate(rest), let weakest = rest.last, votes[weakest] * UInt64(seats + 1) <= yes
-        {
+        while !hasMandate(rest), let weakest = rest.last, !isVersionFour || !hasQuota(weakest) {
             rest.removeLast()
         }
         return rest
@@ -106,9 +124,13 @@ struct ElectionModel {
     /// Why nobody would be seated.
     var obstacle: String? {
         let decided = yes + power(for: .no) + power(for: .veto)
-        guard 5 * (decided + power(for: .abstain)) >= total else { return "quorum" }
+        guard 100 * (decided + power(for: .abstain)) >= rules.quorum * total else {
+            return "quorum"
+        }
         guard 3 * power(for: .veto) <= decided else { return "veto" }
-        guard 5 * yes > 3 * decided, 100 * yes >= 8 * total else { return "approval" }
+        guard rules.approval.denominator * yes > rules.approval.numerator * decided,
+            100 * yes >= rules.minYes * total
+        else { return "approval" }
         guard leaders.count >= threshold else { return "too few leaders" }
         return survivors.count >= threshold && hasMandate(survivors) ? nil : "mandate"
     }
@@ -124,7 +146,7 @@ struct ElectionModel {
         (0..<1 << members.count).filter { $0.nonzeroBitCount == threshold }.allSatisfy {
             bits in
             let held = members.indices.filter { bits >> $0 & 1 == 1 }.map { votes[members[$0]] }
-            return 100 * held.reduce(0, +) >= 8 * total
+            return 100 * held.reduce(0, +) >= rules.minYes * total
         }
     }
 }

@@ -8,10 +8,14 @@ import Testing
 @testable import LedgerFixtures
 
 @Suite struct ElectionModelTests {
-    @Test func `counters equal a recount, and a quota guarantees a seat, as in the model`() throws {
+    @Test(arguments: [Revision.four, .newest])
+    func `counters equal a recount, and the winners are those of the model`(revision: Revision)
+        throws
+    {
         var reached: Set<String> = []
-        for seed in 1...scaled(40, full: 600) as ClosedRange<UInt64> {
-            var run = try ElectionRun(seed: seed)
+        let count: UInt64 = revision == .four ? scaled(40, full: 600) : scaled(80, full: 600)
+        for seed in 1...count {
+            var run = try ElectionRun(seed: seed, revision)
             try run.nominate(isCrowded: seed % 10 == 0)
             try run.vote()
             try run.close()
@@ -28,7 +32,7 @@ import Testing
 
     @Test func `elections keep the state roots of protocol version 4`() throws {
         let roots = try (1...4).map { (seed: UInt64) in
-            var run = try ElectionRun(seed: seed)
+            var run = try ElectionRun(seed: seed, .four)
             try run.nominate(isCrowded: seed == 2)
             try run.vote()
             try run.close()
@@ -55,10 +59,12 @@ private struct ElectionRun {
 
     var net: Mainnet { world.net }
 
-    init(seed: UInt64) throws {
+    init(seed: UInt64, _ revision: Revision) throws {
         let dice = Dice(seed: seed)
         let seats = dice.pick([1, 2, 3, 3, 5, 5, 7])
-        var model = ElectionModel(seats: seats, threshold: dice.usually([seats / 2 + 1]) ?? seats)
+        var model = ElectionModel(
+            seats: seats, threshold: dice.usually([seats / 2 + 1]) ?? seats,
+            isVersionFour: revision == .four)
         let setup = Community.accounts.map { account -> [Action] in
             model.stake[account] = 100_000 * Community.token
             if dice.oneIn(3) {
@@ -80,7 +86,7 @@ private struct ElectionRun {
             return [.staking(.delegate(validator: Community.operators[0], amount: Amount(more)))]
         }
         let plan = Decision.electing(seats: UInt8(seats), threshold: UInt8(model.threshold))
-        world = try ElectionWorld(plan) { net in
+        world = try ElectionWorld(plan, revision: revision) { net in
             for (account, actions) in zip(Community.accounts, setup) {
                 for action in actions { try net.send(action, from: account) }
             }
@@ -114,9 +120,9 @@ private struct ElectionRun {
     }
 
     mutating func vote() throws {
-        let day = Milliseconds.day
-        var end = try world.vote().openedAt.advanced(by: 7 * day)
-        let (latest, dissent) = (end.advanced(by: 5 * day), dice.pick([2, 8, 30]))
+        let confirm = model.rules.confirmDays * Milliseconds.day
+        var end = try world.vote().openedAt.advanced(by: model.rules.days * Milliseconds.day)
+        let (latest, dissent) = (end.advanced(by: 5 * confirm), dice.pick([2, 8, 30]))
         // With a quorum of abstentions and few Yes votes, the mandate decides.
         let isApathetic = dice.oneIn(3)
         if isApathetic { for _ in 0..<3 { try cast(.abstain) } }
@@ -127,10 +133,10 @@ private struct ElectionRun {
             let before = model.winners
             try cast(dice.oneIn(dissent) ? dice.pick([.no, .abstain, .veto]) : split())
             let (vote, winners) = (try world.vote(), model.winners)
-            if winners != before, net.now.advanced(by: day) > end {
+            if winners != before, net.now.advanced(by: confirm) > end {
                 note("extension for new winners", if: !before.isEmpty && !winners.isEmpty)
                 note("extensions used up", if: end == latest)
-                end = min(latest, net.now.advanced(by: day))
+                end = min(latest, net.now.advanced(by: confirm))
             }
             try #require(vote.election?.votes == model.votes, seed)
             try #require(vote.tally.yes == model.yes, seed)
@@ -155,7 +161,9 @@ private struct ElectionRun {
             for (candidate, count) in zip(model.candidates.map(\.account), votes) {
                 note("tie for the last seat", if: count == lowest && !winners.contains(candidate))
                 guard count * UInt64(model.seats + 1) > yes else { continue }
-                try #require(roster.members.contains(candidate), seed)
+                // From version 5, the mandate can need that seat to stay empty.
+                let mayBeDropped = !model.isVersionFour && winners.count < model.leaders.count
+                try #require(roster.members.contains(candidate) || mayBeDropped, seed)
                 note("quota")
             }
         }

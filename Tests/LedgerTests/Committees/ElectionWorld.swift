@@ -18,8 +18,11 @@ struct ElectionWorld {
     let lock: Timestamp
 
     /// - Parameter prepare: runs before the voting snapshot.
-    init(_ plan: Decision = .electing(), prepare: (Mainnet) throws -> Void = { _ in }) throws {
-        net = try Mainnet(age: 0) {
+    init(
+        _ plan: Decision = .electing(), revision: Revision = .newest,
+        prepare: (Mainnet) throws -> Void = { _ in }
+    ) throws {
+        net = try Mainnet(revision, age: 0) {
             $0.committees = [Appointment(name: "board", roster: CommitteeWorld.trio)]
             $0.accounts += Self.nominees.map {
                 GenesisAccount(address: $0, balances: [AssetBalance(amount: .whole(10_000))])

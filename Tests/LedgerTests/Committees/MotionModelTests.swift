@@ -32,7 +32,7 @@ import Testing
 
     @Test func `motions keep the state roots of protocol version 4`() throws {
         let roots = try (1...2).map { (seed: UInt64) in
-            var run = try MotionRun(seed: seed)
+            var run = try MotionRun(seed: seed, revision: .four)
             for _ in 0..<250 { try run.step() }
             return run.net.chain.state.root.hex
         }
@@ -65,14 +65,15 @@ private struct MotionRun {
 
     var net: Mainnet { world.net }
 
-    init(seed: UInt64) throws {
+    init(seed: UInt64, revision: Revision = .newest) throws {
         (self.seed, dice) = ("seed \(seed)", Dice(seed: seed))
         let (roster, isElected) = (
             Roster(Community.members.dropLast(), threshold: 2), seed % 2 == 0
         )
         world =
             try isElected
-            ? CommitteeWorld(term: Self.term, roster) : CommitteeWorld(roster, tokens: 0)
+            ? CommitteeWorld(term: Self.term, roster, revision: revision)
+            : CommitteeWorld(roster, tokens: 0, revision: revision)
         model = MotionModel(
             isElected: isElected, members: roster.members, threshold: 2,
             active: isElected ? Set(roster.members) : [Mainnet.alice])

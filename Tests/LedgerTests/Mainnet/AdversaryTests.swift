@@ -57,6 +57,27 @@ import Testing
         if budget < 100 { #expect(adversary.succeeded == Set(CommitteeAdversary.Move.allCases)) }
     }
 
+    /// Version 5's cheapest capture of an appointed board takes two elections.
+    @Test(arguments: [Revision.four, .newest], reactiveSeeds)
+    func `an adversary that chooses the seats captures a board only under version 4`(
+        revision: Revision, seed: UInt64
+    ) throws {
+        let price = try AttackPrices.figures("Help the appointed members")[0]
+        let adversary = try SeatAdversary(revision, stake: price * 97 / 100, seed: seed)
+        try adversary.search(days: scaled(1_500, full: 3_000))
+        #expect(adversary.hasCaptured == (revision == .four))
+        guard revision != .four else { return }
+        #expect(adversary.succeeded.isSuperset(of: [.callElection, .appoint, .vote, .voteLate]))
+    }
+
+    @Test(arguments: reactiveSeeds)
+    func `that adversary captures a board above the manual's price`(seed: UInt64) throws {
+        let price = try AttackPrices.figures("Help the appointed members")[0]
+        let adversary = try SeatAdversary(.newest, stake: price * 110 / 100, seed: seed)
+        try adversary.search(days: 6_000)
+        #expect(adversary.hasCaptured && adversary.seatings >= 2)
+    }
+
     /// Several young chains reveal more than an old one, whose accounts reach the position limit.
     private func search(_ revision: Revision, seed: UInt64) throws -> [ReactiveAdversary] {
         let dice = Dice(seed: seed)

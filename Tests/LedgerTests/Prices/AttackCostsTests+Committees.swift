@@ -74,15 +74,6 @@ extension AttackCostsTests {
     }
 
     @Test(arguments: budgets)
-    func `winning a larger board that honest votes do not fill`(budget: UInt64) throws {
-        var larger = try board("Propose seven seats", budget)
-        larger.plan = ElectionPlan(name: "board", seats: 7, threshold: 4)
-        try contest(larger, favourites: 3)
-        #expect(larger.members.count == (budget > 100 ? 7 : 6))
-        #expect(larger.isCaptured == (budget > 100))
-    }
-
-    @Test(arguments: budgets)
     func `freezing a board from its third seat`(budget: UInt64) throws {
         let board = try board("Win the third seat", budget)
         let id = try board.holdElection(favourites: 2)
@@ -96,7 +87,7 @@ extension AttackCostsTests {
         #expect(board.committee?.isFrozen == true)
     }
 
-    private func contest(_ board: ContestedBoard, favourites: Int) throws {
+    func contest(_ board: ContestedBoard, favourites: Int) throws {
         let id = try board.holdElection(favourites: favourites)
         try board.net.send(board.ballot(in: id, for: board.slate))
         try board.net.outcome(of: id)

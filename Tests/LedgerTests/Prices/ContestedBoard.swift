@@ -19,15 +19,18 @@ struct ContestedBoard {
     var plan = ElectionPlan(name: "board", seats: 5, threshold: 3)
 
     /// - Parameter funds: the board's tokens. The treasury has 1,000,000.
-    init(stake: UInt64, funds: UInt64 = 1, members: [Address] = Array(Community.operators[..<5]))
+    init(
+        stake: UInt64, funds: UInt64 = 1, members: [Address] = Array(Community.operators[..<5]),
+        revision: Revision = .newest
+    )
         throws
     {
-        net = try Mainnet(age: 0) { genesis in
+        net = try Mainnet(revision, age: 0) { genesis in
             genesis.delegations = []
             genesis.fund { .whole($0 == Mainnet.alice ? 7_300_000 - funds : 100_000) }
-            genesis.accounts.append(
-                GenesisAccount(
-                    address: Self.address, balances: [AssetBalance(amount: .whole(funds))]))
+            let account = GenesisAccount(
+                address: Self.address, balances: [AssetBalance(amount: .whole(funds))])
+            if funds > 0 { genesis.accounts.append(account) }
             genesis.committees = [Appointment(name: "board", roster: Roster(members, threshold: 3))]
         }
         try net.bond(stake)
@@ -51,11 +54,19 @@ struct ContestedBoard {
         CommitteeQueries.candidates(of: id, over: net.chain.state)
     }
 
+    /// Has everybody vote to appoint the sitting members.
+    func appointMembers(term: UInt64 = 730 * Milliseconds.day) throws {
+        try net.enactQuickly(.appointing(Roster(members, threshold: 3), term: term))
+    }
+
     /// Nominations stay open for a day.
-    func callElection(_ candidates: some Sequence<Address>) throws -> ProposalID {
+    func callElection(_ candidates: some Sequence<Address>, conditions: [ProposalCondition] = [])
+        throws -> ProposalID
+    {
         let decision = Decision.committee(.elect(plan))
         let draft = ProposalDraft(
-            title: "t", body: "", decisions: [decision], deposit: .whole(2_000))
+            title: "t", body: "", decisions: [decision], conditions: conditions,
+            deposit: .whole(2_000))
         try net.send(
             .community(.propose(ProposalSubmission(draft), discussion: Milliseconds.day)),
             from: Self.voters[0])

@@ -97,7 +97,9 @@ enum StoredRejections {
         case .seatedTwice: .fundedBeforeCreation(account)
         case .fundedBeforeCreation: .rulesTightened(account)
         case .rulesTightened: .seatedDuringVote(account)
-        case .seatedDuringVote: .title
+        case .seatedDuringVote: .superseded(account, by: id)
+        case .superseded: .wouldFreeze(account)
+        case .wouldFreeze: .title
         case .title: .lifetime
         case .lifetime: .actionNotAllowed("resign")
         case .actionNotAllowed: .dissolutionNotLast
@@ -109,7 +111,8 @@ enum StoredRejections {
         case .notAuthor: .belowThreshold(motion, missing: 2)
         case .belowThreshold: .seats
         case .seats: .lowersThreshold(current: 3)
-        case .lowersThreshold: .electionNotAlone
+        case .lowersThreshold: .becameRestructuring(account)
+        case .becameRestructuring: .electionNotAlone
         case .electionNotAlone: .nominationPeriod
         case .nominationPeriod: .electionNotRevisable(id)
         case .electionNotRevisable: .notElection(id)

@@ -26,7 +26,7 @@ struct LinkKey: ParsableCommand {
         try store.checkIsFree(name)
         let socket = URL(fileURLWithPath: Home.expanded(agent))
         let agent = SSHAgent(socket: socket.path)
-        let key = try choose(from: agent.identities())
+        let key = try choose(from: agent)
         if let login = ProcessInfo.processInfo.environment["SSH_AUTH_SOCK"],
             URL(fileURLWithPath: login).resolvingSymlinksInPath()
                 == socket.resolvingSymlinksInPath()
@@ -45,12 +45,14 @@ struct LinkKey: ParsableCommand {
         ])
     }
 
-    private func choose(from all: [SSHIdentity]) throws -> AccountKey {
+    private func choose(from agent: SSHAgent) throws -> AccountKey {
+        let all = try agent.identities()
         let matches = all.filter { fingerprint == nil || $0.fingerprint == fingerprint }
         if matches.count == 1 { return matches[0].key }
         let choices = all.map { "\n  \($0.fingerprint)  \($0.comment)" }.joined()
         let hint =
-            all.isEmpty ? "add one with ssh-add" : "pass --fingerprint with one of:" + choices
+            all.isEmpty
+            ? "add one with `\(agent.addCommand)`" : "pass --fingerprint with one of:" + choices
         throw matches.isEmpty
             ? CommandError(
                 "agent.key_missing", "the agent has no matching Ed25519 or P-256 key", hint: hint,

@@ -16,6 +16,9 @@ public struct SSHAgent: Sendable {
 
     public init(socket: String) { self.socket = socket }
 
+    /// Without the variable, ssh-add would give the key to the user's login agent.
+    var addCommand: String { "SSH_AUTH_SOCK=\(Shell.quoted(socket)) ssh-add -s DRIVER" }
+
     /// The keys that the ledger accepts.
     func identities() throws -> [SSHIdentity] {
         var reply = try exchange([11], expecting: 12, within: .seconds(5))
@@ -33,7 +36,7 @@ public struct SSHAgent: Sendable {
         guard let identity = try identities().first(where: { $0.key == key }) else {
             throw CommandError(
                 "agent.key_missing", "the agent at \(socket) does not have the key \(key.text)",
-                hint: "connect the device, and add it with ssh-add", exit: .refused)
+                hint: "connect the device, and run `\(addCommand)`", exit: .refused)
         }
         Console.note("signing with \(identity.fingerprint); the device may need a touch")
         let fields = SSHFields.string(identity.blob) + SSHFields.string(message)
@@ -110,7 +113,7 @@ public struct SSHAgent: Sendable {
             "agent.unreachable",
             "cannot reach an SSH agent at \(socket): \(String(cString: strerror(code)))",
             hint:
-                "start it with `ssh-agent -a \(Shell.quoted(socket))`, then run ssh-add",
+                "start it with `ssh-agent -a \(Shell.quoted(socket))`, then run `\(addCommand)`",
             exit: .refused)
     }
 

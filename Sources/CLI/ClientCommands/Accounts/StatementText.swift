@@ -54,7 +54,8 @@ struct StatementText {
             ]
             return figures + [
                 entry.counterparty.map { names.short($0.text) } ?? "",
-                entry.proposal?.description ?? "", printable(entry.memo),
+                entry.motions.map { "motion \($0.listed)" } ?? entry.proposal?.description ?? "",
+                printable(entry.memo),
             ]
         }
         return TextTable(

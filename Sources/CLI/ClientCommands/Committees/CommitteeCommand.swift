@@ -83,7 +83,7 @@ package struct CommitteeCommand: ParsableCommand {
             discussion: "Example:\n  althing committee queue crew")
 
         @Argument(help: "The committee's name or address.") var committee: String
-        @Flag(help: "Include recently ended motions.") var all = false
+        @Flag(help: "Include ended motions.") var all = false
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
@@ -94,13 +94,23 @@ package struct CommitteeCommand: ParsableCommand {
             if options.showsNames {
                 Console.note("\(found.value.markedName), \(printable(found.address))")
             }
+            var outlooks: [MotionID: MotionDryRunJSON] = [:]
+            // Each is a dry run on the node.
+            for motion in motions.suffix(50) where options.showsNames {
+                outlooks[motion.id] = try? await client.unverified(Routes.motionDryRun, motion.id)
+                    .marked.value
+            }
             options.output.show(
                 list: motions, id: { "\($0.id)" },
-                header: ["motion", "title", "status", "approvals", "expires", "author"]
+                header: ["motion", "title", "pays", "status", "approvals", "deadline", "author"]
             ) {
-                [
-                    "\($0.id)", printable($0.title), $0.value.statusText, $0.value.approvalsText,
-                    $0.status == .open ? String(WhenText.time($0.expires).prefix(10)) : "-",
+                let facts = outlooks[$0.id]?.first
+                let deadline = WhenText.time(facts?.deadline?.time ?? $0.expires)
+                return [
+                    "\($0.id)", printable($0.title),
+                    chain.texts(facts?.totals ?? []).joined(separator: ", "),
+                    $0.value.statusText(outlooks[$0.id]), $0.value.approvalsText,
+                    $0.status == .open ? String(deadline.prefix(10)) : "-",
                     names.short($0.author.text),
                 ]
             }
@@ -117,15 +127,12 @@ package struct CommitteeCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let motion = try await client.get(Routes.motion, id)
+            let motion = try await client.motion(MotionID(id))
             var review = MotionReview(
                 NameBook(chain, home: options.home), client, chain, home: options.home)
             try await review.add(motion.value, executor: nil)
             options.output.show(motion, id: "\(id)") { review.lines }
             for warning in review.warnings { Console.note("warning: " + warning) }
-            guard motion.status == .executed, options.showsNames else { return }
-            let history = ["account", "history", chain.text(try chain.address(motion.committee))]
-            Console.note("to see any payments, under its title: " + NextCommand.text(history))
         }
     }
 }
@@ -135,11 +142,29 @@ extension Client {
     func motions(of committee: CommitteeJSON, includingEnded: Bool = false) async throws
         -> [Answered<MotionJSON>]
     {
-        try await list(
-            Routes.committeeMotions, committee.address.text,
-            query: includingEnded ? [] : [("status", "open")],
-            limit: Committee.queueMax + 2 * Committee.historyMax
-        ).reversed()
+        func motions(_ query: [(String, String)]) async throws -> [Answered<MotionJSON>] {
+            try await list(
+                Routes.committeeMotions, committee.address.text, query: query, limit: 10_000
+            ).reversed()
+        }
+        do {
+            return try await motions(includingEnded ? [("archived", "1")] : [("status", "open")])
+        } catch let error as CommandError where error.code == ProblemKind.unknownParameter.code {
+            // A node of release 0.4 has no archive of motions.
+            return try await motions([])
+        }
+    }
+
+    /// For display: a motion that left the state before version 5 has no proof.
+    fileprivate func motion(_ id: MotionID) async throws -> Answered<MotionJSON> {
+        do {
+            return try await get(Routes.motion, id)
+        } catch let error as CommandError where error.exit == .notFound && isChecked {
+            guard let found = try? await unverified(Routes.motion, id),
+                found.unmarked(.checkedLocally).endedHeight != nil
+            else { throw error }
+            return found.marked
+        }
     }
 }
 

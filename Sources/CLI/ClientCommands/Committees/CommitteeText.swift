@@ -27,6 +27,10 @@ struct CommitteeText {
         } else {
             let term = committee.termEndMs.map { "until \(WhenText.print(at: $0))" }
             let tracks = ["people"] + committee.tracks.map(\.text).filter { $0 != "people" }
+            if let seats = committee.seats {
+                let kind = committee.appointed == true ? "appointment" : "election"
+                lines.append("seats     \(seats), filled by \(kind)")
+            }
             lines += [
                 "term      " + (term ?? "unlimited"),
                 "tracks    a proposal to change its members must meet the voting rules of: "
@@ -35,7 +39,7 @@ struct CommitteeText {
         }
         if committee.frozen { lines.append("FROZEN    it has fewer members than its threshold") }
         if !committee.elected, committee.members.count == committee.threshold {
-            lines.append("AT RISK   one resignation or lost account freezes its funds permanently")
+            lines.append("AT RISK   the loss of one member freezes its funds permanently")
         }
         if committee.termEnded { lines.append("ENDED     it cannot act until it is seated again") }
         return lines + [
@@ -47,7 +51,6 @@ struct CommitteeText {
         func list(_ members: [AddressJSON]) -> String {
             members.map { names.short($0.text) }.joined(separator: ", ")
         }
-        let duplicates = (motion.duplicates ?? []).listed
         let rows: KeyValuePairs<String, String> = [
             "committee": names.long(motion.committee.text),
             "author": names.short(motion.author.text),
@@ -59,7 +62,9 @@ struct CommitteeText {
                 "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"
             } ?? "",
             "content hash": motion.contentHash.hex,
-            "DUPLICATES": duplicates.isEmpty ? "" : "the payments of motion \(duplicates)",
+            "unverified": motion.unverified == true
+                ? "a peer supplied this record, and the chain has no hash of it" : "",
+            "actions": motion.actions == nil ? "missing from this node's archive" : "",
         ]
         return ["motion \(motion.id) “\(printable(motion.title))”"]
             + rows.filter { !$1.isEmpty }.map { "  " + $0.padding(to: 13) + $1 }
@@ -111,6 +116,14 @@ extension CommitteeJSON {
 
 extension MotionJSON {
     var statusText: String { executable ? "ready to execute" : printable(status.text) }
+
+    func statusText(_ dryRun: MotionDryRunJSON?) -> String {
+        guard status == .open, let dryRun else {
+            return statusText + (unverified == true ? " (unverified)" : "")
+        }
+        if dryRun.first.deadline?.passed == true { return "cannot succeed" }
+        return dryRun.second.code == "ok" ? statusText : "would fail now"
+    }
 
     var approvalsText: String { "\(approvals.count)" + (threshold.map { " of \($0)" } ?? "") }
 }

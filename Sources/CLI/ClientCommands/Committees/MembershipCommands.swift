@@ -99,10 +99,14 @@ extension CommitteeCommand {
 
         func run() async throws {
             let builder = try await TransactionBuilder(options.acting(as: committee))
-            let (roster, lines) = try roster.review(builder)
+            let roster = try roster.review(builder).roster
+            let change = builder.planner.acting.map {
+                RosterChange($0.committee, to: roster, builder.chain)
+            }
             try await builder.send(
                 [.committee(.setMembers(roster))],
-                summary: "replace the members, and void all other open motions", effects: lines)
+                summary: "replace the members, and void all other open motions",
+                effects: change?.lines(builder.names, width: 13) ?? [])
         }
     }
 

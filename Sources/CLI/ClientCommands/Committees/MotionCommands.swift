@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import ArgumentParser
 import Chain
 import CommandSupport
@@ -20,8 +21,8 @@ extension CommitteeCommand {
             let desk = try await MotionDesk(id, options)
             try await desk.requireMembership()
             let (content, succeeds) = try await desk.review()
-            let approval = Action.committee(.approve(desk.id, contentHash: content.hash))
-            let both = [approval, .committee(.execute(desk.id, contentHash: content.hash))]
+            let approval = Action.approve(desk.motion)
+            let both = [approval, .execute(desk.motion)]
             if !noExecute, succeeds, desk.isDecisive, try await desk.canSend(both) {
                 try await desk.send(both, "approve and execute", executing: content)
             } else if desk.hasApproved, options.save == nil, !options.dryRun {
@@ -43,8 +44,8 @@ extension CommitteeCommand {
         func run() async throws {
             let desk = try await MotionDesk(id, options)
             try await desk.requireMembership()
-            let hash = try await desk.review().content.hash
-            try await desk.send([.committee(.reject(desk.id, contentHash: hash))], "reject")
+            _ = try await desk.review()
+            try await desk.send([.reject(desk.motion)], "reject")
         }
     }
 
@@ -60,9 +61,7 @@ extension CommitteeCommand {
             let desk = try await MotionDesk(id, options)
             try desk.refuseIfOnlyOwnApprovalIsMissing()
             let content = try await desk.review().content
-            try await desk.send(
-                [.committee(.execute(desk.id, contentHash: content.hash))], "execute",
-                executing: content)
+            try await desk.send([.execute(desk.motion)], "execute", executing: content)
         }
     }
 
@@ -87,7 +86,8 @@ extension CommitteeCommand {
 private struct MotionDesk {
     let id: MotionID
     private let builder: TransactionBuilder
-    private let motion: MotionJSON
+    /// `review` checks that its content hash is that of the actions which it shows.
+    let motion: MotionJSON
     private let sender: String
     private let member: Address
 
@@ -203,7 +203,8 @@ private struct MotionDesk {
         // Another member may have approved at the same time.
         guard let now = try? await builder.client.get(Routes.motion, id).value else { return }
         Console.note("motion \(id) is \(now.statusText), with \(now.approvalsText) approvals")
-        guard now.executable else { return }
+        let run = try? await builder.client.unverified(Routes.motionDryRun, id).unmarked(.advice)
+        guard now.executable, run?.first.deadline?.passed != true else { return }
         Console.note(
             "to execute it: " + NextCommand.text(["committee", "execute", "\(id)"], from: [sender]))
     }

@@ -14,6 +14,7 @@ struct MotionReview {
     private(set) var warnings: [String] = []
     /// Nil offline, and for a motion that has ended.
     private(set) var dryRun: SimulationJSON?
+    private(set) var deadline: MotionDeadlineJSON?
     private var names: NameBook
     private let client: Client?
     private let chain: ChainInfo
@@ -26,14 +27,18 @@ struct MotionReview {
     mutating func add(_ motion: MotionJSON, executor: Address?) async throws {
         let content = try motion.checkedContent(chain)
         if let client { names = await names.adding(in: motion, client, chain) }
-        lines += CommitteeText(chain: chain, names: names).lines(motion)
-        guard let content else { return }
         if let client, motion.status == .open {
             let query = executor.map { [("executor", chain.text($0))] } ?? []
-            dryRun = try await client.unverified(Routes.motionDryRun, motion.id, query: query)
-                .marked.value.second
+            let answer = try await client.unverified(Routes.motionDryRun, motion.id, query: query)
+                .marked.value
+            (deadline, dryRun) = (answer.first.deadline, answer.second)
         }
-        try await add(content)
+        lines += CommitteeText(chain: chain, names: names).lines(motion)
+        if let deadline, deadline.cause != "motion" {
+            lines.append("  deadline     \(deadline.text) (unverified)")
+        }
+        guard let content else { return }
+        try await add(content, status: motion.status.value)
     }
 
     /// For a saved transaction that opens a motion.
@@ -49,18 +54,33 @@ struct MotionReview {
         var reason = client == nil ? "you are offline" : "the node does not know it"
         if let motion = try await client?.find(Routes.motion, id) {
             let content = try motion.checkedContent(chain)
-            if content?.hash == hash { return try await add(motion, executor: member) }
-            reason = content == nil ? "it has ended" : "the node has other content for it"
+            if content?.hash == hash, motion.endedHeight == nil {
+                return try await add(motion, executor: member)
+            }
+            reason =
+                motion.endedHeight != nil ? "it has ended" : "the node has other content for it"
         }
         warnings.append(
             "cannot show what motion \(id) does, because \(reason). Sign only if `committee motion "
                 + "\(id)` on a machine that you trust shows the content hash \(hash)")
     }
 
-    private mutating func add(_ content: MotionContent) async throws {
+    private mutating func add(_ content: MotionContent, status: MotionStatus? = .open) async throws
+    {
         let review = try await ActionReview(content.actions, names, client, chain)
-        lines += await ["the committee would:"] + review.lines().map { $0.isEmpty ? "" : "  " + $0 }
+        let heading = [.open: "the committee would:", .executed: "the committee did:"][status]
+        lines.append(heading ?? "the committee did not execute:")
+        lines += await review.lines().map { $0.isEmpty ? "" : "  " + $0 }
         lines += totals(of: content.payments, review.book)
+        guard status == .open else { return }
+        for case .committee(.setMembers(let roster)) in content.actions {
+            guard
+                let sitting = try await client?.find(
+                    Routes.committee, chain.text(content.committee))
+            else { continue }
+            lines += RosterChange(sitting, to: roster, chain).lines(names, width: 13)
+                .map { "  " + $0 }
+        }
         var lookAlikes = LookAlikes(chain, home: home, client)
         warnings += await lookAlikes.warnings(about: content.actions, of: content.committee)
         if content.actions.contains(.committee(.dissolve)) {
@@ -107,8 +127,16 @@ struct MotionReview {
     }
 }
 
+extension MotionDeadlineJSON {
+    var text: String {
+        passed
+            ? "passed: the \(printable(cause)) has ended, so this motion cannot succeed"
+            : "\(WhenText.print(at: timeMs)), when the \(printable(cause)) ends"
+    }
+}
+
 extension MotionJSON {
-    /// Nil once the motion has ended.
+    /// Nil for an ended motion whose actions the node lacks.
     func checkedContent(_ chain: ChainInfo) throws -> MotionContent? {
         do {
             return try content(chain.description)

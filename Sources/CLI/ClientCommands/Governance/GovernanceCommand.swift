@@ -134,7 +134,9 @@ package struct GovernanceCommand: ParsableCommand {
             }
             let view = try await ProposalView(builder.chain, home: options.client.home)
                 .knowing(proposal, builder.client)
-            let actions = view.actionLines(proposal) + view.sideEffectLines(proposal)
+            let actions =
+                view.restructuringLines(proposal) + view.actionLines(proposal)
+                + view.sideEffectLines(proposal)
             try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
@@ -187,11 +189,8 @@ package struct GovernanceCommand: ParsableCommand {
             }
             let text = RankingText(labels: proposal.labels)
             let ranking = try text.parse(rank ?? "")
-            let cast = RankingCast(
-                proposal: ProposalID(id), contentHash: proposal.contentHash, ranking: ranking,
-                reason: reason)
             return (
-                .community(.castRanking(cast)), ranking.summary.yes > 0,
+                .rank(ranking, on: proposal, reason: reason), ranking.summary.yes > 0,
                 printable(ranking.text(labels: proposal.labels)), text.lines(ranking)
             )
         }

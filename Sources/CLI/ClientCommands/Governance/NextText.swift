@@ -21,7 +21,7 @@ struct NextText {
         case .voting: voting(proposal)
         case .queued: queued(proposal)
         case .executed, .expired, .rejected, .vetoed, .failed, .cancelled, nil:
-            refund(proposal, depositors) + candidateRefunds(proposal)
+            appointment(after: proposal) + refund(proposal, depositors) + candidateRefunds(proposal)
         }
     }
 
@@ -190,6 +190,14 @@ struct NextText {
                 + command(["gov", "execute", "\(proposal.id)"], proposal),
             "it fails permanently at \(WhenText.print(at: failure.untilMs))",
         ]
+    }
+
+    private func appointment(after proposal: ProposalJSON) -> [String] {
+        guard let name = proposal.election?.name, proposal.status != .executed,
+            proposal.status != .cancelled
+        else { return [] }
+        let words = ["gov", "propose", "appoint", printable(name), "--members", "ACCOUNTS"]
+        return ["nobody was seated; to appoint the members instead: " + command(words, proposal)]
     }
 
     /// What of the deposit comes back to whom.

@@ -18,8 +18,10 @@ struct ProposalView {
     /// What the proposed protocol upgrades change.
     var upgradeLines: [String] = []
     var slateSigners: [AddressJSON: SignerSet] = [:]
-    /// The threshold of the committee that an unfinished election would replace.
-    var sittingThreshold: UInt8?
+    /// The committees whose members an unfinished proposal would replace.
+    var committees: [AddressJSON: CommitteeJSON] = [:]
+    /// The node's warnings about competing proposals and the accounts that are paid.
+    var warnings: [String] = []
 
     var text: ActionText {
         ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
@@ -140,10 +142,11 @@ struct ProposalView {
             "proposer  \(names.long(proposal.proposer.text))",
             "deposit   \(deposit(proposal))",
         ]
+        lines.insert(contentsOf: restructuringLines(proposal), at: 1)
         lines += proposal.archiveLines
         lines += debateLines(proposal)
         lines += Self.bodyLines(proposal.body ?? "") + documents
-        lines += actionLines(proposal) + thresholdLines(proposal) + candidateLines(proposal)
+        lines += actionLines(proposal) + candidateLines(proposal)
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
         if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
@@ -232,7 +235,8 @@ struct ProposalView {
             lines.append("  low turnout  " + secondCall(for: decisions, on: proposal.track))
         }
         // Behind labels as wide as the others.
-        lines += (actionLines(proposal) + dryRunLines(of: proposal)).map { line in
+        let effects = restructuringLines(proposal) + actionLines(proposal)
+        lines += (effects + dryRunLines(of: proposal)).map { line in
             "  \(line.prefix(10))   \(line.dropFirst(10))"
         }
         if proposal.discussion != nil {
@@ -270,6 +274,7 @@ struct ProposalView {
             + paidContracts.map {
                 "warning   \(printable($0)) is a contract; plain payments to it are usually lost"
             }
+            + warnings.map { "warning   \(names.relabel(printable($0))) (unverified)" }
             + proposal.conditions.map { "only if   \(text.condition($0))" }
     }
 
@@ -277,6 +282,7 @@ struct ProposalView {
         var lines: [String] = []
         for (index, action) in proposal.actions.enumerated() {
             lines.append("action    \(text.action(action))")
+            lines += rosterLines(of: action, in: proposal)
             guard case .contract(.createContract) = action, isExecuted else { continue }
             let contract = Address(
                 creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
@@ -450,14 +456,25 @@ extension ProposalView {
     }
 
     /// With the descriptions of the code that a proposal runs, and the assets that it names.
-    func knowing(_ proposal: ProposalJSON, _ client: Client) async throws -> ProposalView {
+    ///
+    /// - Parameter isSubmitted: false for a dry run's proposal, whose number may go to another.
+    func knowing(_ proposal: ProposalJSON, _ client: Client, isSubmitted: Bool = true) async throws
+        -> ProposalView
+    {
         var view = self
         view.interfaces = await client.interfaces(for: proposal.actions)
         view.book = try await book.adding(in: proposal.actions, view.interfaces, client)
             .adding(in: proposal, client)
-        if !proposal.isOver, let committee = proposal.election?.committee {
-            view.sittingThreshold = try? await client.get(Routes.committee, committee.text)
-                .value.threshold
+        for address in proposal.actions.compactMap({ $0.seatedCommittee(chain) })
+        where !proposal.isOver {
+            view.committees[address] = try await client.find(Routes.committee, address.text)
+            view.names = await view.names.adding(in: view.committees[address], client, chain)
+        }
+        if isSubmitted, !proposal.isOver, !proposal.actions.isEmpty {
+            // Nodes of release 0.4 lack the route.
+            view.warnings =
+                (try? await client.unverified(Routes.proposalWarnings, proposal.id))?
+                .unmarked(.advice).warnings ?? []
         }
         for slate in proposal.slates ?? [] {
             view.slateSigners[slate.account] = try await client.get(

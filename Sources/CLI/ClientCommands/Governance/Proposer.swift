@@ -73,7 +73,7 @@ struct Proposer {
                 + documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
             details: { simulation in
                 guard let proposal = simulation.proposals.first else { return [] }
-                return try await view.knowing(proposal, builder.client)
+                return try await view.knowing(proposal, builder.client, isSubmitted: false)
                     .preview(proposal, earliest, decisions: decisions)
             })
         for result in results {
@@ -178,9 +178,7 @@ struct Proposer {
         let balances = Dictionary(treasury.balances.map { ($0.asset, $0.amount) }) { $1 }
         var roles: [Address: [Track]] = [:]
         for case .committee(let decision) in decisions {
-            let address = builder.chain.text(decision.committee)
-            roles[decision.committee] = try await builder.client.find(Routes.committee, address)?
-                .tracks.compactMap(\.value)
+            roles[decision.committee] = try await tracks(of: decision)
         }
         let plain = RequiredDeposit.of(
             decisions, options: choices, parameters: builder.chain.parameters,
@@ -190,6 +188,23 @@ struct Proposer {
             forBytes: attachments.documents.bytes, base: builder.chain.parameters.depositBase,
             kept: try await builder.client.get(Routes.documentBytes).bytes.value)
         return plain.adding(more) ?? Amount(.max)
+    }
+
+    /// The tracks, besides *people*, that a membership vote takes.
+    private func tracks(of decision: CommitteeDecision) async throws -> [Track] {
+        let (client, chain) = (builder.client, builder.chain)
+        let address = chain.text(decision.committee)
+        guard let sitting = try await client.find(Routes.committee, address) else {
+            guard chain.revision.adoptsEarlierStreams else { return [] }
+            let streams = try await client.list(
+                Routes.streams, query: [("recipient", address)], limit: 1)
+            return streams.isEmpty ? [] : [.constitution]
+        }
+        let recorded = sitting.tracks.compactMap(\.value)
+        guard chain.revision.protectsCommitteeSeats, case .elect(let plan) = decision,
+            try await sitting.structure(chain).isRestructured(by: plan, at: chain.now(client))
+        else { return recorded }
+        return recorded + [.constitution]
     }
 
     /// Nodes take no document before their final state names it.

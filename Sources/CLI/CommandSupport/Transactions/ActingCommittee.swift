@@ -58,21 +58,8 @@ package struct ActingCommittee {
     package func content(_ actions: [Action]) throws -> MotionContent {
         guard actions.allSatisfy(\.isAllowedInMotion) else { throw CommandError.notAllowedInMotion }
         return MotionContent(
-            committee: address, title: title ?? Self.title(of: actions), actions: actions)
-    }
-
-    /// `Pay from stream (40 actions)`. A command's own summary would publish private contact names.
-    static func title(of actions: [Action]) -> String {
-        for draft in actions.compactMap(\.proposalDraft) {
-            let title = "Propose: \(draft.title)"
-            if isPlainText(title, bytesMax: MotionContent.titleBytesMax) { return title }
-        }
-        if let id = actions.compactMap(\.ballotProposal).first { return "Vote on proposal \(id)" }
-        let words = (actions.first?.name ?? "").map {
-            $0.isUppercase ? " \($0.lowercased())" : "\($0)"
-        }.joined()
-        return words.prefix(1).uppercased() + words.dropFirst()
-            + (actions.count > 1 ? " (\(actions.count) actions)" : "")
+            committee: address, title: title ?? MotionContent.defaultTitle(for: actions),
+            actions: actions)
     }
 }
 

@@ -90,8 +90,7 @@ struct TransactionSender {
                         "sequence \(transaction.sequence) is taken; retrying with the next")
                 }
                 guard plan.transaction.maxFee > transaction.maxFee else { continue }
-                Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
-                try builder.confirm()
+                try confirmFee(of: plan)
             } catch let error as CommandError where error.code == "pool.full" {
                 lock.release()
                 try await raise(&plan, after: error)
@@ -123,6 +122,12 @@ struct TransactionSender {
         try? HomeEntry.lanes.createDirectory(in: home)
         let lock = FileLock.editing(
             "\(HomeEntry.lanes.path(in: home))/\(chain.text(sender))-\(lane)")
+        let reviewed = plan.transaction.sequence
+        defer {
+            if plan.transaction.sequence != reviewed {
+                options.note(["  sequence     \(plan.transaction.sequence); \(reviewed) is taken"])
+            }
+        }
         plan.transaction.sequence = try await planner.sequence(of: sender, lane: lane)
         // The node lists no lane whose first transaction still waits.
         for _ in 0..<TransactionPlanner.attemptsMax where lane != 0 {
@@ -231,8 +236,19 @@ struct TransactionSender {
         }
         try plan.offer(fee)
         Console.note("the mempool is full; it currently accepts:")
-        Console.note("  maximum fee  \(chain.text(fee))")
-        try builder.confirm()
+        try confirmFee(of: plan)
+    }
+
+    /// Asks again after a signature with a lower fee has left this process.
+    private func confirmFee(of plan: TransactionPlan) throws {
+        Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
+        do {
+            try builder.confirm()
+        } catch let error as CommandError where error.code == "confirm.declined" {
+            throw CommandError(
+                error.code, "the node refused the first offer, and no higher fee was signed",
+                exit: error.exit)
+        }
     }
 
     private func announce(_ hash: Digest) {

@@ -67,8 +67,7 @@ package actor AnswerCheck {
         } catch  where !(error is CommandError) {
             return try giveUp("its proof for \(target) has an unsupported format")
         }
-        let derived = await request.derive(
-            from: state, after: block.header, archived: given.archived)
+        let derived = await request.derive(from: state, after: block.header, given)
         guard let derived else { throw Self.missing("its proof for \(target) is incomplete") }
         report(block, for: request.route.description.path, at: target)
         if derived.hasLists, isDemanded {

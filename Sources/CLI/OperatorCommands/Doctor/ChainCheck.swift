@@ -104,7 +104,8 @@ struct ChainCheck {
                 "new stake can take over voting power and one round of votes can drain the treasury"
         case .three:
             risk = "new stake can bypass the activation limit and withdrawn stake can decide a vote"
-        case .four: return nil
+        case .four: risk = "a small holder can capture a committee through an election"
+        case .five: return nil
         }
         let released = Revision.allCases.last { $0 > revision && !$0.isDraft }
         let remedy =

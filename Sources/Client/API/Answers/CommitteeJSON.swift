@@ -24,6 +24,9 @@ public struct CommitteeJSON: Codable, Sendable {
     @Nullable public var termEndMs: Timestamp?
     /// The tracks, besides `people`, whose rules apply to a vote on its members.
     public let tracks: [Name<Track>]
+    /// Vacant seats included. Both are absent until a vote seats it under protocol version 5.
+    public let seats: UInt8?
+    public let appointed: Bool?
     /// Who paid the deposit. Both are null for an elected committee.
     @Nullable public var creator: AddressJSON?
     @Nullable public var deposit: Amount?
@@ -39,6 +42,7 @@ public struct CommitteeJSON: Codable, Sendable {
         (threshold, frozen) = (committee.threshold, committee.isFrozen)
         termEnded = committee.hasTermEnded(after: status)
         tracks = committee.tracks.map { Name($0) }
+        (seats, appointed) = (view.tenure?.seats, view.tenure?.isAppointed)
         queue = committee.queue.map(\.motion)
         (termEnd, termEndMs) = committee.termEnd.map(DeadlineDates(after: status).date).told
         if case .selfGoverned(let account, let amount) = committee.control {

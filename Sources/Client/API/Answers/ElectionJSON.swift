@@ -15,9 +15,9 @@ public struct ElectionJSON: Codable, Sendable {
         public var profile: PublicProfileJSON?
     }
 
-    /// The best mandate that the leaders can achieve, against the track's Minimum Yes.
+    /// The votes of the weakest winners who can act together, against the track's Minimum Yes.
     public struct Mandate: Codable, Sendable {
-        /// Null while there are fewer leaders than the threshold.
+        /// Without winners, the best that the leaders achieve; null with too few leaders.
         @Nullable public var votes: Amount?
         public let needed: Amount
         public let met: Bool
@@ -45,6 +45,9 @@ public struct ElectionJSON: Codable, Sendable {
     public let mandate: Mandate?
     /// What a new candidate must deposit; absent after the nominations.
     public var minimumDeposit: Amount?
+    /// Whether it changes the seats or the threshold, or replaces appointed members in mid-term.
+    /// Absent on a receipt, and for an election that follows the rules of version 4.
+    public let restructures: Bool?
 
     init?(_ view: ProposalView, _ chain: ChainDescription) {
         guard let list = view.candidates else { return nil }
@@ -59,15 +62,21 @@ public struct ElectionJSON: Codable, Sendable {
         }
         candidatesHash = list.hash
         leaders = (tally?.leaders ?? []).compactMap { list.account(at: $0, chain) }
-        let seated = tally?.winners(of: view.totalPower, minYes: view.row.minYes) ?? []
+        restructures = view.isRestructuring
+        // A receipt does not record its rules, but both select the same winners if the vote passes.
+        let isOlder = restructures == nil && view.proposal.vote?.isPassing != true
+        let seated =
+            tally?.winners(of: view.totalPower, minYes: view.row.minYes, keepingAssured: isOlder)
+            ?? []
         winners = seated.compactMap { list.account(at: $0, chain) }
         tied = (tally?.tied(withLastOf: seated) ?? []).compactMap { list.account(at: $0, chain) }
         minimumVotes = tally.map { Amount($0.minimumVotes) }
         let needed = MissingPower(.zero, total: view.totalPower, row: view.row).minYes
         mandate = tally.map { tally in
-            Mandate(
-                votes: tally.mandate.map { Amount($0) }, needed: Amount(UInt64(clamping: needed)),
-                met: !seated.isEmpty)
+            let lineup = seated.isEmpty ? tally.lineups(keepingAssured: isOlder).first : seated
+            return Mandate(
+                votes: lineup.map { Amount(tally.mandate(of: $0)) },
+                needed: Amount(UInt64(clamping: needed)), met: !seated.isEmpty)
         }
     }
 

@@ -2,7 +2,7 @@ import Chain
 import Cryptography
 import Ledger
 
-/// A committee's pending or recently ended transaction.
+/// A committee's pending or ended transaction.
 public struct MotionJSON: Codable, Sendable {
     public let id: MotionID
     public let committee: AddressJSON
@@ -33,10 +33,12 @@ public struct MotionJSON: Codable, Sendable {
     @Nullable public var endedHeight: Height?
     @Nullable public var endedAt: TimeJSON?
     @Nullable public var endedAtMs: Timestamp?
-    /// Absent in lists and from `endedHeight` on.
+    /// Absent in lists, and for an ended motion whose actions the node's archive lacks.
     public var actions: [ActionJSON]?
     /// The other open or recently executed motions with the same payments. Absent in lists.
     public var duplicates: [MotionID]?
+    /// True if a peer supplied this motion and the chain has no hash of it; otherwise absent.
+    public let unverified: Bool?
 
     public init(_ view: MotionView, after head: NodeStatus, _ chain: ChainDescription) {
         let motion = view.motion
@@ -47,6 +49,7 @@ public struct MotionJSON: Codable, Sendable {
         committeeName = view.committee?.name ?? ""
         elected = view.committee?.isElected ?? false
         contentHash = motion.contentHash
+        unverified = view.isUnverified ? true : nil
         approvals = approving.map { chain.text($0.member) }
         rejections = motion.votes.filter { !$0.approves }.map { chain.text($0.member) }
         let voters = motion.votes.map(\.member)
@@ -81,11 +84,47 @@ public struct MotionFactsJSON: Codable, Sendable {
     public let contentHash: Digest
     /// The author's refundable deposit.
     public let deposit: Amount
-    /// The other open or recently executed motions with the same payments. `warnings` covers them.
+    /// The other open or recently executed motions with exactly the same payments. `warnings` names
+    /// only those that are likely to be a mistake.
     public let duplicates: [MotionID]
+    /// What the motion pays, by asset. Absent if the node lacks its actions.
+    public var totals: [BalanceJSON]?
+    /// Absent unless the motion is open.
+    public var deadline: MotionDeadlineJSON?
 
     package init(contentHash: Digest, deposit: Amount, duplicates: [MotionID]) {
         (self.contentHash, self.deposit, self.duplicates) = (contentHash, deposit, duplicates)
+    }
+}
+
+/// The earliest time from which a motion can no longer succeed.
+public struct MotionDeadlineJSON: Codable, Sendable {
+    /// What ends then: the `motion`, the committee's `term`, a `vote`, a `petition` or a `budget`.
+    public let cause: String
+    public let time: TimeJSON
+    public let timeMs: Timestamp
+    public let passed: Bool
+
+    /// - Parameter deadline: in chain time.
+    package init(_ cause: String, at deadline: Timestamp, after head: NodeStatus) {
+        (self.cause, passed) = (cause, deadline <= head.chainTime)
+        (time, timeMs) = DeadlineDates(after: head).date(of: deadline).told
+    }
+}
+
+extension MotionContent {
+    /// `Pay from stream (40 actions)`. A command's own summary would publish private contact names.
+    package static func defaultTitle(for actions: [Action]) -> String {
+        for draft in actions.compactMap(\.proposalDraft) {
+            let title = "Propose: \(draft.title)"
+            if isPlainText(title, bytesMax: titleBytesMax) { return title }
+        }
+        if let id = actions.compactMap(\.ballotProposal).first { return "Vote on proposal \(id)" }
+        let words = (actions.first?.name ?? "").map {
+            $0.isUppercase ? " \($0.lowercased())" : "\($0)"
+        }.joined()
+        return words.prefix(1).uppercased() + words.dropFirst()
+            + (actions.count > 1 ? " (\(actions.count) actions)" : "")
     }
 }
 

@@ -42,6 +42,8 @@ public struct ProofJSON: Codable, Sendable {
     public let finalization: HexJSON
     /// The archived proposals that were used, to be verified against the receipts in `records`.
     public var archived: [HexJSON]?
+    /// The archived motions that were used, to be verified against the hashes in `records`.
+    public var motions: [HexJSON]?
 
     public init(_ records: [StateRecord], _ block: BlockProof) {
         self.records = records.map { record in

@@ -87,6 +87,8 @@ public struct StatementEntryJSON: Codable, Sendable {
     @Nullable public var tx: Digest?
     @Nullable public var counterparty: AddressJSON?
     @Nullable public var proposal: ProposalID?
+    /// The motions that `tx` executed; absent without any.
+    public var motions: [MotionID]?
 
     init(_ entry: AccountStatement.Entry, _ chain: ChainDescription) {
         (height, kind, memo) = (entry.position.height, entry.kind.name, entry.memo)

@@ -22,12 +22,22 @@ public struct UpgradePreviewJSON: Codable, Sendable {
     public init(
         _ version: Digest, from active: Revision, _ shifts: [PowerShift], _ chain: ChainDescription
     ) {
+        self.init(version, from: active, shifts, openElections: [], chain)
+    }
+
+    package init(
+        _ version: Digest, from active: Revision, _ shifts: [PowerShift],
+        openElections: [ProposalID], _ chain: ChainDescription
+    ) {
         let target = Revision(version: version)
         self.version = version
         name = target?.name
         known = target != nil
-        changes = Revision.allCases.filter { $0 > active && $0 <= target ?? active }
-            .flatMap(\.changes)
+        let steps = Revision.allCases.filter { $0 > active && $0 <= target ?? active }
+        let unchanged = (steps.contains(.five) ? openElections : []).map {
+            "Election \($0) keeps the rules of version 4 if its vote opens before the upgrade."
+        }
+        changes = steps.flatMap(\.changes) + unchanged
         powerShifts = shifts.map {
             Shift(
                 moniker: $0.validator.moniker, operator: chain.text($0.validator.operatorAddress),
@@ -77,6 +87,20 @@ extension Revision {
                 "Lets an emergency cancellation skip targets that have ended.",
                 "Keeps all contract deadlines running while a single contract is paused.",
                 "Enables committees, their motions, and elections for several seats.",
+            ]
+        case .five:
+            [
+                "Requires a constitution vote for an election that changes a committee's seats or "
+                    + "threshold, cuts the term short, or replaces appointed members in mid-term.",
+                "Treats every existing committee as elected until its next appointment.",
+                "Lets the newer of two votes on a committee stand, but no filled vacancy undo an "
+                    + "election.",
+                "Stops a proposer's conditions, or a small ballot for weak candidates, from "
+                    + "defeating an election.",
+                "Refuses a resignation that would freeze a self-governed committee, and a "
+                    + "proposal's payment to a frozen one.",
+                "Lets a constitution vote create a committee whose address has a stream.",
+                "Keeps a permanent hash of each ended motion.",
             ]
         }
     }

@@ -142,6 +142,10 @@ extension ProposalJSON {
 
     private func details(_ kind: ProposalMoment.Kind, reason: String, isCurrent: Bool) -> String {
         var sentences: [String?] = []
+        if election?.restructures == true, status == .draft || status == .voting {
+            sentences.append(
+                "This election restructures the committee. Vote No to keep its present structure.")
+        }
         if kind == .secondCall {
             sentences.append("Turnout was too low. It now passes unless enough members vote No.")
         } else if kind == .voteExtended {
@@ -157,11 +161,31 @@ extension ProposalJSON {
         if [.proposalPassed, .proposalRejected, .proposalExecuted].contains(kind), status != .voting
         {
             sentences += [winner.map { "The winner is option \(optionText($0))." }, tieExplanation]
-            if kind != .proposalRejected, election?.tied.isEmpty == false {
-                sentences.append("A tie for the last seats went to the earlier nominations.")
-            }
+            if kind != .proposalRejected { sentences += electionResult(isCurrent: isCurrent) }
+        }
+        if [.proposalRejected, .proposalEnded].contains(kind), election != nil,
+            status != .cancelled
+        {
+            sentences.append("Nobody was seated. An appointment can fill the committee instead.")
         }
         return sentences.compactMap(\.self).joined(separator: " ")
+    }
+
+    private func electionResult(isCurrent: Bool) -> [String?] {
+        guard let election, let threshold = election.threshold, !election.winners.isEmpty,
+            let mandate = election.mandate?.votes, let total = totalPower
+        else { return [] }
+        let percent = multiplyDividingDown(mandate.value, 100, by: total.value) ?? 0
+        let isContestable = isCurrent && petitions.reopen.open
+        // Addresses are long, and a notice may be cut short, so they come last.
+        return [
+            "Any \(threshold) winners can act; the weakest such group has \(percent)% of the voting "
+                + "power.",
+            isContestable ? "Until the timelock ends, a petition can reopen the vote." : nil,
+            election.tied.isEmpty
+                ? nil : "A tie for the last seats went to the earlier nominations.",
+            "Winners: " + election.winners.map(\.text).joined(separator: ", ") + ".",
+        ]
     }
 }
 

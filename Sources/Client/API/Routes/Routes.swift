@@ -224,7 +224,7 @@ public enum Routes {
     public static let committeeMotions = Route<Page<MotionJSON>>.ofState(
         "/v1/committees/:address/motions",
         "A committee's open and recently ended motions, newest first.",
-        [.account, .motionStatus] + Parameter.page(), problems: [.committeeNotFound])
+        [.account, .motionStatus, .archived] + Parameter.page(), problems: [.committeeNotFound])
     public static let accountMotions = Route<Page<MotionJSON>>.ofState(
         "/v1/accounts/:address/motions",
         "The open motions of an account's active memberships, newest first.",
@@ -329,6 +329,9 @@ public enum Routes {
     public static let dryRun = Route<DryRunJSON>.ofState(
         "/v1/gov/proposals/:id/dryrun", "A proposal's simulated state changes.",
         [.proposal, .now, .option], problems: [.proposalNotFound, .dryRunNotFound])
+    public static let proposalWarnings = Route<ProposalWarningsJSON>(
+        "/v1/gov/proposals/:id/warnings", "Competing proposals, and other reasons for caution.",
+        [.proposal], problems: [.proposalNotFound])
     public static let feed = Route<String>(
         "/v1/gov/feed.atom", "Recent proposal updates as an Atom feed.", [.subscriber],
         mediaType: "application/atom+xml")

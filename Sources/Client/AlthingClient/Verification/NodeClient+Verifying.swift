@@ -50,7 +50,7 @@ extension NodeClient {
             throw BlockTrustError.staleBlock(header.height)
         }
         let derived = await StateRequest(route, names, query).derive(
-            from: state, after: header, archived: proof.archived)
+            from: state, after: header, proof)
         guard let derived else { throw NodeClientError.unproven }
         switch derived.outcome {
         case .problem(let problem): throw NodeClientError.refused(problem)

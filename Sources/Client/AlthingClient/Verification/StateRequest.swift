@@ -31,13 +31,19 @@ package struct StateRequest<Answer: Codable & Sendable>: Sendable {
 
     /// - Returns: nil if the proof lacks a record that the response needs.
     package func derive(
-        from state: ProvenState, after header: Header, archived: [HexJSON]?
+        from state: ProvenState, after header: Header, _ proof: ProofJSON
     ) async -> Derived? {
         // An unreadable record leaves a verified receipt, and must not skip verification.
-        let archive = (archived ?? []).compactMap { try? ArchivedProposal(decoding: $0.bytes) }
+        let archive = (proof.archived ?? []).compactMap {
+            try? ArchivedProposal(decoding: $0.bytes)
+        }
+        let motions = (proof.motions ?? []).compactMap { try? ArchivedMotion(decoding: $0.bytes) }
+        let isMotionList = query.contains { $0 == ("archived", "1") }
         return await ProvenReader.read(state) { reader in
             var source = StateSource(over: reader, after: header)
             source.archive.proposal = { id in archive.first { $0.proposal.id == id } }
+            source.archive.motion = { id, _ in motions.first { $0.motion.id == id } }
+            source.archive.motions = { _, _, _ in motions.map(\.motion.id) }
             let path = PathParameters(route.description, names)
             let outcome: Outcome? =
                 switch try? await StateRoutes(source).answer(route.description, path, Query(query))
@@ -47,7 +53,9 @@ package struct StateRequest<Answer: Codable & Sendable>: Sendable {
                 case nil: nil
                 }
             return outcome.map {
-                Derived(outcome: $0, hasLists: reader.hasLists, usesArchive: !archive.isEmpty)
+                Derived(
+                    outcome: $0, hasLists: reader.hasLists || isMotionList,
+                    usesArchive: !archive.isEmpty)
             }
         }
     }

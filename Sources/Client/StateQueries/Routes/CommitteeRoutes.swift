@@ -14,10 +14,16 @@ extension StateRoutes {
         }
         table.answer(Routes.committeeMotions) { query, path in
             let (wanted, state) = (try query.motionStatus(), await node.state())
-            let record = try committee(path, over: state).committee
-            let ended = wanted == .open ? [] : record.executed + record.discarded
-            let queued = [nil, .open, .expired].contains(wanted) ? record.queue : []
-            return try await motions(queued.map(\.motion) + ended, wanted, query, state)
+            let (view, isArchived) = (try committee(path, over: state), try query.flag("archived"))
+            var ended = wanted == .open ? [] : view.committee.executed + view.committee.discarded
+            if isArchived, wanted != .open {
+                // One more than a page can read, which shows that the list continues.
+                let before = MotionID(try query.numberCursor() ?? .max)
+                ended += node.archive.motions(view.address, before, RequestLimits.pageItemsMax + 1)
+            }
+            let queued = [nil, .open, .expired].contains(wanted) ? view.committee.queue : []
+            return try await motions(
+                Array(Set(queued.map(\.motion) + ended)), of: view.address, wanted, query, state)
         }
         table.answer(Routes.accountMotions) { query, path in
             let member = Committee.Member(try address(in: path), isActive: true)
@@ -25,16 +31,17 @@ extension StateRoutes {
             let queued = CommitteeQueries.committees(
                 .member(member), limit: CommitteeQueries.limitMax, over: state
             ).map(\.committee).filter { !$0.hasTermEnded(after: status) }.flatMap(\.queue)
-            return try await motions(queued.map(\.motion), .open, query, state)
+            return try await motions(queued.map(\.motion), of: nil, .open, query, state)
         }
         table.answer(Routes.motion) { _, path in
             let (status, state) = (await node.status(), await node.state())
             let view = try motion(path, after: status, over: state)
-            let content = CommitteeQueries.content(of: view.motion.id, over: state)
+            let content = node.archive.content(of: view.motion, over: state)
             var json = MotionJSON(view, after: status, node.chain)
             json.actions = content?.actions.map { ActionJSON($0, node.chain) }
             let reviewed = content.map { ReviewedMotion(id: view.motion.id, content: $0) }
-            json.duplicates = reviewed?.duplicates(over: state).map(\.id) ?? []
+            let hasEnded = view.motion.end != nil
+            json.duplicates = hasEnded ? [] : reviewed?.duplicates(over: state).map(\.id) ?? []
             return json
         }
     }
@@ -74,7 +81,7 @@ extension StateRoutes {
     }
 
     private func motions(
-        _ ids: [MotionID], _ wanted: MotionStatus?, _ query: Query,
+        _ ids: [MotionID], of committee: Address?, _ wanted: MotionStatus?, _ query: Query,
         _ state: any StateReader & Sendable
     ) async throws -> Page<MotionJSON> {
         let (size, before) = (try query.pageSize(), try query.numberCursor() ?? .max)
@@ -87,7 +94,8 @@ extension StateRoutes {
             guard items.count < size, let id = rest.popLast() else { break }
             last = id
             WorkMeter.charge(1, .item)
-            guard let view = CommitteeQueries.motion(id, at: status.chainTime, over: state),
+            guard let view = node.archive.view(of: id, at: status.chainTime, over: state),
+                committee == nil || view.motion.committee == committee,
                 wanted == nil || view.status == wanted
             else { continue }
             items.append(MotionJSON(view, after: status, node.chain))
@@ -110,10 +118,11 @@ extension StateRoutes {
         throws(Problem) -> MotionView
     {
         let id = MotionID(try path.number("id"))
-        guard let view = CommitteeQueries.motion(id, at: status.chainTime, over: state) else {
+        guard let view = node.archive.view(of: id, at: status.chainTime, over: state) else {
             throw Problem(
-                .motionNotFound, "Motion \(id) does not exist, or has left its committee's history."
-            )
+                .motionNotFound,
+                "Motion \(id) does not exist, or this node has no "
+                    + (node.archive.needsProof ? "proof" : "record") + " of it.")
         }
         return view
     }

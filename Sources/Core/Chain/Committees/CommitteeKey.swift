@@ -19,6 +19,14 @@ public indirect enum CommitteeKey: Hashable, Sendable {
     case motionExpiry(Timestamp, MotionID)
     /// `CandidateList`; absent without candidates.
     case candidates(ProposalID)
+    /// `Tenure`.
+    case tenure(Address)
+    /// `VoteOrder`: the last vote that filled a vacancy.
+    case filledVacancy(Address)
+    /// `SeatingTerms`, for as long as the proposal has content.
+    case seatingTerms(ProposalID)
+    /// `Digest`: the ended motion's `recordHash`.
+    case endedMotion(MotionID)
 
     func write(into writer: inout StateKeyWriter) {
         switch self {
@@ -31,6 +39,10 @@ public indirect enum CommitteeKey: Hashable, Sendable {
         case .motionContent(let id): writer.kind(133, id)
         case .motionExpiry(let time, let id): writer.kind(134, time, id)
         case .candidates(let id): writer.kind(135, id)
+        case .tenure(let address): writer.kind(136, address)
+        case .filledVacancy(let address): writer.kind(137, address)
+        case .seatingTerms(let id): writer.kind(138, id)
+        case .endedMotion(let id): writer.kind(139, id)
         }
     }
 }

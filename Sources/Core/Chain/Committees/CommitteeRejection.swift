@@ -17,6 +17,8 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case fundedBeforeCreation(Address)
     case rulesTightened(Address)
     case seatedDuringVote(Address)
+    case superseded(Address, by: ProposalID)
+    case wouldFreeze(Address)
 
     case title
     case lifetime
@@ -31,6 +33,7 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
 
     case seats
     case lowersThreshold(current: UInt64)
+    case becameRestructuring(Address)
     case electionNotAlone
     case nominationPeriod
     case electionNotRevisable(ProposalID)
@@ -68,6 +71,11 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
             Reason("committee.rules_tightened", ["committee": .account(address)])
         case .seatedDuringVote(let address):
             Reason("committee.seated_during_vote", ["committee": .account(address)])
+        case .superseded(let address, let id):
+            Reason(
+                "committee.superseded", ["committee": .account(address), "proposal": .proposal(id)])
+        case .wouldFreeze(let address):
+            Reason("committee.would_freeze", ["committee": .account(address)])
         case .title: Reason("motion.title")
         case .lifetime: Reason("motion.lifetime")
         case .actionNotAllowed(let action):
@@ -87,6 +95,8 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
         case .seats: Reason("election.seats")
         case .lowersThreshold(let current):
             Reason("election.lowers_threshold", ["threshold": .number(current)])
+        case .becameRestructuring(let address):
+            Reason("election.became_restructuring", ["committee": .account(address)])
         case .electionNotAlone: Reason("election.not_alone")
         case .nominationPeriod: Reason("election.nomination_period")
         case .electionNotRevisable(let id):

@@ -81,6 +81,9 @@ public struct Motion: CanonicalCodable, Hashable, Sendable {
         writer.writeOptional(end)
     }
 
+    /// Authenticates the votes and the outcome, and through `contentHash` the actions.
+    public var recordHash: Digest { Digest(.endedMotion, encoding: self) }
+
     /// A voided or expired motion has no `end` until the expiry queue reaches it.
     ///
     /// - Parameter committee: nil if it has dissolved.

@@ -58,26 +58,36 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
     /// the majority backs few candidates. The weakest seats stay empty if that achieves it:
     /// otherwise a small ballot for extra candidates could make any election fail.
     public func winners(of totalPower: UInt64, minYes: Ratio) -> [Int] {
-        lineups.last { minYes.isReached(by: mandate(of: $0), of: totalPower) } ?? []
+        winners(of: totalPower, minYes: minYes, keepingAssured: false)
+    }
+
+    /// - Parameter keepingAssured: version 4's rule that no seat of a leader with a full quota of
+    ///   the votes stays empty. It can make an election fail, but never selects other winners.
+    public func winners(of totalPower: UInt64, minYes: Ratio, keepingAssured: Bool) -> [Int] {
+        lineups(keepingAssured: keepingAssured)
+            .last { minYes.isReached(by: mandate(of: $0), of: totalPower) } ?? []
     }
 
     /// The best mandate that leaving seats empty can achieve; nil with too few leaders.
-    public var mandate: UInt64? { lineups.first.map { mandate(of: $0) } }
+    public var mandate: UInt64? { lineups(keepingAssured: false).first.map { mandate(of: $0) } }
 
     public func hasMandate(of totalPower: UInt64, minYes: Ratio) -> Bool {
         !winners(of: totalPower, minYes: minYes).isEmpty
     }
 
-    /// The possible results, smallest first. Each has every leader with a full quota of the votes.
-    private var lineups: [[Int]] {
+    /// The possible results, smallest first, each with its strongest member first.
+    public func lineups(keepingAssured: Bool) -> [[Int]] {
         let (leaders, total) = (leaders, total)
-        let assured = leaders.count { UInt128(votes[$0]) * (UInt128(seats) + 1) > total }
+        let assured = leaders.count {
+            keepingAssured && UInt128(votes[$0]) * (UInt128(seats) + 1) > total
+        }
         return stride(from: max(Int(threshold), assured), through: leaders.count, by: 1)
             .map { Array(leaders.prefix($0)) }
     }
 
     /// The votes of the weakest members who could approve a motion together.
-    private func mandate(of lineup: [Int]) -> UInt64 {
-        lineup.suffix(Int(threshold)).reduce(Amount.zero) { $0.advanced(by: votes[$1]) }.value
+    public func mandate(of lineup: [Int]) -> UInt64 {
+        lineup.map { votes[$0] }.sorted().prefix(Int(threshold))
+            .reduce(Amount.zero) { $0.advanced(by: $1) }.value
     }
 }

@@ -114,3 +114,19 @@ extension Revision {
     /// Committees, motions and elections exist.
     public var hasCommittees: Bool { self >= .four }
 }
+
+// The rules that protocol version 5 introduces.
+extension Revision {
+    /// Restructuring a committee takes the *constitution* track, and the newer membership vote
+    /// stands. A new election also gets `SeatingTerms`, which select its other corrected rules.
+    public var protectsCommitteeSeats: Bool { self >= .five }
+
+    /// No resignation freezes a self-governed committee, and no proposal pays a frozen one.
+    public var protectsCommitteeFunds: Bool { self >= .five }
+
+    /// A committee can be created at an address that has a stream, on the *constitution* track.
+    public var adoptsEarlierStreams: Bool { self >= .five }
+
+    /// The state permanently keeps the hash of each ended motion.
+    public var commitsEndedMotions: Bool { self >= .five }
+}

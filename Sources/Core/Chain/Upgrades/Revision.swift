@@ -11,9 +11,10 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     case two = 2
     case three = 3
     case four = 4
+    case five = 5
 
     /// What new chains begin with.
-    public static let newest = Revision.four
+    public static let newest = Revision.five
 
     /// What people call it. As long as the rules of a revision change, its name changes with them,
     /// so that a node refuses a chain of an older draft and does not leave it without a word.
@@ -23,6 +24,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .two: "2"
         case .three: "3"
         case .four: "4"
+        case .five: "5-draft-1"
         }
     }
 

@@ -14,6 +14,13 @@ public struct ArchiveRequest: CanonicalCodable, Hashable, Sendable {
 }
 
 extension ArchiveRequest {
+    /// No proposal has the number 0, so an older release answers this with an empty page.
+    init(motionsFrom first: MotionID) {
+        self.init(proposal: ProposalID(0), part: .text, number: first.value)
+    }
+
+    var isForMotions: Bool { proposal == ProposalID(0) && part == .text }
+
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (proposal, part, number, voter) = try reader.read()
     }
@@ -61,6 +68,11 @@ extension GovernanceArchive {
             }
         }
         switch request.part {
+        case .text where request.isForMotions:
+            let (archive, first) = (MotionArchive(self), MotionID(request.number))
+            for offset in 0..<UInt64(ArchivePage.itemsMin) where bytes < ArchivePage.bytesTarget {
+                append([archive.motion(first.advanced(by: offset), withContent: true)?.encoded()])
+            }
         case .text: append([tables.value(.index, ArchiveKey.record.prefix(id))])
         case .comments, .revisions:
             let kind = request.part == .comments ? ArchiveKey.comment : .revision

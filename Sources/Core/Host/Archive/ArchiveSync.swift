@@ -6,7 +6,7 @@ import Ledger
 import StateTree
 
 /// Completes the governance archive from peers and keeps it within its budget. It audits one
-/// proposal at a time, round-robin, with one request in flight.
+/// proposal or batch of motions at a time, round-robin, with one request in flight.
 public struct ArchiveSync<Disk: Tables> {
     private struct Source {
         let key: PublicKey
@@ -39,6 +39,7 @@ public struct ArchiveSync<Disk: Tables> {
     private var retries: [ProposalID: (at: Instant, pause: UInt64)] = [:]
     private var cursor = ProposalID(0)
     private var audit: ArchiveAudit<Disk>?
+    private var motions: MotionAudit<Disk>
 
     private var sources: [Source] = []
     private var resting: [PublicKey: Instant] = [:]
@@ -52,6 +53,7 @@ public struct ArchiveSync<Disk: Tables> {
     /// - Parameter budget: in bytes.
     public init(_ archive: GovernanceArchive<Disk>, budget: UInt64) {
         (self.archive, self.budget) = (archive, budget)
+        motions = MotionAudit(MotionArchive(archive), budget: budget / 4)
         archive.tables.forEachPage(.index, prefix: ArchiveKey.inventories) { rows in
             for inventory in rows.compactMap({ try? ArchiveInventory(decoding: $0.value) }) {
                 note(inventory)
@@ -65,6 +67,7 @@ public struct ArchiveSync<Disk: Tables> {
         sources.append(Source(key: peer, freeAt: now))
         let soon = now.advanced(byMilliseconds: Self.retryMilliseconds.lowerBound)
         retries = retries.mapValues { (min($0.at, soon), $0.pause) }
+        motions.retry(by: soon)
     }
 
     public mutating func disconnect(_ peer: PublicKey) {
@@ -86,15 +89,18 @@ public struct ArchiveSync<Disk: Tables> {
             rest(last.peer, at: now)
         }
         for _ in 0..<Self.stepsPerTick {
-            if audit == nil { audit = nextAudit(at: now, over: state) }
-            switch audit?.step() {
+            if audit == nil, !motions.isRequesting {
+                (last, tried) = (nil, [])
+                audit = nextAudit(at: now, over: state)
+            }
+            switch audit?.step() ?? motions.step(at: now, over: state).map({ .needs($0) }) {
             case nil: return nil
             case .working: continue
             case .finished: finishAudit(at: now)
             case .needs(let request):
                 if let last, last.request.part != request.part { (self.last, tried) = (nil, []) }
                 guard let index = source(for: request, at: now, isTrusted) else {
-                    audit?.skipPart()
+                    if request.isForMotions { motions.skip() } else { audit?.skipPart() }
                     continue
                 }
                 guard sources[index].freeAt <= now else { return nil }
@@ -113,6 +119,11 @@ public struct ArchiveSync<Disk: Tables> {
     {
         guard deadline != nil, let last, last == (page.request, peer) else { return true }
         deadline = nil
+        if page.request.isForMotions {
+            let supplied = motions.accept(page)
+            if supplied == nil { rest(peer, at: now) } else if supplied == 0 { abandon(peer) }
+            return supplied != nil
+        }
         if isLastTrusted, page.request.part == .ballots, !page.items.isEmpty {
             audit?.hasTrustedBallots = true
         }
@@ -179,7 +190,6 @@ public struct ArchiveSync<Disk: Tables> {
     private mutating func finishAudit(at now: Instant) {
         guard let audit = audit.take() else { return }
         let (id, inventory) = (audit.proposal.id, audit.inventory)
-        (last, tried) = (nil, [])
         let limits = Self.retryMilliseconds
         let pause = retries[id].map { min(2 * $0.pause, limits.upperBound) } ?? limits.lowerBound
         retries[id] =

@@ -29,6 +29,7 @@ public struct GovernanceArchive<Disk: Tables> {
                 writes.append(.put(.index, key, revision.encoded()))
             }
         }
+        MotionArchive(self).add(execution, in: &writes)
         let changes = execution.changes.writeList
         for key in changes.removedKeys(in: .allBallots) {
             guard let ballot = before.value(for: key) else { continue }
@@ -50,7 +51,8 @@ public struct GovernanceArchive<Disk: Tables> {
     }
 
     public func copy(to other: GovernanceArchive) {
-        for prefix in [ArchiveKey.proposals, ArchiveKey.documents, ArchiveKey.inventories] {
+        let prefixes = [ArchiveKey.proposals, ArchiveKey.documents, ArchiveKey.inventories]
+        for prefix in prefixes + [MotionArchive<Disk>.prefix] {
             tables.copyIndex(prefix: prefix, to: other.tables)
         }
     }

@@ -48,6 +48,8 @@ public enum MetaKey: String, CaseIterable, Sendable {
     /// which an older release pruned.
     case streamsLowest
     case streamsGap
+    /// The last block that `MotionBackfill` has scanned.
+    case motionsThrough
 
     public var bytes: [UInt8] { Array(rawValue.utf8) }
 

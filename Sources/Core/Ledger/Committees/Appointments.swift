@@ -3,13 +3,33 @@ import Cryptography
 
 /// Seats elected committees (<doc:Committees#Elected-committees>).
 enum Appointments {
-    static func seat(_ appointment: Appointment, by context: DecisionContext, in state: inout State)
-    {
+    static func seat(
+        _ appointment: Appointment, as decision: CommitteeDecision, _ context: DecisionContext,
+        in state: inout State
+    ) throws(Rejection) {
         // A dry run can precede the vote.
         let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
         let seating = Committee.Seating(
             height: context.block.height, row: vote?.row ?? context.parameters.row(.people))
+        let (address, revision) = (appointment.committee, context.block.revision)
+        let isNew = !Committees.exists(address, in: state)
         seat(appointment, seating, at: context.block.now, in: &state)
+        if revision.adoptsEarlierStreams, isNew {
+            try CommitteeRoles.add([], to: address, in: &state)
+        }
+        guard revision.protectsCommitteeSeats else { return }
+        Tenures.record(appointment.roster, seatedBy: decision, context, in: &state)
+    }
+
+    /// The tracks, besides *people* and that of a restructuring, which a membership vote takes.
+    static func tracks(of address: Address, _ revision: Revision, in state: State) -> [Track] {
+        if let committee = Committees.find(address, in: state) { return committee.tracks }
+        return revision.adoptsEarlierStreams && hasStream(address, in: state) ? [.constitution] : []
+    }
+
+    /// No record has the tracks of streams that were granted before the committee's creation.
+    fileprivate static func hasStream(_ address: Address, in state: State) -> Bool {
+        state.firstEntry(in: .streams(of: address)) != nil
     }
 
     private static func seat(
@@ -69,19 +89,28 @@ extension CommitteeDecision: DecisionRules {
 
     /// The vote must be as strict as one that opened now.
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
-        guard let sitting = Committees.find(committee, in: state) else {
-            // No record has the tracks of streams that were granted to the bare address.
-            let isFunded = state.firstEntry(in: .streams(of: committee)) != nil
-            return isFunded ? .committee(.fundedBeforeCreation(committee)) : nil
+        let (sitting, revision) = (Committees.find(committee, in: state), context.block.revision)
+        if sitting == nil {
+            guard Appointments.hasStream(committee, in: state) else { return nil }
+            guard revision.adoptsEarlierStreams else {
+                return .committee(.fundedBeforeCreation(committee))
+            }
         }
         // With one seat, the largest minority would win sole control of the funds.
-        if case .elect(let plan) = self, plan.threshold < sitting.threshold, !sitting.tracks.isEmpty
+        if case .elect(let plan) = self, let sitting, plan.threshold < sitting.threshold,
+            !sitting.tracks.isEmpty
         {
             return .committee(.lowersThreshold(current: UInt64(sitting.threshold)))
         }
+        if revision.protectsCommitteeSeats,
+            let obstacle = Tenures.obstacle(to: self, context, in: state)
+        {
+            return .committee(obstacle)
+        }
         guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
         else { return nil }
-        return voted.covers(sitting.tracks + [.people], context.parameters)
+        let tracks = Appointments.tracks(of: committee, revision, in: state)
+        return voted.covers(tracks + [.people], context.parameters)
             ? nil : .committee(.rulesTightened(committee))
     }
 
@@ -90,8 +119,8 @@ extension CommitteeDecision: DecisionRules {
         switch self {
         case .appoint(let appointment):
             try Committees.check(appointment.roster, for: committee, in: state)
-            Appointments.seat(appointment, by: context, in: &state)
-        case .elect(let plan): Elections.seatWinners(of: plan, context, in: &state)
+            try Appointments.seat(appointment, as: self, context, in: &state)
+        case .elect(let plan): try Elections.seatWinners(of: plan, context, in: &state)
         }
     }
 }

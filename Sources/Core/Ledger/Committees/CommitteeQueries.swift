@@ -5,6 +5,7 @@ import StateTree
 public struct CommitteeView: Hashable, Sendable {
     public let address: Address
     public let committee: Committee
+    public var tenure: Tenure?
 }
 
 public struct MotionView: Hashable, Sendable {
@@ -13,6 +14,8 @@ public struct MotionView: Hashable, Sendable {
     /// Nil after a dissolution.
     public let committee: Committee?
     public let status: MotionStatus
+    /// Whether a peer supplied the record, and the state has no hash of it.
+    public var isUnverified = false
 }
 
 /// Queries of committees and motions. All but the lists read single keys, and so can be proven.
@@ -28,9 +31,12 @@ public enum CommitteeQueries {
     public static func committee(_ address: Address, over reader: some StateReader)
         -> CommitteeView?
     {
-        Committees.find(address, in: State(over: reader)).map {
-            CommitteeView(address: address, committee: $0)
-        }
+        let state = State(over: reader)
+        guard let committee = Committees.find(address, in: state) else { return nil }
+        let hasTenure = committee.isElected && Tenures.areRecorded(in: state)
+        return CommitteeView(
+            address: address, committee: committee,
+            tenure: hasTenure ? Tenures.find(address, in: state) : nil)
     }
 
     /// Ordered by address.
@@ -60,6 +66,27 @@ public enum CommitteeQueries {
         let status = motion.status(in: committee, at: now)
         if status == .open { motion.votes = Motions.validVotes(on: motion, in: state) }
         return MotionView(motion: motion, committee: committee, status: status)
+    }
+
+    /// The view of a motion that has left its committee's history; nil if the state refutes it.
+    ///
+    /// - Parameter needsHash: whether to refuse a motion that ended before version 5.
+    public static func motion(
+        restoredFrom record: ArchivedMotion, needsHash: Bool, over reader: some StateReader
+    ) -> MotionView? {
+        let (motion, hash) = (record.motion, recordHash(of: record.motion.id, over: reader))
+        // A restart from a snapshot undoes the later motions, but keeps the archive.
+        guard let end = motion.end, motion.id <= lastMotion(over: reader),
+            hash.map({ $0 == motion.recordHash }) ?? !needsHash
+        else { return nil }
+        return MotionView(
+            motion: motion, committee: Committees.find(motion.committee, in: State(over: reader)),
+            status: end.status, isUnverified: hash == nil && record.isFetched)
+    }
+
+    /// Nil unless the motion ended under version 5 or later.
+    public static func recordHash(of id: MotionID, over reader: some StateReader) -> Digest? {
+        State(over: reader).read(.committees(.endedMotion(id)))
     }
 
     /// Up to 64 KiB; nil once the motion has an `end`.

@@ -16,6 +16,12 @@ enum CommitteeRoles {
         for beneficiary in Set(beneficiaries(of: decision)).sorted() {
             try state.work(GasSchedule.search)
             try Committees.checkNotDissolved(beneficiary, in: state)
+            if context.block.revision.protectsCommitteeFunds,
+                let committee = Committees.find(beneficiary, in: state),
+                committee.isFrozen, !committee.isElected
+            {
+                throw .committee(.frozen(beneficiary))
+            }
             // An admin can migrate a contract and take its funds.
             let address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary
             guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
@@ -66,7 +72,7 @@ enum CommitteeRoles {
         }
     }
 
-    private static func beneficiaries(of decision: Decision) -> [Address] {
+    static func beneficiaries(of decision: Decision) -> [Address] {
         let paid = Tracks.payments(of: [decision]).map(\.recipient)
         switch decision {
         case .community(.grant(_, let account, _, _)), .contract(.create(_, let account?, _)),

@@ -20,7 +20,7 @@ enum Committees {
             try check(roster, for: context.sender, in: state)
             seat(roster, in: committee, at: context.sender, &state)
         case .dissolve: try dissolve(context.sender, in: &state)
-        case .resign(let address): try resign(context.sender, from: address, in: &state)
+        case .resign(let address): try resign(from: address, context, in: &state)
         case .open(let content, let lifetime):
             try Motions.open(content, lifetime: lifetime, context, in: &state)
         case .approve(let id, let hash):
@@ -51,10 +51,16 @@ enum Committees {
         if roster.members.contains(creator) { try activate(creator, in: address, &state) }
     }
 
-    private static func resign(_ member: Address, from address: Address, in state: inout State)
-        throws(Rejection)
-    {
-        let (committee, index) = try membership(of: member, in: address, state)
+    private static func resign(
+        from address: Address, _ context: ActionContext, in state: inout State
+    ) throws(Rejection) {
+        let (committee, index) = try membership(of: context.sender, in: address, state)
+        // No proposal could seat a self-governed committee again.
+        if context.block.revision.protectsCommitteeFunds, !committee.isElected,
+            committee.members.count == committee.threshold
+        {
+            throw .committee(.wouldFreeze(address))
+        }
         var members = committee.roster.members
         members.remove(at: index)
         seat(Roster(members, threshold: committee.threshold), in: committee, at: address, &state)

@@ -15,6 +15,37 @@ enum Elections {
         }
     }
 
+    /// Decides again whether an election restructures, just before its vote opens.
+    ///
+    /// - Returns: nil for any other proposal, and before version 5.
+    static func renewTerms(
+        of content: ProposalContent, at block: BlockContext, in state: inout State
+    )
+        -> SeatingTerms?
+    {
+        guard content.decisions.election != nil, block.revision.protectsCommitteeSeats,
+            let terms = Tenures.terms(for: content.decisions, at: block.now, in: state)
+        else { return nil }
+        state.write(.committees(.seatingTerms(content.id)), terms)
+        return terms
+    }
+
+    /// Whether this is an election whose conditions were checked for the last time when its vote
+    /// opened. Its proposer could otherwise veto the winners with a condition.
+    static func hasSettledConditions(_ alternative: Alternative, in state: State) -> Bool {
+        alternative.decisions.election != nil
+            && Tenures.terms(of: alternative.proposal, in: state) != nil
+            && state.read(.proposal(alternative.proposal), as: Proposal.self)?.vote != nil
+    }
+
+    /// True for any other vote.
+    static func hasMandate(_ vote: ProposalVote, on id: ProposalID, in state: State) -> Bool {
+        guard let tally = vote.election else { return true }
+        let isOlder = Tenures.terms(of: id, in: state) == nil
+        return !tally.winners(of: vote.totalPower, minYes: vote.row.minYes, keepingAssured: isOlder)
+            .isEmpty
+    }
+
     /// Nil for any other proposal.
     static func emptyTally(for content: ProposalContent, in state: State) -> ElectionTally? {
         guard let plan = content.decisions.election else { return nil }
@@ -61,7 +92,7 @@ enum Elections {
     /// Does nothing in a dry run before the vote has passed.
     static func seatWinners(
         of plan: ElectionPlan, _ context: DecisionContext, in state: inout State
-    ) {
+    ) throws(Rejection) {
         guard let proposal: Proposal = state.read(.proposal(context.proposal)),
             proposal.status == .queued, let winners = proposal.vote?.winners
         else { return }
@@ -72,15 +103,16 @@ enum Elections {
             return state.violate("election \(proposal.id) passed with enough of its candidates")
         }
         let roster = Roster(winners.map { list.candidates[$0].account }, threshold: plan.threshold)
-        Appointments.seat(
-            Appointment(name: plan.name, roster: roster, term: plan.term), by: context, in: &state)
+        try Appointments.seat(
+            Appointment(name: plan.name, roster: roster, term: plan.term), as: .elect(plan),
+            context, in: &state)
     }
 }
 
 extension ProposalVote {
     /// The indexes of the candidates who would be seated if the vote ended now, ascending.
     public var winners: [Int] {
-        guard let election, Tally.isPassing(tally, total: totalPower, row: row) else { return [] }
+        guard let election, isPassing else { return [] }
         return election.winners(of: totalPower, minYes: row.minYes).sorted()
     }
 }

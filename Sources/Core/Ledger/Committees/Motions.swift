@@ -178,14 +178,19 @@ enum Motions {
         let (id, address) = (motion.id, motion.committee)
         let committee = Committees.find(address, in: state)
         let status = committee?.isQueued(id) == true ? outcome : .voided
+        var ended = motion
+        ended.end = Motion.End(status, height: block.height, time: block.headerTime)
+        state.endedMotions.append(
+            ArchivedMotion(ended, encodedContent: state.bytes(at: .committees(.motionContent(id)))))
+        if block.revision.commitsEndedMotions {
+            state.write(.committees(.endedMotion(id)), ended.recordHash)
+        }
         state.remove(.committees(.motionContent(id)))
         state.remove(.committees(.motionExpiry(motion.expiry, id)))
         CommitteeDeposits.release(motion.deposit, to: motion.author, in: &state)
         state.emit(.committee(.motionEnded(id, committee: address, status)))
         guard var committee else { return state.remove(.committees(.motion(id))) }
 
-        var ended = motion
-        ended.end = Motion.End(status, height: block.height, time: block.headerTime)
         state.write(.committees(.motion(id)), ended)
         committee.queue.removeAll { $0.motion == id }
         let history = status == .executed ? \Committee.executed : \.discarded

@@ -79,6 +79,7 @@ enum Decisions {
                 if let reason = decision.rules.falseGuard(context, in: state) { return reason }
             }
         }
+        if Elections.hasSettledConditions(alternative, in: state) { return nil }
         return Conditions.firstFalse(of: alternative.conditions, at: block, in: state)
     }
 

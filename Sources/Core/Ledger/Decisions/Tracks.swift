@@ -73,17 +73,20 @@ enum Tracks {
     }
 
     static func classify(
-        _ content: ProposalContent, parameters: Parameters, in state: State
+        _ content: ProposalContent, _ terms: SeatingTerms?, parameters: Parameters, in state: State
     ) throws(Rejection) -> ProposalClass {
-        try classify(content.decisions, options: content.options, parameters: parameters, in: state)
+        try classify(
+            content.decisions, options: content.options, terms, parameters: parameters, in: state)
     }
 
     static func classify(
-        _ decisions: [Decision], options: [ProposalOption], parameters: Parameters, in state: State
+        _ decisions: [Decision], options: [ProposalOption], _ terms: SeatingTerms? = nil,
+        parameters: Parameters, in state: State
     ) throws(Rejection) -> ProposalClass {
-        try classify(
+        let restructuring: [Track] = terms?.isRestructuring == true ? [.constitution] : []
+        return try classify(
             decisions, options: options, parameters: parameters,
-            roles: { Committees.find($0, in: state)?.tracks ?? [] },
+            roles: { Appointments.tracks(of: $0, parameters.revision, in: state) + restructuring },
             treasury: { Treasury.balance(of: $0, in: state) })
     }
 

@@ -58,12 +58,13 @@ extension Governance {
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
 
         vote.updateLeader()
-        let isPassing = vote.meetsThresholds
+        let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
+        vote.isPassing = vote.meetsThresholds && Elections.hasMandate(vote, on: old.id, in: state)
         let hasNewLeader =
             vote.ranked?.leader != old.vote?.ranked?.leader || vote.winners != old.vote?.winners
-        let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
-        if isPassing != vote.isPassing || hasNewLeader || losesSecondCall && !isPassing {
-            vote.isPassing = isPassing
+        if vote.isPassing != old.vote?.isPassing || hasNewLeader
+            || losesSecondCall && !vote.isPassing
+        {
             extend(&vote, of: old.id, at: context.block, in: &state)
         }
         var proposal = old
@@ -130,8 +131,7 @@ extension Governance {
 
 extension ProposalVote {
     var meetsThresholds: Bool {
-        (Tally.isPassing(tally, total: totalPower, row: row) || passesReduced)
-            && election?.hasMandate(of: totalPower, minYes: row.minYes) ?? true
+        Tally.isPassing(tally, total: totalPower, row: row) || passesReduced
     }
 
     mutating func add(_ ballot: Ballot) {

@@ -25,6 +25,8 @@ public struct ProposalView: Hashable, Sendable {
     public var archive: ArchiveStatus?
     /// Nil unless the proposal is an election. A receipt keeps the list.
     public var candidates: CandidateList?
+    /// Nil for a receipt, and unless the proposal is an election under the rules of version 5.
+    public var isRestructuring: Bool?
 
     /// A yes/no proposal has only option 0.
     public func dryRun(of option: Int) -> DryRun? {
@@ -102,6 +104,16 @@ public enum GovernanceQueries {
             decisions, options: options, parameters: parameters, roles: roles, treasury: balance)
     }
 
+    /// What leaves the treasury if these decisions execute. A stream counts in full.
+    public static func outflows(of decisions: [Decision]) -> [TreasuryPayment] {
+        Tracks.outflows(of: decisions)
+    }
+
+    /// The accounts that these decisions pay or give a role.
+    public static func beneficiaries(of decisions: [Decision]) -> [Address] {
+        decisions.flatMap(CommitteeRoles.beneficiaries)
+    }
+
     /// The last id that was given; 0 before the first.
     public static func lastProposal(over reader: some StateReader) -> ProposalID {
         State(over: reader).read(.lastProposal) ?? ProposalID(0)
@@ -132,6 +144,18 @@ public enum GovernanceQueries {
             ids = stride(from: first.value, to: lowest, by: -1).map { ProposalID($0) }
         }
         return ids.compactMap { view(of: $0, in: state) }
+    }
+
+    /// The newest `limitMax` proposals of each status that is not final, without their content.
+    public static func unfinished(over reader: some StateReader) -> [Proposal] {
+        let state = State(over: reader)
+        return [ProposalStatus.queued, .voting, .deposit, .draft].flatMap { status in
+            let range = StateKeyRange(
+                from: .proposalOfStatus(status, ProposalID(.max)),
+                to: .proposalOfStatus(status, ProposalID(0)))
+            let ids: [ProposalID] = state.values(in: range, limit: limitMax)
+            return ids.compactMap { state.read(.proposal($0), as: Proposal.self) }
+        }
     }
 
     /// The ballots of a proposal, by the voter's address.
@@ -180,10 +204,13 @@ public enum GovernanceQueries {
         // A proposal without documents is told from the same records as under version 1, so that
         // its proof is the same from any node.
         let hasDocuments = content.map { $0.hash != proposal.contentHash } ?? false
+        let terms =
+            proposal.isElection && Tenures.areRecorded(in: state)
+            ? Tenures.terms(of: id, in: state) : nil
         var view = ProposalView(
             proposal: proposal, content: content,
             ownDeposit: state.read(.deposit(proposal.id, proposal.proposer)) ?? .zero,
-            row: proposal.vote?.row ?? presentRow(of: content, proposal.track, in: state),
+            row: proposal.vote?.row ?? presentRow(of: content, terms, proposal.track, in: state),
             dryRun: state.read(.proposals(.dryRun(proposal.id))),
             documents: hasDocuments ? Documents.record(of: id, in: state)?.documents ?? [] : [],
             isReopenable: proposal.status == .queued && proposal.isReopenable,
@@ -192,16 +219,17 @@ public enum GovernanceQueries {
             view.optionDryRuns = DryRuns.keys(of: content).compactMap { state.read($0) }
             view.slates = Slates.views(of: content, in: state)
         }
+        view.isRestructuring = terms?.isRestructuring
         if proposal.isElection { view.candidates = Nominations.list(of: id, in: state) }
         return view
     }
 
     private static func presentRow(
-        of content: ProposalContent?, _ track: Track, in state: State
+        of content: ProposalContent?, _ terms: SeatingTerms?, _ track: Track, in state: State
     ) -> TrackRow {
         let parameters = Rules(over: state.base).parameters
         guard let content else { return parameters.row(track) }
-        let present = try? Tracks.classify(content, parameters: parameters, in: state)
+        let present = try? Tracks.classify(content, terms, parameters: parameters, in: state)
         return present?.row ?? parameters.row(track)
     }
 }

@@ -85,7 +85,8 @@ extension Governance {
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
         let content = content(of: proposal.id, in: state)
-        let kind = try Tracks.classify(content, parameters: rules.parameters, in: state)
+        let terms = Elections.renewTerms(of: content, at: block, in: &state)
+        let kind = try Tracks.classify(content, terms, parameters: rules.parameters, in: state)
             .adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
         proposal.track = kind.track
         guard kind.requiredDeposit <= proposal.deposit.sum else {
@@ -102,6 +103,14 @@ extension Governance {
         else {
             // The track changed, and the new one is full: the proposal waits in its line.
             return
+        }
+        if terms != nil,
+            let reason = Conditions.firstFalse(of: content.conditions, at: block, in: state)
+        {
+            // As for a withdrawal, which would otherwise have a free alternative.
+            try forfeitOwnFifth(&proposal, in: &state)
+            proposal.deposit.refund = .all
+            return move(&proposal, to: .ended(.expired), reason.reason, at: block, in: &state)
         }
         let snapshot = Staking.snapshot(at: block, warmUp: rules.parameters.warmUp, in: state)
         proposal.vote = ProposalVote(

@@ -8,6 +8,7 @@ struct CheckedSubmission {
     let content: ProposalContent
     let documents: ProposalDocuments?
     let kind: ProposalClass
+    private let terms: SeatingTerms?
     private let dryRuns: [DryRun]
 
     /// Checks the form of every decision, that they share a topic, that they would be valid and
@@ -24,8 +25,11 @@ struct CheckedSubmission {
             submission.documents.isEmpty
             ? nil : try Documents.priced(submission.documents, parameters, in: state)
         try Self.checkForm(of: submission, isDraft: isDraft)
+        terms =
+            context.block.revision.protectsCommitteeSeats
+            ? Tenures.terms(for: draft.decisions, at: context.block.now, in: state) : nil
         kind = try Tracks.classify(
-            draft.decisions, options: options, parameters: parameters, in: state
+            draft.decisions, options: options, terms, parameters: parameters, in: state
         ).adding(deposit: documents?.deposit ?? .zero)
         var decisions: [Decision] = []
         for own in options.split(draft.decisions) {
@@ -88,6 +92,7 @@ struct CheckedSubmission {
     func store(in state: inout State) {
         state.write(.proposalContent(content.id), content)
         if let documents { Documents.store(documents, of: content.id, in: &state) }
+        if let terms { state.write(.committees(.seatingTerms(content.id)), terms) }
         for decision in content.decisions { decision.rules.note(content.id, in: &state) }
         DryRuns.store(dryRuns, of: content, in: &state)
         Slates.record(of: content, in: &state)
@@ -138,6 +143,7 @@ extension Governance {
         let content = content(of: id, in: state)
         state.remove(.proposalContent(id))
         state.remove(.proposals(.dryRun(id)))
+        state.removeIfPresent(.committees(.seatingTerms(id)))
         Documents.remove(of: id, in: &state)
         guard !content.options.isEmpty else { return }
         for key in DryRuns.keys(of: content) { state.remove(key) }

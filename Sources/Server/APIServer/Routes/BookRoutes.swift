@@ -66,6 +66,10 @@ struct BookRoutes: RouteGroup {
                 ? TimeJSON(time) : nil
         }
         var json = StatementJSON(page, of: request.asset, next: page.next?.text, node.chain)
+        for index in json.items.indices {
+            let motions = json.items[index].tx.map(node.archive.executedMotions) ?? []
+            if !motions.isEmpty { json.items[index].motions = motions }
+        }
         json.opening?.time = ifRecorded(request.period.lowerBound)
         json.closing?.time = ifRecorded(request.period.upperBound)
         return json

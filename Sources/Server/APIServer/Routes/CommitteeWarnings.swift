@@ -5,37 +5,52 @@ import Ledger
 import StateQueries
 import StateTree
 
-extension ReviewedMotion {
-    func warnings(over state: some StateReader) -> [String] {
-        let duplicates = duplicates(over: state)
+extension Warnings {
+    func documents(in content: MotionContent) -> [String] {
         let hasDocuments = content.actions.contains { action in
             if case .proposeWithDocuments = action { return true }
             guard case .community(let action) = action else { return false }
             return action.submission?.documents.isEmpty == false
         }
-        let warnings: [String?] = [
-            duplicates.last { $0.end != nil }.map {
-                "Motion \($0.id) has already made the same payments. Check that they are due again."
-            },
-            duplicates.first { $0.end == nil }.map {
-                "Open motion \($0.id) makes the same payments. Executing both pays twice."
-            },
-            hasDocuments
-                ? "Nodes accept the proposal's documents only after the motion executes. Get the "
-                    + "files from its author, who must upload them then." : nil,
+        guard hasDocuments else { return [] }
+        return [
+            "Nodes accept the proposal's documents only after the motion executes. Get the files "
+                + "from its author, who must upload them then."
         ]
-        return warnings.compactMap(\.self)
     }
-}
 
-extension Warnings {
+    func electedRepresentatives(in actions: [Action], over state: some StateReader) -> [String] {
+        var accounts: Set<Address> = []
+        for case .representation(let choice) in actions {
+            accounts.formUnion(choice.representatives.entries.map(\.account))
+        }
+        return elected(among: accounts.sorted(), over: state).map {
+            "Votes that you delegate to the committee \($0) go to whoever wins its next election."
+        }
+    }
+
+    func immediateBudgets(in decisions: [Decision], over state: some StateReader) -> [String] {
+        var managers: Set<Address> = []
+        for case .community(.budget(let manager, _, 0, _)) in decisions { managers.insert(manager) }
+        return elected(among: managers.sorted(), over: state).map {
+            "The committee \($0) can spend this whole budget at once, even after it loses an "
+                + "election. A budget that is released gradually limits that risk."
+        }
+    }
+
+    /// Their names, which are unique and have only letters, digits and hyphens.
+    private func elected(among accounts: [Address], over state: some StateReader) -> [String] {
+        accounts.compactMap { CommitteeQueries.committee($0, over: state)?.committee }
+            .filter(\.isElected).map(\.name)
+    }
+
     func unanimousCommittees(in actions: [Action]) -> [String] {
         var rosters: [Roster] = []
         for case .committee(.create(_, let roster)) in actions { rosters.append(roster) }
         for case .committee(.setMembers(let roster)) in actions { rosters.append(roster) }
         guard rosters.contains(where: { $0.members.count == $0.threshold }) else { return [] }
         return [
-            "The threshold equals the number of members, so one resignation or lost account "
+            "The threshold equals the number of members, so the loss of one member "
                 + "freezes the committee and its funds permanently."
         ]
     }
@@ -48,8 +63,8 @@ extension Warnings {
             else { return nil }
             let spare = committee.members.count - Int(committee.threshold)
             if spare == 1, !committee.isElected {
-                return "After you resign, every remaining member must approve each motion. One "
-                    + "more resignation or lost account would lock the funds permanently."
+                return "After you resign, every remaining member must approve each motion. The "
+                    + "loss of one more would lock the funds permanently."
             }
             guard spare == 0 else { return nil }
             return "Your resignation leaves fewer members than the threshold, which freezes the "

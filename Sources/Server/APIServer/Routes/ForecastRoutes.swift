@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HummingbirdCore
 import Ledger
+import Metering
 import StateQueries
 
 /// What an early vote or an upgrade would do.
@@ -17,8 +18,15 @@ struct ForecastRoutes: RouteGroup {
             let shifts = Revision(version: version).map {
                 Queries.powerShifts(upgradingTo: $0, over: state)
             }
+            let elections = GovernanceQueries.unfinished(over: state).filter(\.isElection)
+            WorkMeter.charge(elections.count, .item)
             return UpgradePreviewJSON(
-                version, from: Queries.revision(over: state), shifts ?? [], node.chain)
+                version, from: Queries.revision(over: state), shifts ?? [],
+                openElections: elections.map(\.id).sorted(), node.chain)
+        }
+        table.answer(Routes.proposalWarnings) { _, context in
+            let view = try queries.proposal(context.path, over: await node.state())
+            return ProposalWarningsJSON(await Warnings(sources: sources).warnings(about: view))
         }
     }
 

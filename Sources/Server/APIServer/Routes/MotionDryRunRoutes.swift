@@ -14,13 +14,19 @@ extension TransactionRoutes {
         table.answer(Routes.motionDryRun) { request, context in
             let executor = try queries.address("executor", in: request.query)
             let (status, state) = (await node.status(), await node.state())
-            let record = try queries.motion(context.path, after: status, over: state).motion
-            let reviewed = CommitteeQueries.content(of: record.id, over: state).map {
-                ReviewedMotion(id: record.id, content: $0)
-            }
-            let facts = MotionFactsJSON(
+            let view = try queries.motion(context.path, after: status, over: state)
+            let (record, content) = (
+                view.motion, node.archive.content(of: view.motion, over: state)
+            )
+            let reviewed =
+                record.end == nil ? content.map { ReviewedMotion(id: record.id, content: $0) } : nil
+            var facts = MotionFactsJSON(
                 contentHash: record.contentHash, deposit: record.deposit,
                 duplicates: reviewed?.duplicates(over: state).map(\.id) ?? [])
+            facts.totals = content.map { totals(of: $0, over: state) }
+            if view.status == .open, let content {
+                facts.deadline = deadline(of: view, content, after: status, over: state)
+            }
             let simulation = await dryRun(reviewed) { block, state in
                 try Ledger.dryRun(
                     record.id, executor: executor, gasLimit: block.gasLimit, context: block,
@@ -31,10 +37,11 @@ extension TransactionRoutes {
         table.answer(Routes.motionDraftDryRun) { request, context in
             let (content, executor) = try await readDraft(request, context)
             let (reviewed, state) = (ReviewedMotion(id: nil, content: content), await node.state())
-            let facts = MotionFactsJSON(
+            var facts = MotionFactsJSON(
                 contentHash: content.hash,
                 deposit: Queries.parameters(over: state).deposit(for: content),
                 duplicates: reviewed.duplicates(over: state).map(\.id))
+            facts.totals = totals(of: content, over: state)
             let simulation = await dryRun(reviewed) { block, state in
                 try Ledger.dryRun(
                     content, executor: executor, gasLimit: block.gasLimit, context: block,
@@ -42,6 +49,40 @@ extension TransactionRoutes {
             }
             return Joined(facts, simulation)
         }
+    }
+
+    private func totals(of content: MotionContent, over state: some StateReader) -> [BalanceJSON] {
+        Dictionary(grouping: content.payments, by: \.asset).sorted { $0.key < $1.key }.map {
+            let sum = $1.reduce(Amount.zero) { $0.advanced(by: $1.amount.value) }
+            return BalanceJSON(
+                AssetBalance(asset: $0, amount: sum), of: Queries.asset($0, over: state))
+        }
+    }
+
+    private func deadline(
+        of view: MotionView, _ content: MotionContent, after head: NodeStatus,
+        over reader: some StateReader
+    ) -> MotionDeadlineJSON {
+        let (state, now) = (State(over: reader), head.chainTime)
+        var earliest = (cause: "motion", time: view.motion.expiry)
+        func limit(_ cause: String, to time: Timestamp?) {
+            if let time, time < earliest.time { earliest = (cause, time) }
+        }
+        limit("term", to: view.committee?.termEnd)
+        for action in content.actions {
+            if let id = action.ballotProposal, let proposal: Proposal = state.read(.proposal(id)) {
+                limit("vote", to: proposal.vote?.end)
+                limit("vote", to: proposal.status.isFinal ? now : nil)
+            } else if case .signPetition(let signature) = action,
+                let proposal: Proposal = state.read(.proposal(signature.proposal))
+            {
+                limit("petition", to: proposal.status.isFinal ? now : proposal.eta)
+            } else if case .community(.payFromStream(let id, _, _, _)) = action {
+                let stream: StreamRecord? = state.read(.streams(.stream(id)))
+                limit("budget", to: stream == nil ? now : stream?.management?.expiry)
+            }
+        }
+        return MotionDeadlineJSON(earliest.cause, at: earliest.time, after: head)
     }
 
     private func readDraft(_ request: Request, _ context: APIContext) async throws -> (

@@ -10,6 +10,9 @@ import Texts
 // every wallet does.
 /// What a user should know before signing a transaction.
 struct Warnings: NodeReader {
+    /// Bounds the work for one transaction, because each proposal is compared with many others.
+    private static let proposalsMax = 4
+
     let sources: RouteSources
 
     /// Nil where there is nothing.
@@ -29,16 +32,36 @@ struct Warnings: NodeReader {
     func warnings(about own: [Action], motions: [ReviewedMotion], proposals: [ProposalView]) async
         -> [String]
     {
-        let state = await node.state()
+        let (head, state) = (await node.status(), await node.state())
         let actions = own + motions.flatMap(\.content.actions)
         let paid = recipients(in: actions)
+        var ofProposals: [String] = []
+        for proposal in proposals.prefix(Self.proposalsMax) {
+            ofProposals += await warnings(about: proposal)
+        }
+        let frozen = frozenCommittees(among: paid, over: state).filter { !ofProposals.contains($0) }
         return [
-            motions.flatMap { $0.warnings(over: state) }, unanimousCommittees(in: actions),
-            contracts(among: paid, over: state), frozenCommittees(among: paid, over: state),
-            accountsWithoutFees(in: actions, over: state),
+            motions.flatMap {
+                related(to: $0, after: head, over: state) + documents(in: $0.content)
+            },
+            ofProposals, unanimousCommittees(in: actions), contracts(among: paid, over: state),
+            frozen, accountsWithoutFees(in: actions, over: state),
+            electedRepresentatives(in: actions, over: state),
             rankedConditions(in: actions, over: state), longDiscussions(in: actions, over: state),
             await earlyVote(among: proposals, over: state),
         ].flatMap(\.self)
+    }
+
+    /// For its proposer and its voters.
+    func warnings(about proposal: ProposalView) async -> [String] {
+        guard let decisions = proposal.content?.decisions, !proposal.proposal.status.isFinal else {
+            return []
+        }
+        let (head, state) = (await node.status(), await node.state())
+        let paid = Set(GovernanceQueries.beneficiaries(of: decisions)).sorted()
+        return related(to: proposal, at: head.timestamp, over: state)
+            + frozenCommittees(among: paid, over: state)
+            + immediateBudgets(in: decisions, over: state)
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.

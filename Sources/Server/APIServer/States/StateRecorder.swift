@@ -1,4 +1,5 @@
 import API
+import Chain
 import Codec
 import Cryptography
 import Ledger
@@ -19,6 +20,7 @@ final class StateRecorder: StateReader, Sendable {
     private let keys = Mutex<Set<BytesKey>>([])
     /// What the answer took from the governance archive.
     let archived = Mutex<[ArchivedProposal]>([])
+    let motions = Mutex<[MotionID: ArchivedMotion]>([:])
 
     init(_ base: any StateReader & Sendable) {
         self.base = base

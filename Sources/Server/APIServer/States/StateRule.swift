@@ -41,6 +41,17 @@ struct StateRule: Sendable {
             if let record { recorder.archived.withLock { $0.append(record) } }
             return record
         }
+        source.archive.motion = { id, withContent in
+            let record = node.archive.motion(id, withContent)
+            if let record { recorder.motions.withLock { $0[id] = record } }
+            return record
+        }
+        source.archive.motions = { committee, before, limit in
+            // The client lists the records that it gets, so it needs one past the page too.
+            let ids = node.archive.motions(committee, before, limit)
+            for id in ids { recorder.motions.withLock { $0[id] = node.archive.motion(id, false) } }
+            return ids
+        }
         let answer = try await StateRoutes(source).answer(route, path, query)
         if hasProof, Rules(over: state.reader).revision >= .four {
             // A CLI that does not know the version in force reads the earlier ones instead.
@@ -53,6 +64,8 @@ struct StateRule: Sendable {
         var proof = hasProof && !isUnreadable ? ProofJSON(records, state.block) : nil
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
+        let motions = recorder.motions.withLock { $0 }.sorted { $0.key < $1.key }
+        if !motions.isEmpty { proof?.motions = motions.map { HexJSON($0.value.encoded()) } }
         switch answer {
         case .success(let value): return jsonResponse(WithProof(answer: value, proof: proof))
         case .failure(let problem):

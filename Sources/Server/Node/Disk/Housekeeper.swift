@@ -50,6 +50,7 @@ actor Housekeeper {
         await parts.keepEpochProofs()
         await AccountLister.run(AccountIndex(parts.blocks), logger)
         if settings.replaysRecords { await replayRecords() }
+        await backfillMotions()
         desk.send(.replayEnded)
         guard settings.retention != .archive else { return }
         let pruner = BlockPruner(parts.blocks, keeping: settings.retention, settings.schedule)
@@ -71,6 +72,14 @@ actor Housekeeper {
         logger.warning(
             "Cannot replay all blocks, so older statements stay missing. Run `althing db check`.",
             metadata: ["height": "\(replay.height)"])
+    }
+
+    private func backfillMotions() async {
+        guard var backfill = MotionBackfill(parts.blocks, over: parts.view.current.snapshot) else {
+            return
+        }
+        logger.notice("Adding the motions of retained blocks to the governance archive.")
+        _ = await Chore.run { backfill.step() }
     }
 
     // MARK: Snapshots

@@ -34,7 +34,8 @@ public struct Migration {
         }
         opened = nil
         progress.say(
-            "Migrating the database to format \(Database.format). It is safe to interrupt.")
+            "Migrating the database to format \(DataFormat.changesets.rawValue). "
+                + "It is safe to interrupt.")
         let result = Result { () throws(StorageError) in
             try Migration(database: Database(migrating: path, failure), progress: progress).run()
         }

@@ -118,6 +118,14 @@ for (const [change, committee, seats, threshold, expected] of [
     assert.equal(isRestructuredBy(board(committee), { seats, threshold }), expected);
   });
 
+test('an election that cuts the term to under 90 days restructures', () => {
+  const cuts = (days, termEndMs) =>
+    isRestructuredBy(board({ termEndMs }), { seats: 3, threshold: 2, term: days * DAY });
+  const soon = Date.now() + 30 * DAY;
+  assert.deepEqual([cuts(89), cuts(90)], [true, false]);
+  assert.deepEqual([cuts(29, soon), cuts(31, soon)], [true, false]);
+});
+
 test('a vacancy is a minor change to an elected board within its seats', () => {
   const fills = (indexes, committee, threshold = 2) =>
     hasVacancyFilledBy(board(committee), { members: indexes.map((at) => people[at]), threshold });
@@ -140,7 +148,7 @@ test('an election discloses a restructuring under either version', async () => {
     return mainText((await seatingNotices(proposal)).restructuring);
   };
   assert.match(await notice(undefined, { threshold: 3 }), /from 3 of 3 seats to 2 of 3.*Vote No/);
-  assert.match(await notice(true, { appointed: true }), /appointed members in mid-term.*Vote No/);
+  assert.match(await notice(true, { appointed: true }), /term early.*Vote No/);
   // The proven flag decides, whatever the node says about the committee.
   assert.match(await notice(true, { name: 'other' }), /restructures.*Vote No/);
   assert.equal(await notice(false, { seats: 2 }), '');

@@ -7,6 +7,7 @@ struct ElectionForecast {
     private(set) var tally: ElectionTally
     private let totalPower: UInt64
     private let minYes: Ratio
+    private let followsVersionFour: Bool
 
     /// Nil unless the proposal is an election with a count.
     init?(_ proposal: ProposalJSON) {
@@ -16,10 +17,14 @@ struct ElectionForecast {
         else { return nil }
         (candidates, self.tally) = (election.candidates.map(\.account), tally)
         (totalPower, minYes) = (total.value, Ratio(ratio.numerator, ratio.denominator))
+        // Both versions select the same winners in an election that has passed.
+        followsVersionFour = election.restructures == nil && proposal.status != .executed
     }
 
     /// The indexes of those who are seated if the proposal meets its ordinary thresholds.
-    var winners: [Int] { tally.winners(of: totalPower, minYes: minYes).sorted() }
+    var winners: [Int] {
+        tally.winners(of: totalPower, minYes: minYes, keepingAssured: followsVersionFour).sorted()
+    }
 
     /// The candidates with as many votes as the weakest winner, unless all of them win.
     var tied: [Int] {

@@ -21,10 +21,46 @@ extension ProposalView {
         }
     }
 
-    func thresholdLines(_ proposal: ProposalJSON) -> [String] {
-        guard let old = sittingThreshold, let new = proposal.election?.threshold, old != new
+    /// What an election changes besides the members. A voter must read this first.
+    func restructuringLines(_ proposal: ProposalJSON) -> [String] {
+        guard let election = proposal.election,
+            let sitting = election.committee.flatMap({ committees[$0] }),
+            let seats = election.seats, let threshold = election.threshold
         else { return [] }
-        return ["warning   this election changes the committee's threshold from \(old) to \(new)"]
+        let before = (
+            threshold: sitting.threshold,
+            seats: sitting.seats ?? UInt8(clamping: sitting.members.count)
+        )
+        let isResized = before != (threshold, seats)
+        guard election.restructures ?? isResized else { return [] }
+        let change =
+            isResized
+            ? "from \(before.threshold) of \(before.seats) to \(threshold) of \(seats) seats"
+            : "by ending its members' term early"
+        return [
+            "WARNING   this election restructures the committee, " + change,
+            "          vote No to keep the present structure; any vote for a candidate counts as Yes",
+        ]
+    }
+
+    /// Who joins and leaves through an appointment, or through an election that has passed.
+    func rosterLines(of action: ActionJSON, in proposal: ProposalJSON) -> [String] {
+        let members: [AddressJSON]
+        let threshold: UInt8
+        if case .decision(.appointCommittee(_, let appointed, let needed, _)) = action {
+            (members, threshold) = (appointed, needed)
+        } else if case .decision(.electCommittee(_, _, let needed, _)) = action,
+            proposal.status == .queued, let winners = proposal.election?.winners
+        {
+            (members, threshold) = (winners, needed)
+        } else {
+            return []
+        }
+        guard let sitting = action.seatedCommittee(chain).flatMap({ committees[$0] }) else {
+            return []
+        }
+        return RosterChange(sitting: sitting, members: members, threshold: threshold)
+            .lines(names, width: 10)
     }
 
     /// Each candidate's votes, and the rules that decide the seats.
@@ -40,7 +76,9 @@ extension ProposalView {
         }
         let minimum = chain.text(Amount(tally.minimumVotes))
         let held =
-            mandate.votes.map { "at best they have " + chain.text($0) }
+            mandate.votes.map {
+                (mandate.met ? "the weakest have " : "at best they have ") + chain.text($0)
+            }
             ?? "too few candidates have the minimum"
         var lines =
             rows + [
@@ -114,5 +152,20 @@ extension ProposalView {
 
     private func candidate(_ index: Int, in count: ElectionForecast) -> String {
         "candidate \(index + 1), " + names.short(count.candidates[index].text)
+    }
+}
+
+extension ActionJSON {
+    /// The committee that this appoints or elects.
+    func seatedCommittee(_ chain: ChainInfo) -> AddressJSON? {
+        let name: String
+        if case .decision(.appointCommittee(let appointed, _, _, _)) = self {
+            name = appointed
+        } else if case .decision(.electCommittee(let elected, _, _, _)) = self {
+            name = elected
+        } else {
+            return nil
+        }
+        return AddressJSON(chain.text(Committee.address(electedAs: name)))
     }
 }

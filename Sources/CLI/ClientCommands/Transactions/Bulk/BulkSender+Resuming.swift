@@ -20,7 +20,7 @@ extension BulkSender {
                 journal.batches.remove(at: index)
             }
         }
-        try await reconcileMotions(in: &journal)
+        let unknown = try await reconcileMotions(in: &journal)
         let earlier = overlap(in: journal).map { journal.batches[$0] }
         let wanted = Set(rows.map(\.action))
         guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
@@ -53,6 +53,12 @@ extension BulkSender {
                     + "send only the difference. Pass a different --memo only if every row is a "
                     + "new payment, as in the next month's payroll")
         }
+        let doubtful = rows.count { unknown.contains($0.action) }
+        if doubtful > 0 {
+            let problem = CommandError.unknownMotion(rows: doubtful)
+            guard repeated.count < rows.count else { throw problem }
+            Console.note("warning: \(problem.message), so they are skipped; \(problem.hint ?? "")")
+        }
         guard repeated.count < rows.count else {
             throw refusal(
                 "this list has already been \(settled) in full", [], amounts,
@@ -65,17 +71,21 @@ extension BulkSender {
         if !again.isEmpty {
             Console.note("warning: this pays accounts again under the same memo:" + again)
         }
-        if !repeated.isEmpty {
-            Console.note("resuming: skipping \(repeated.count) rows that were already \(settled)")
+        if repeated.count > doubtful {
+            Console.note(
+                "resuming: skipping \(repeated.count - doubtful) rows that were already \(settled)")
         }
         return earlier
     }
 
     /// Forgets the batches whose motions can no longer execute, so that their rows are sent again.
     /// Names the open motions, which an interrupted run may never have reported.
-    private func reconcileMotions(in journal: inout BulkJournal) async throws {
-        guard let member = builder.planner.acting?.member else { return }
+    ///
+    /// - Returns: the actions whose motions have an unknown outcome.
+    private func reconcileMotions(in journal: inout BulkJournal) async throws -> Set<Action> {
+        guard let member = builder.planner.acting?.member else { return [] }
         let (count, payees) = (journal.batches.count, Set(rows.map(\.action.payee)))
+        var unknown: Set<Action> = []
         for index in journal.batches.indices.reversed() {
             let batch = journal.batches[index]
             guard batch.actions.contains(where: { payees.contains($0.payee) }) else { continue }
@@ -83,7 +93,10 @@ extension BulkSender {
             guard batch.stage != .signed || batch.attempts.last?.sender == member else {
                 throw CommandError.unfinishedList
             }
-            guard let motion = await builder.motion(of: batch) else { continue }
+            guard let motion = await builder.motion(of: batch) else {
+                if batch.stage != .signed { unknown.formUnion(batch.actions) }
+                continue
+            }
             if motion.wasDiscarded { journal.batches.remove(at: index) }
             guard motion.status == .open else { continue }
             let (verb, signer) =
@@ -92,10 +105,11 @@ extension BulkSender {
                 "motion \(motion.id) is still open, so its rows are not paid yet. To \(verb) it: "
                     + NextCommand.text(["committee", verb, "\(motion.id)"], from: [signer]))
         }
-        guard journal.batches.count < count else { return }
+        guard journal.batches.count < count else { return unknown }
         for index in overlap(in: journal) where journal.batches[index].stage == .finished {
             journal.batches[index].stage = .paid
         }
+        return unknown
     }
 
     /// The positions of the batches that concern this list.
@@ -154,6 +168,15 @@ extension BulkSender {
 }
 
 extension CommandError {
+    fileprivate static func unknownMotion(rows: Int) -> CommandError {
+        CommandError(
+            "bulk.unknown",
+            "the node cannot show whether an earlier motion paid \(rows) of the rows",
+            hint: "check `committee queue --all`, or repeat this command with --no-verify and an "
+                + "archive node that you trust. Another --memo would pay every row again",
+            exit: .refused)
+    }
+
     fileprivate static let unfinishedList = CommandError(
         "bulk.unfinished",
         "some rows were signed as part of a different list, which can still execute",
@@ -168,6 +191,7 @@ extension TransactionBuilder {
         await motion(of: batch)?.wasDiscarded ?? false
     }
 
+    /// Nil if no attempt opened a motion, or its outcome is unknown.
     fileprivate func motion(of batch: BulkJournal.Batch) async -> MotionJSON? {
         for attempt in batch.attempts where attempt.openedMotion != nil {
             let copy = SignedTransaction(transaction: attempt, signatures: [])
@@ -178,16 +202,12 @@ extension TransactionBuilder {
                     .checkedLocally
                 ).value.openedMotion,
                 let motion = try? await client.get(Routes.motion, id).value,
-                motion.contentHash == attempt.openedMotion?.hash,
+                motion.contentHash == attempt.openedMotion?.hash, motion.unverified != true,
                 motion.author.text == chain.text(attempt.sender)
             else { continue }
             if motion.wasDiscarded, client.isChecked,
                 (try? await provenMotion(of: attempt, hash)) != id
             {
-                warn([
-                    "motion \(id) was discarded, but the node cannot prove that it held these "
-                        + "rows. To submit them again, use --no-verify with a node that you trust"
-                ])
                 continue
             }
             return motion
@@ -197,7 +217,6 @@ extension TransactionBuilder {
 
     /// A false number could make a paid list look discarded.
     private func provenMotion(of attempt: Transaction, _ hash: Digest) async throws -> MotionID? {
-
         guard let proven = try await client.verifiedReceipt(of: hash),
             proven.signed.transaction == attempt
         else { return nil }

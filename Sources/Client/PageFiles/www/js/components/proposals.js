@@ -130,7 +130,7 @@ function restructuringNotice({ election: { seats, threshold, restructures } }, s
   const change = isResized
     ? `The threshold goes from ${sitting.threshold} of ${seatsOf(sitting)} seats to ${threshold} of
       ${seats}. `
-    : sitting?.appointed && 'It replaces appointed members in mid-term. ';
+    : sitting && 'It ends the members’ term early. ';
   return caution('care', 'This election restructures the committee.', [change && sure(null, change),
     'Vote No to keep the present structure: a vote for any candidate counts as Yes.']);
 }

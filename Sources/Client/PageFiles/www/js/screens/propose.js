@@ -6,6 +6,7 @@ import { chainNow } from '../client/clock.js';
 import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
   from '../client/governance/governance.js';
 import { duration, grouped } from '../client/text/format.js';
+import { parsePeriod } from '../client/text/numbers.js';
 import { get, list, pageProblem } from '../client/node.js';
 import * as check from '../client/light/answers.js';
 import { profileOf } from '../client/light/community.js';
@@ -203,7 +204,13 @@ const draftFields = ({ id, data, state: { typed } }) => [
 function seatingTracks(data, { kind }, typed) {
   const sitting = sittingCommittee(data, typed['0.name']);
   if (!sitting) return ['people'];
-  const plan = { seats: Number(typed['0.seats']), threshold: Number(typed['0.threshold']) };
+  const [seats, threshold] = [typed['0.seats'], typed['0.threshold']].map(Number);
+  const plan = { seats, threshold, term: 0 };
+  try {
+    plan.term = parsePeriod(typed['0.term']?.trim() ?? '') ?? 0;
+  } catch {
+    // The review reports an invalid term.
+  }
   const restructures =
     kind === 'election' && protocolVersion(chain) >= 5 && isRestructuredBy(sitting, plan);
   return ['people', ...sitting.tracks, ...restructures ? ['constitution'] : []];

@@ -156,12 +156,15 @@ export const seatsOf = ({ seats, members, threshold }) =>
 
 /**
  * Whether an election that opens now restructures a committee (“Restructuring” in the manual).
- * @type {(committee: Record<string, any>, plan: {seats: number, threshold: number}) => boolean}
+ * @type {(committee: Record<string, any>,
+ *   plan: {seats: number, threshold: number, term?: number}) => boolean}
  */
 export function isRestructuredBy({ seats, members, threshold, appointed, termEndMs }, plan) {
-  const isMidTerm = termEndMs == null || termEndMs > chainNow() + HANDOVER_MS;
+  const rest = termEndMs == null ? Infinity : termEndMs - chainNow();
+  const cutsTerm = (plan.term || Infinity) < Math.min(rest, HANDOVER_MS);
   const keepsSeats = seats == null ? plan.seats >= members.length : plan.seats === seats;
-  return !keepsSeats || plan.threshold !== threshold || Boolean(appointed && isMidTerm);
+  return !keepsSeats || plan.threshold !== threshold || cutsTerm
+    || Boolean(appointed && rest > HANDOVER_MS);
 }
 
 /**

@@ -1,0 +1,125 @@
+import Chain
+import Cryptography
+
+/// Decides what a membership vote changes, and which of two competing votes stands
+/// (<doc:Committees#Competing-votes>).
+enum Tenures {
+    static func find(_ address: Address, in state: State) -> Tenure? {
+        state.read(.committees(.tenure(address)))
+    }
+
+    static func terms(of id: ProposalID, in state: State) -> SeatingTerms? {
+        state.read(.committees(.seatingTerms(id)))
+    }
+
+    /// Nil unless these decisions hold an election or fill a vacancy.
+    static func terms(for decisions: [Decision], at now: Timestamp, in state: State)
+        -> SeatingTerms?
+    {
+        if let plan = decisions.election {
+            return SeatingTerms(isRestructuring: restructures(plan, at: now, in: state))
+        }
+        var vacancies: [SeatingTerms.Vacancy] = []
+        for case .committee(.appoint(let appointment)) in decisions {
+            let address = appointment.committee
+            guard
+                structure(of: address, in: state)?.hasVacancyFilled(by: appointment.roster) == true
+            else { continue }
+            let seatedBy = find(address, in: state)?.vote.proposal
+            vacancies.append(SeatingTerms.Vacancy(appointment, seatedBy: seatedBy))
+        }
+        return vacancies.isEmpty ? nil : SeatingTerms(vacancies: vacancies)
+    }
+
+    /// Why a proposal must no longer seat its committee; nil if it may.
+    static func obstacle(
+        to decision: CommitteeDecision, _ context: DecisionContext, in state: State
+    ) -> CommitteeRejection? {
+        let (address, terms) = (decision.committee, terms(of: context.proposal, in: state))
+        let (tenure, own) = (find(address, in: state), order(of: context.proposal, in: state))
+        var rivals = [tenure?.vote]
+        switch decision {
+        case .appoint(let appointment):
+            if let vacancy = terms?.vacancy(filledBy: appointment), let tenure,
+                tenure.vote.proposal != vacancy.seatedBy
+            {
+                return .superseded(address, by: tenure.vote.proposal)
+            }
+            rivals.append(state.read(.committees(.filledVacancy(address))))
+        case .elect:
+            guard terms != nil else { return nil }
+        }
+        guard let own else { return nil }
+        if let newest = rivals.compactMap(\.self).max(), newest > own {
+            return .superseded(address, by: newest.proposal)
+        }
+        // A filled vacancy never undoes an election. It records no tenure, but can extend the term.
+        guard case .elect(let plan) = decision, terms?.isRestructuring == false, tenure != nil,
+            restructures(
+                ElectionPlan(name: plan.name, seats: plan.seats, threshold: plan.threshold),
+                at: context.block.now, in: state)
+        else { return nil }
+        return .becameRestructuring(address)
+    }
+
+    /// Call this after a decision has seated `roster`.
+    static func record(
+        _ roster: Roster, seatedBy decision: CommitteeDecision, _ context: DecisionContext,
+        in state: inout State
+    ) {
+        let (address, terms) = (decision.committee, terms(of: context.proposal, in: state))
+        // A dry run can precede the vote.
+        let vote =
+            order(of: context.proposal, in: state)
+            ?? VoteOrder(openedHeight: context.block.height, proposal: context.proposal)
+        let filled = UInt8(clamping: roster.members.count)
+        let tenure: Tenure
+        switch decision {
+        case .appoint(let appointment):
+            guard terms?.vacancy(filledBy: appointment) == nil else {
+                return state.write(.committees(.filledVacancy(address)), vote)
+            }
+            tenure = Tenure(seats: filled, isAppointed: true, vote: vote)
+        case .elect(let plan):
+            // Otherwise an ordinary election could take the seats that a restructuring left empty.
+            let seats = terms?.isRestructuring == true ? filled : plan.seats
+            tenure = Tenure(seats: seats, isAppointed: false, vote: vote)
+        }
+        state.write(.committees(.tenure(address)), tenure)
+    }
+
+    /// Queries check this first, because a client derives their results from proofs, and the proofs
+    /// of older nodes lack the newer records.
+    static func areRecorded(in state: State) -> Bool {
+        let history: RevisionHistory? = state.read(.revisions)
+        guard let version = history?.changes.last?.version else { return false }
+        return Revision(version: version)?.protectsCommitteeSeats ?? true
+    }
+
+    private static func restructures(_ plan: ElectionPlan, at now: Timestamp, in state: State)
+        -> Bool
+    {
+        structure(of: Committee.address(electedAs: plan.name), in: state)?
+            .isRestructured(by: plan, at: now) ?? false
+    }
+
+    private static func structure(of address: Address, in state: State) -> CommitteeStructure? {
+        guard let committee = Committees.find(address, in: state) else { return nil }
+        let tenure = find(address, in: state)
+        return CommitteeStructure(
+            committee.roster, termEnd: committee.termEnd, seats: tenure?.seats,
+            isAppointed: tenure?.isAppointed ?? false)
+    }
+
+    private static func order(of id: ProposalID, in state: State) -> VoteOrder? {
+        state.read(.proposal(id), as: Proposal.self)?.vote.map {
+            VoteOrder(openedHeight: $0.openedHeight, proposal: id)
+        }
+    }
+}
+
+extension SeatingTerms {
+    fileprivate func vacancy(filledBy appointment: Appointment) -> Vacancy? {
+        vacancies.first { $0.appointment == appointment }
+    }
+}
