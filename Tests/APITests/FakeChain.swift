@@ -362,14 +362,7 @@ final class FakeChain: Sendable {
             }
         }
         if let kept = content.withLock({ $0.keptState }) { access.finalState = { _ in kept } }
-        access.archive.motion = { [self] id, _ in
-            content.withLock { $0.endedMotions.first { $0.motion.id == id } }
-        }
-        access.archive.motions = { [self] committee, before, limit in
-            let all = content.withLock { $0.endedMotions.map(\.motion) }
-            let ids = all.filter { $0.committee == committee && $0.id < before }.map(\.id)
-            return Array(ids.sorted(by: >).prefix(limit))
-        }
+        addMotions(to: &access.archive)
         access.views = { [self] in content.withLock { $0.views } }
         access.history = { [self] question in
             content.withLock {
@@ -377,6 +370,17 @@ final class FakeChain: Sendable {
             }
         }
         return access
+    }
+
+    private func addMotions(to archive: inout ArchiveAccess) {
+        archive.motion = { [self] id, _ in
+            content.withLock { $0.endedMotions.first { $0.motion.id == id } }
+        }
+        archive.motions = { [self] committee, before, limit in
+            let all = content.withLock { $0.endedMotions.map(\.motion) }
+            let ids = all.filter { $0.committee == committee && $0.id < before }.map(\.id)
+            return Array(ids.sorted(by: >).prefix(limit))
+        }
     }
 
     var status: NodeStatus {

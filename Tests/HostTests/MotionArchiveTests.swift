@@ -18,7 +18,7 @@ import Testing
         creator: Community.members[0], lane: 0, sequence: 0, actionIndex: 0)
     private static let count: UInt64 = 70
 
-    /// Each motion opens in one block. In the next, every third is withdrawn and the others execute.
+    /// Each motion opens in one block. In the next, it executes; every third is withdrawn.
     private static func history(_ revision: Revision) throws -> RecordedHistory {
         var chain = AuditedChain(Community.genesis(revision, Parameters.standard.rehearsal))
         chain.log = []

@@ -16,7 +16,7 @@ import Testing
     private var id: ProposalID { world.id }
 
     init() throws {
-        world = try ElectionWorld(.electing(term: day))
+        world = try ElectionWorld(.electing(term: 90 * day))
     }
 
     // MARK: Nominations
@@ -143,7 +143,7 @@ import Testing
         try world.cast(10_000 - weight, 0, weight, by: 5..<6)
         try net.skipToEnd(of: id)
         #expect(world.board?.roster == Roster(Array(nominees[..<seated]), threshold: 2))
-        #expect(world.board?.termEnd == net.now.advanced(by: day))
+        #expect(world.board?.termEnd == net.now.advanced(by: 90 * day))
         #expect(world.list.candidates[2].deposit == .whole(seated == 3 ? 100 : 80))
     }
 

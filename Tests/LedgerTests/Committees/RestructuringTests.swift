@@ -51,7 +51,8 @@ import Testing
     @Test func `an election that cuts the term to under 90 days is a restructuring`() throws {
         for (present, new, track) in [
             (0, 1, .constitution), (0, 90 * day - 1, .constitution), (0, 90 * day, .people),
-            (30 * day, 29 * day, .constitution), (30 * day, 30 * day, .people),
+            // The genesis is 15 days old.
+            (45 * day, 29 * day, .constitution), (45 * day, 31 * day, .people),
         ] as [(UInt64, UInt64, Track)] {
             let net = try CommitteeWorld(term: present).net
             #expect(try net.proposal(propose(.electing(term: new), on: net)).track == track)

@@ -12,6 +12,7 @@ import Testing
         var reached: Set<String> = []
         for seed in 1...scaled(12, full: 200) as ClosedRange<UInt64> {
             var run = try SeatingRun(seed: seed)
+            if seed == 1 { try run.fillVacancyDuringElection() }
             for _ in 0..<120 { try run.step() }
             try run.net.chain.auditRecords()
             reached.formUnion(run.reached)
@@ -43,10 +44,25 @@ private struct SeatingRun {
         model = SeatingModel(members: members, threshold: 3)
     }
 
+    /// Random steps rarely reach this: the newer vote must end before the older one.
+    mutating func fillVacancyDuringElection() throws {
+        try callElection(seats: 7)
+        for day in 0..<50 {
+            if day == 3 { try appoint(leaving: 1, joining: 1, threshold: 3) }
+            try append([], after: Milliseconds.day)
+            try voteAndCompare()
+        }
+    }
+
     mutating func step() throws {
         switch dice.below(20) {
-        case 0...2: try callElection()
-        case 3...5: try appoint()
+        case 0...2:
+            try callElection(seats: dice.oneIn(5) ? dice.pick([3, 4, 5, 7]) : model.seats ?? 5)
+        case 3...5:
+            let change = dice.pick([(1, 1), (1, 1), (0, 1), (2, 2), (1, 0), (3, 3), (0, 0)])
+            try appoint(
+                leaving: change.0, joining: change.1,
+                threshold: dice.oneIn(8) ? 2 : model.threshold)
         case 6 where model.members.count > 1:
             let member = dice.pick(model.members)
             try append([(member, .committee(.resign(committee: world.address)))])
@@ -59,6 +75,10 @@ private struct SeatingRun {
             }
         default: try append([], after: dice.pick([1, 2, 3, 7]) * Milliseconds.day)
         }
+        try voteAndCompare()
+    }
+
+    private mutating func voteAndCompare() throws {
         for view in unfinished(.voting) where view.proposal.vote?.ballots == 0 {
             try append(Community.accounts.map { ($0, view.approval) })
         }
@@ -75,9 +95,7 @@ private struct SeatingRun {
 
     private var term: UInt64 { dice.pick([0, 60, 100]) * Milliseconds.day }
 
-    private mutating func callElection() throws {
-        let present = model.seats ?? 5
-        let seats = dice.oneIn(5) ? dice.pick([3, 4, 5, 7]) : present
+    private mutating func callElection(seats: Int) throws {
         let fits = model.threshold <= seats && model.threshold > seats / 2
         let threshold = fits ? model.threshold : seats / 2 + 1
         let vote = SeatingModel.Vote(
@@ -92,12 +110,11 @@ private struct SeatingRun {
             .map(\.account)
     }
 
-    private mutating func appoint() throws {
+    private mutating func appoint(leaving: Int, joining: Int, threshold: Int) throws {
         let outsiders = Community.accounts.filter { !model.members.contains($0) }
-        let (leaving, joining) = dice.pick([(1, 1), (1, 1), (0, 1), (2, 2), (1, 0), (3, 3), (0, 0)])
         let members = Array(model.members.dropFirst(leaving) + outsiders.prefix(joining))
         guard (1...7).contains(members.count) else { return }
-        let threshold = min(members.count, dice.oneIn(8) ? 2 : model.threshold)
+        let threshold = min(members.count, threshold)
         let vote = SeatingModel.Vote(
             appointees: members, seats: members.count, threshold: threshold, term: term)
         try submit(.appointing(Roster(members, threshold: UInt8(threshold)), term: vote.term), vote)

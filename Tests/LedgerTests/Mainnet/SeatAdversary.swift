@@ -20,7 +20,6 @@ final class SeatAdversary {
     private let board: ContestedBoard
     private let dice: Dice
     private(set) var succeeded: Set<Move> = []
-    private(set) var seatings = 0
 
     private var net: Mainnet { board.net }
 
@@ -45,8 +44,7 @@ final class SeatAdversary {
                 let move = dice.pick(Move.allCases)
                 if try play(move) { succeeded.insert(move) }
             }
-            let events = try net.chain.append(after: dice.pick([1, 1, 3]) * Milliseconds.day).events
-            for case .committee(.membersChanged) in events { seatings += 1 }
+            try net.chain.append(after: dice.pick([1, 1, 3]) * Milliseconds.day)
         }
         try net.chain.audit()
     }

@@ -108,7 +108,7 @@ extension AttackCostsTests {
         #expect(try unseated == result(of: "Attach a condition", revision))
     }
 
-    /// The two weakest leaders get a full quota, and the weakest three then lack the mandate.
+    /// A fourth leader gets a full quota, and the weakest three then lack the mandate.
     @Test(arguments: committeeVersions)
     func `defeating an election with a small Yes ballot`(revision: Revision) throws {
         let board = try ContestedBoard(stake: 14_000, funds: 200_000, revision: revision)
@@ -116,11 +116,12 @@ extension AttackCostsTests {
         let id = try board.callElection(people)
         try net.wait(hours: 25)
         let ballot = try board.ballot(
-            in: id, for: people, weights: [2_800, 2_400, 1_700, 1_550, 1_550])
-        for voter in people.prefix(3) { try net.send(ballot, from: voter) }
-        try net.send(board.ballot(in: id, for: people[2...], weights: [1_200, 4_400, 4_400]))
+            in: id, for: people, weights: [3_200, 2_800, 1_800, 1_100, 1_100])
+        for voter in people.prefix(2) { try net.send(ballot, from: voter) }
+        try net.send(net.ballot(on: id, BallotWeights(abstain: 10_000)), from: people[2])
+        try net.send(board.ballot(in: id, for: [people[3]]))
         let failures = try net.outcome(of: id) == .executed ? 0 : 1
-        #expect(try failures == result(of: "Give the weakest leaders", revision))
+        #expect(try failures == result(of: "Give a weak leader", revision))
     }
 
     @Test(arguments: committeeVersions)

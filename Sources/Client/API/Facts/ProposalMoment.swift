@@ -179,8 +179,8 @@ extension ProposalJSON {
         let isContestable = isCurrent && petitions.reopen.open
         // Addresses are long, and a notice may be cut short, so they come last.
         return [
-            "Any \(threshold) winners can act; the weakest such group has \(percent)% of the voting "
-                + "power.",
+            "Any \(threshold) winners can act; the weakest such group has \(percent)% of the "
+                + "voting power.",
             isContestable ? "Until the timelock ends, a petition can reopen the vote." : nil,
             election.tied.isEmpty
                 ? nil : "A tie for the last seats went to the earlier nominations.",

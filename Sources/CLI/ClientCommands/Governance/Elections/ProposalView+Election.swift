@@ -39,7 +39,7 @@ extension ProposalView {
             : "by ending its members' term early"
         return [
             "WARNING   this election restructures the committee, " + change,
-            "          vote No to keep the present structure; any vote for a candidate counts as Yes",
+            "          vote No to keep the present structure; a vote for a candidate counts as Yes",
         ]
     }
 
