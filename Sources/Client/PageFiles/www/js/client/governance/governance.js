@@ -163,8 +163,8 @@ export function isRestructuredBy({ seats, members, threshold, appointed, termEnd
   const rest = termEndMs == null ? Infinity : termEndMs - chainNow();
   const cutsTerm = (plan.term || Infinity) < Math.min(rest, HANDOVER_MS);
   const keepsSeats = seats == null ? plan.seats >= members.length : plan.seats === seats;
-  return !keepsSeats || plan.threshold !== threshold || cutsTerm
-    || Boolean(appointed && rest > HANDOVER_MS);
+  const endsAppointment = Boolean(appointed) && rest > HANDOVER_MS;
+  return !keepsSeats || plan.threshold !== threshold || cutsTerm || endsAppointment;
 }
 
 /**
