@@ -119,14 +119,14 @@ import Testing
         #expect(behaviours.flatMap(\.adversaries).sorted() == AdversaryLibrary.names.sorted())
     }
 
-    /// Seed 201 has the behaviour of seed 11, whose forger of blocks does not lead in time.
-    @Test(arguments: Array(0..<11) + [201] + Array(12..<19) + [58, 101, 150])
+    @Test(arguments: Array(0..<19) + [58, 101, 150])
     func `S28 a Byzantine behaviour breaks no rule`(number: Int) throws {
         let scenario = try #require(ScenarioTable.named("S28"))
         #expect(ByzantineScenarios.combinations.count == 190)
         var plan = scenario.plan(Scenario.Setting(seed: UInt64(number)))
         #expect(plan.corrupted.count == (number % 190 < 19 ? 1 : 2))
-        plan.milliseconds = 3_000
+        // A block forger must get a turn to lead, and the order changes with the genesis.
+        plan.milliseconds = number == 11 ? 15_000 : 3_000
         plan.progressHeights = 2
         plan.followers = 0
         plan.faults = []
