@@ -83,7 +83,13 @@ CHAPTERS = (
     audit.read_the_charter_on_a_new_node,
     audit.check_the_databases,
 )
-BOARD_ONLY = (founding.launch, membership.admit_only_the_web_member, *board.CHAPTERS)
+BOARD_ONLY = (
+    founding.launch,
+    membership.admit_only_the_web_member,
+    *board.CHAPTERS,
+    operations.prune_blocks,
+    board.read_the_first_payroll,
+)
 
 
 def main() -> None:
