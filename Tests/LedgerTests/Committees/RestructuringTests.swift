@@ -59,6 +59,19 @@ import Testing
         }
     }
 
+    @Test func `a second election cannot cut the term that the first has just granted`() throws {
+        // The present term has ended, so that neither election is a restructuring.
+        let net = try CommitteeWorld(term: 10 * day).net
+        let honest = try propose(.electing(term: 365 * day), on: net)
+        let hostile = try propose(.electing(term: 1), on: net)
+        try pass(honest, on: net)
+        try pass(hostile, on: net)
+        #expect(try net.proposal(hostile).track == .people)
+        #expect(try net.skipToEnd(of: honest) == .executed)
+        #expect(try net.skipToEnd(of: hostile) == .expired)
+        #expect(try net.proposal(hostile).steps.last?.told?.code == "election.became_restructuring")
+    }
+
     @Test func `a restructuring needs the constitution track's deposit`() throws {
         let net = try CommitteeWorld(term: 0).net
         for (threshold, code) in [(UInt8(2), "ok"), (3, "gov.deposit_too_low")] {
@@ -81,7 +94,7 @@ import Testing
         try net.chain.auditRecords()
     }
 
-    @Test func `each option of a ranked proposal is a vacancy or not by itself`() throws {
+    @Test func `each option of a ranked proposal is classified as a vacancy separately`() throws {
         let people = Community.members
         let (fill, replace) = (
             Roster([people[0], people[1], people[3]], threshold: 2),

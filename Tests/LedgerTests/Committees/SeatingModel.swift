@@ -65,8 +65,13 @@ struct SeatingModel {
         if newer.contains(where: { vote.appointees != nil || !$0.fillsVacancy }) {
             return vote.appointees == nil ? "older election" : "older appointment"
         }
-        if !vote.restructures, lastFull != nil, changesSeats(vote, at: now) {
-            return "became a restructuring"
+        if !vote.restructures, let last = lastFull?.vote.opening {
+            let mayBeExtended = seatings.contains {
+                $0.vote.fillsVacancy && $0.vote.opening ?? (0, 0) > last
+            }
+            if mayBeExtended ? changesSeats(vote, at: now) : restructures(vote, at: now) {
+                return "became a restructuring"
+            }
         }
         (members, threshold) = (vote.appointees ?? winners, vote.threshold)
         termEnd = vote.term == 0 ? .max : now + vote.term

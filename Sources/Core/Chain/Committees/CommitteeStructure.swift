@@ -20,7 +20,7 @@ public struct CommitteeStructure: Hashable, Sendable {
     public func isRestructured(by plan: ElectionPlan, at now: Timestamp) -> Bool {
         let handover = now.advanced(by: Self.handoverPeriod)
         let isMidTerm = termEnd.map { $0 > handover } ?? true
-        // A term that ends at once would freeze the committee, whoever wins.
+        // A term that ends at once would freeze the committee, regardless of the winners.
         let cutsTerm =
             plan.term != 0 && now.advanced(by: plan.term) < min(termEnd ?? handover, handover)
         // Without a record, resignations may have hidden how many seats there were.

@@ -53,13 +53,16 @@ enum Tenures {
         if let newest = rivals.compactMap(\.self).max(), newest > own {
             return .superseded(address, by: newest.proposal)
         }
-        // A filled vacancy never undoes an election. It records no tenure, but can extend the term.
-        guard case .elect(let plan) = decision, terms?.isRestructuring == false, tenure != nil,
-            restructures(
-                ElectionPlan(name: plan.name, seats: plan.seats, threshold: plan.threshold),
-                at: context.block.now, in: state)
-        else { return nil }
-        return .becameRestructuring(address)
+        guard case .elect(let plan) = decision, terms?.isRestructuring == false, let tenure else {
+            return nil
+        }
+        // A filled vacancy never undoes an election, although it can extend the term.
+        let vacancy: VoteOrder? = state.read(.committees(.filledVacancy(address)))
+        let checked =
+            vacancy.map { $0 > tenure.vote } == true
+            ? ElectionPlan(name: plan.name, seats: plan.seats, threshold: plan.threshold) : plan
+        return restructures(checked, at: context.block.now, in: state)
+            ? .becameRestructuring(address) : nil
     }
 
     /// Call this after a decision has seated `roster`.

@@ -25,7 +25,7 @@ extension Warnings {
             accounts.formUnion(choice.representatives.entries.map(\.account))
         }
         return elected(among: accounts.sorted(), over: state).map {
-            "Votes that you delegate to the committee \($0) go to whoever wins its next election."
+            "Votes that you delegate to the committee \($0) pass to the winners of its next election."
         }
     }
 
