@@ -65,14 +65,16 @@ struct MotionAudit<Disk: Tables> {
             guard let index = gaps.firstIndex(where: { $0.id == fetched.motion.id }) else {
                 continue
             }
-            fetched.isFetched = true
             let gap = gaps[index]
+            // Either node may hold a forged record that it could not verify.
+            let isDoubtful =
+                gap.recordHash == nil && (fetched.isFetched || gap.record?.isFetched == true)
+            fetched.isFetched = true
             var record = gap.record ?? fetched
             record.encodedContent = fetched.encodedContent
             guard gap.recordHash.map({ $0 == record.motion.recordHash }) ?? true else { return nil }
             guard record.encodedContent == nil || record.content(of: record.motion) != nil else {
-                // The stored record may be the forged one.
-                if gap.recordHash == nil, gap.record?.isFetched == true { continue }
+                if isDoubtful { continue }
                 return nil
             }
             guard gap.record == nil || record.encodedContent != nil else { continue }
