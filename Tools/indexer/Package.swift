@@ -19,7 +19,7 @@ let indexer = Package(
             ],
             resources: [
                 .embedInCode("schema.sql"), .embedInCode("schema2.sql"), .embedInCode("ingest.sql"),
-                .embedInCode("committees.sql"),
+                .embedInCode("committees.sql"), .embedInCode("restart.sql"),
             ],
             swiftSettings: [
                 .enableUpcomingFeature("ExistentialAny"),

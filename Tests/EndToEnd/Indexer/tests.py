@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from harness import api, postgres
 from harness.binary import REPOSITORY
+from harness.cluster import Cluster
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
 from harness.nginx import self_sign
@@ -524,6 +525,39 @@ def starts_on_a_pruned_node(f: Fixture) -> None:
         equal(database.rows(query), f.database.rows(query))
 
 
+def follows_a_confirmed_restart(f: Fixture) -> None:
+    database = f.cluster.create_database()
+    with Cluster("indexer-restart") as chain:
+        (node,) = chain.found((100_000,), kind="dev", settings={"disk.keep": "archive"})
+        chain.start()
+        chain.send("committee create crew --members alice,v1 --threshold 2", "alice")
+        chain.send("send crew 100alt", "alice")
+        chain.send("gov propose text --title Kept --body Text", "alice")
+        chain.send("send v1 5alt --as crew", "alice")
+        node.wait_height(40)
+        kept = node.height()
+        chain.send("committee approve 1", "v1")
+        chain.send("gov propose text --title Dropped --body Text", "alice")
+        database.index(node.api)
+        node.stop()
+        node.output(f"snapshot create last.snapshot --height {kept}")
+        new = chain.run("genesis continue last.snapshot --write-to new.json")["hash"]
+        node.output("snapshot restore last.snapshot --genesis new.json --yes")
+        chain.start()
+        chain.send("send v1 1alt", "alice")
+
+        for flags in ("", f"--genesis-hash {'0' * 64}"):
+            log = database.index(node.api, status=1, flags=flags)
+            assert f"restarted after block {kept}" in log and new not in log, log
+        database.index(node.api, flags=f"--genesis-hash {new}")
+        database.index(node.api)
+        equal(database.balances(), api.balances(node.api, database.height()))
+        equal(database.execute("SELECT title FROM proposals"), "Kept")
+        equal(database.execute("SELECT status FROM motions"), "open")
+        equal(database.execute("SELECT count(*) FROM motion_votes"), "1")
+        equal(database.execute("SELECT count(*) FROM committee_members"), "2")
+
+
 TESTS = (
     follows_a_live_chain,
     stores_hostile_text_and_extreme_values,
@@ -541,6 +575,7 @@ TESTS = (
     matches_the_manual,
     indexes_archived_proposals,
     starts_on_a_pruned_node,
+    follows_a_confirmed_restart,
 )
 
 # Short epochs let the node pay rewards and prune. Votes end only when the clock is advanced.

@@ -63,9 +63,9 @@ class Database:
     def balances(self) -> dict[tuple[str, int], int]:
         return {(r["account"], r["asset"]): r["amount"] for r in self.rows("TABLE balances")}
 
-    def index(self, node: str, status: int = 0, **variables: str) -> str:
+    def index(self, node: str, status: int = 0, flags: str = "", **variables: str) -> str:
         """Runs the indexer with --once and returns its log."""
-        options = ("--node", node, "--database", self.conninfo, "--once")
+        options = ("--node", node, "--database", self.conninfo, "--once", *flags.split())
         result = run(INDEXER, *options, timeout=600, env=ENVIRONMENT | variables)
         assert result.returncode == status, f"exit status {result.returncode}\n{result.stderr}"
         assert PASSWORD not in result.stdout + result.stderr

@@ -34,7 +34,9 @@ final class Database {
     func connect() throws(IndexerError) {
         guard PQstatus(connection) != CONNECTION_OK else { return }
         try logIn()
-        try run(script: PackageResources.ingest_sql + PackageResources.committees_sql)
+        try run(
+            script: PackageResources.ingest_sql + PackageResources.committees_sql
+                + PackageResources.restart_sql)
         guard try query("SELECT pg_temp.take_lock()") == ["t"] else {
             let message = "Another althing-indexer is writing to this database."
             disconnect()

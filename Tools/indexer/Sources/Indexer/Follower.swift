@@ -5,19 +5,29 @@ import Foundation
 /// All progress lives in the database and is read again in each round, so recovery from a crash,
 /// an outage or a commit with an unknown outcome needs no code of its own.
 struct Follower {
-    private struct Status: Decodable { let height: UInt64 }
+    private struct Status: Decodable {
+        let height: UInt64
+        let genesisHash: String
+    }
+
+    private struct Restarts: Decodable {
+        struct Ancestor: Decodable { let genesisHash: String }
+        let ancestors: [Ancestor]
+    }
 
     private let node: NodeClient
     private let database: Database
+    /// The restart that the user has confirmed.
+    private let genesisHash: String?
     private var reader: BlockReader
     private var nextSweep = ContinuousClock.now
     private var nextReport = ContinuousClock.now
     private var outageStart: ContinuousClock.Instant?
 
-    init(url: String, database: Database) {
+    init(url: String, database: Database, genesisHash: String?) {
         node = NodeClient(url: url)
         reader = BlockReader(node)
-        self.database = database
+        (self.database, self.genesisHash) = (database, genesisHash)
     }
 
     mutating func run(once: Bool) async throws {
@@ -44,6 +54,7 @@ struct Follower {
         try database.connect()
         let status = try await node.get("status")
         let head = try status.decode(Status.self).height
+        try await followRestart(to: status.decode(Status.self).genesisHash)
         try database.query("SELECT pg_temp.check_chain($1)", status.text)
         let stored = try database.query("SELECT height FROM indexer").first.flatMap { UInt64($0) }
         let height = if let stored { stored } else { try await start(status, head: head) }
@@ -53,6 +64,26 @@ struct Follower {
         try await copyBlocks(after: height, through: head)
         try await copyGovernance()
         return head
+    }
+
+    /// Does nothing unless the node's chain directly continues the indexed one.
+    private mutating func followRestart(to genesis: String) async throws {
+        guard let indexed = try database.query("SELECT genesis_hash FROM indexer").first,
+            indexed != genesis, let restarts = try await node.find("restarts"),
+            try restarts.decode(Restarts.self).ancestors.last?.genesisHash == indexed
+        else { return }
+        try await database.transaction {
+            let height = try database.query(
+                "SELECT pg_temp.begin_restart($1, $2, $3)", restarts.text, genesisHash ?? "",
+                genesis
+            ).joined()
+            try await node.list("balances", query: "&height=\(height)") {
+                try database.query("SELECT pg_temp.add_restart_balances($1)", $0)
+            }
+            try database.query("SELECT pg_temp.end_restart()")
+        }
+        log("Followed the restart of the chain.")
+        nextSweep = .now
     }
 
     /// Stores the oldest balances that the node has. The next block is in the same transaction:

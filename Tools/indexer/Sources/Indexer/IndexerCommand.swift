@@ -23,6 +23,9 @@ struct IndexerCommand: AsyncParsableCommand {
             valueName: "conninfo"))
     var database: String
 
+    @Option(help: ArgumentHelp("Follow the chain's restart with this genesis.", valueName: "hash"))
+    var genesisHash: String?
+
     @Flag(help: "Exit at the node's current height, or after a minute's outage.")
     var once = false
 
@@ -48,7 +51,8 @@ struct IndexerCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var follower = Follower(url: node, database: Database(database))
+        var follower = Follower(
+            url: node, database: Database(database), genesisHash: genesisHash?.lowercased())
         try await follower.run(once: once)
     }
 }

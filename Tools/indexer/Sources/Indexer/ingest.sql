@@ -41,7 +41,7 @@ END $$;
 CREATE FUNCTION pg_temp.refuse_fork(height bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
     RAISE 'The node''s chain does not continue from indexed block %: the hashes differ. '
-        'Use another node or, if the chain was restarted, an empty database.', height;
+        'Use another node, or an empty database.', height;
 END $$;
 
 CREATE FUNCTION pg_temp.check_chain(status jsonb) RETURNS void LANGUAGE plpgsql AS $$
