@@ -60,6 +60,33 @@ import Testing
         #expect(try new.blocks.checkBlocks(of: genesis) == 48)
     }
 
+    @Test func `format 2 has another hash, and its derived fields are verified`() throws {
+        let old = try Self.old(height: 20)
+        let header = try #require(old.blocks.header(at: old.head))
+        var genesis = Ledger.genesis(
+            after: header, without: old.cast.members[2...].map(\.operatorAddress),
+            terms: Continuation.Terms(), at: header.timestamp.advanced(by: 1), over: old.state)
+        #expect(try genesis.hash != Self.genesis(after: old).hash)
+        #expect(try Genesis(decoding: genesis.encoded()) == genesis)
+        #expect(genesis.lineage.map(\.genesisHash) == [old.genesis.hash])
+        _ = try Self.found(genesis, on: old)
+        // It would overstate the power that the restart keeps.
+        genesis.continuation?.terms?.lostSeats.removeLast()
+        #expect(throws: ContinuationProblem.self) { try Self.found(genesis, on: old) }
+    }
+
+    @Test(arguments: [1_024, 1 << 20])
+    func `a kept snapshot proves every key and every absence`(chunkBytes: Int) throws {
+        let old = try Self.old(height: 20)
+        let folder = try old.snapshot(chunkBytes: chunkBytes).folder
+        let present = old.state.entries(from: [], to: [.max], limit: .max).map(\.key)
+        for key in present.prefix(60) + (0..<40).map({ [0xEE, UInt8($0)] }) {
+            let record = try #require(folder.record(of: key)).record
+            #expect(record.value == old.state.value(for: key))
+            #expect(record.holds(under: old.state.root))
+        }
+    }
+
     @Test func `a client follows the new chain from its genesis`() throws {
         let old = try Self.old(height: 20)
         var new = try Self.found(try Self.genesis(after: old), on: old)

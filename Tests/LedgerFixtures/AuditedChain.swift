@@ -12,7 +12,7 @@ struct AuditFailure: Error, CustomStringConvertible {
 /// An in-memory chain without consensus. One executor builds each block, a second one verifies it,
 /// and `audit` reconciles the books.
 struct AuditedChain {
-    let genesis: Genesis
+    private(set) var genesis: Genesis
     var state = MemoryState()
     private(set) var head: BlockSummary
     private(set) var instance: Instance
@@ -22,7 +22,8 @@ struct AuditedChain {
     /// Collects the appended blocks unless it is nil.
     var log: [ExecutedBlock]?
     private var lastVotes: [Verified<Certificate>] = []
-    private let genesisHash: Digest
+    private var genesisHash: Digest
+    private(set) var lastHeader: Header?
     /// The native supply according to the genesis and all events since.
     private var supply: UInt64
     private(set) var books: EventBooks
@@ -138,12 +139,27 @@ struct AuditedChain {
         try auditMotions(in: executed)
         state.apply(executed.execution.changes)
         log?.append(executed)
-        head = executed.block.header.summary
+        (head, lastHeader) = (executed.block.header.summary, executed.block.header)
         lastVotes = [.restored(votes(for: executed.block.header))]
         if head.height == instance.boundary { instance = Self.instance(after: head, over: state) }
         for event in executed.events { record(event) }
         books.book(executed)
         return executed
+    }
+
+    /// Restarts the chain after its last block. `terms` is nil for format 1.
+    mutating func restart(without absent: [Address], _ terms: Continuation.Terms?) throws {
+        guard let header = lastHeader else { throw AuditFailure(description: "no block yet") }
+        let new = Ledger.genesis(
+            after: header, without: absent, terms: terms, at: header.timestamp.advanced(by: 1),
+            over: state)
+        let execution = try Ledger.found(new, after: header, over: state)
+        try checkMovements(of: execution)
+        state.apply(execution.changes)
+        (genesis, genesisHash, head, lastVotes) = (new, new.hash, new.summary, [])
+        (instance, absentSeat) = (Self.instance(after: head, over: state), nil)
+        for event in execution.blockEvents { record(event) }
+        books = EventBooks(genesis: state)
     }
 
     var executor: BlockExecutor<MemoryState> {

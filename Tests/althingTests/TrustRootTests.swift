@@ -38,6 +38,17 @@ import Testing
         try root.checkAge(of: end)
     }
 
+    @Test func `the trusting period follows a vote, has a cap, and is configurable`() throws {
+        var genesis = Self.genesis()
+        try genesis.parameters.set(.general(.unbonding), to: .integer(120 * Self.day))
+        var root = TrustRoot(genesis: genesis, now: genesis.time.advanced(by: 15 * Self.day))
+        #expect(!root.isGenesisEnough)
+        root.limit = 100 * Self.day
+        #expect(root.isGenesisEnough)
+        root.unbonding = 21 * Self.day
+        #expect(!root.isGenesisEnough)
+    }
+
     @Test func `the genesis of a chain of development is enough for ever`() {
         let genesis = Cast(WorldPlan(seed: 1, validators: 4)).genesis
         #expect(TrustRoot(genesis: genesis, now: Timestamp(.max)).isGenesisEnough)

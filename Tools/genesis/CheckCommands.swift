@@ -36,8 +36,7 @@ extension GenesisCommand {
             if let old = genesis.continuation {
                 Console.write("continues   \(old.genesisHash)")
                 Console.write("after       block \(old.height), with its full state")
-                let seats = old.seats.map { printable($0.moniker) }.joined(separator: ", ")
-                Console.write("validators  \(seats)")
+                genesis.restartSummary.forEach(Console.write)
                 return Console.write("hash        \(genesis.hash)")
             }
             Console.write("accounts    \(genesis.accounts.count)")
@@ -111,8 +110,12 @@ extension GenesisCommand {
             let advice = old == nil ? GenesisAdvice(genesis) : nil
             let monikers = old?.seats.map(\.moniker) ?? genesis.validators.map(\.moniker)
             let continues = old.map { old -> JSON in
-                .object([
+                let amendments = (old.terms?.amendments ?? []).map {
+                    $0.json(prefix: genesis.prefix)
+                }
+                return .object([
                     "genesisHash": .string(old.genesisHash.hex), "height": .string("\(old.height)"),
+                    "amendments": .array(amendments),
                 ])
             }
             let committees = genesis.committeeSummaries.map(\.json)

@@ -102,45 +102,6 @@ extension StrictReader {
         return genesis
     }
 
-    private mutating func continuation(_ json: JSON, prefix: String?) -> Continuation? {
-        let names = ["genesisHash", "blockHash", "stateRoot"]
-        let fields = fields(
-            of: json, at: "continues",
-            required: names + ["height", "firstEpoch", "seats", "absent"]
-        )
-        let hashes = names.compactMap {
-            string(
-                fields[$0], at: "continues.\($0)", expected: "64 lower-case hexadecimal digits",
-                parse: Digest.init(hex:))
-        }
-        let height = number(fields["height"], at: "continues.height", in: 0...UInt64.max)
-        let epoch = number(fields["firstEpoch"], at: "continues.firstEpoch", in: 0...UInt64.max)
-        let seats = items(of: fields["seats"], at: "continues.seats", limit: Limits.validatorsMax)
-            .compactMap { seat($0.value, at: $0.path) }
-        let absent = items(
-            of: fields["absent"], at: "continues.absent", limit: Continuation.absentMax
-        ).compactMap { address($0.value, at: $0.path, prefix: prefix) }
-        guard hashes.count == names.count, let height, let epoch else { return nil }
-        return Continuation(
-            genesisHash: hashes[0], height: Height(height), blockHash: hashes[1],
-            stateRoot: hashes[2], firstEpoch: Epoch(epoch), seats: seats, absent: absent)
-    }
-
-    private mutating func seat(_ json: JSON, at path: String) -> Continuation.Seat? {
-        let fields = fields(
-            of: json, at: path, required: ["moniker", "endpoint", "consensusKey", "power"])
-        let moniker = text(
-            fields["moniker"], at: "\(path).moniker", bytesMax: GenesisEntry.monikerBytesMax)
-        let endpoint = text(
-            fields["endpoint"], at: "\(path).endpoint", bytesMax: GenesisEntry.endpointBytesMax)
-        let key = key(fields["consensusKey"], at: "\(path).consensusKey")
-        let power = amount(fields["power"], at: "\(path).power")
-        guard let moniker, let endpoint, let key, let power else { return nil }
-        return Continuation.Seat(
-            moniker: moniker, endpoint: endpoint, validator: Validator(key: key, power: power.value)
-        )
-    }
-
     /// The rules that the chain begins with; a file that does not name them has those of version 1.
     private mutating func revision(_ json: JSON?) -> Revision? {
         guard let json else { return .one }

@@ -41,24 +41,6 @@ extension Genesis {
     }
 }
 
-extension Continuation {
-    func json(prefix: String) -> JSON {
-        let seats = seats.map { seat in
-            JSON.object([
-                "moniker": .string(seat.moniker), "endpoint": .string(seat.endpoint),
-                "consensusKey": .string(seat.validator.key.hex),
-                "power": .string(String(seat.validator.power)),
-            ])
-        }
-        return .object([
-            "genesisHash": .string(genesisHash.hex), "height": .number(height.value),
-            "blockHash": .string(blockHash.hex), "stateRoot": .string(stateRoot.hex),
-            "firstEpoch": .number(firstEpoch.value), "seats": .array(seats),
-            "absent": .array(absent.map { .string($0.text(prefix: prefix)) }),
-        ])
-    }
-}
-
 extension AssetBalance {
     var json: JSON {
         .object(["asset": .number(asset.value), "amount": .string(String(amount.value))])

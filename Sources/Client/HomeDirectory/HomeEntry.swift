@@ -6,6 +6,7 @@ public enum HomeEntry: CaseIterable, Sendable {
     case keys, contacts, lightClients, lastTransaction, lanes, payments, unconfirmed, notify
     case signer, consensusKey, nextConsensusKey, signerClientKey, signedVotes, exported, checkpoint
     case data, database, databaseLock, voteLog, snapshots, documents, starts, divergence, unverified
+    case restarts
     case signerSettings, sealedKeys, signerVotes, signerSession, signerStatus
 
     private enum Backup {
@@ -50,6 +51,7 @@ public enum HomeEntry: CaseIterable, Sendable {
         case .databaseLock: ("data/db/LOCK", .shared, .never)
         case .voteLog: ("data/log", .shared, .never)
         case .snapshots: ("data/snapshots", .shared, .never)
+        case .restarts: ("data/restarts", .shared, .never)
         case .documents: ("data/documents", .shared, .byOwner)
         case .starts: ("data/starts", .shared, .never)
         case .divergence: ("data/divergence", .shared, .never)

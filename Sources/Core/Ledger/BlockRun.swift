@@ -58,8 +58,10 @@ struct BlockRun {
     }
 
     /// Changes the state beside all rules, as only a genesis may.
-    mutating func change(_ body: (inout State, BlockContext) -> Void) {
-        body(&state, context)
+    mutating func change(
+        _ body: (inout State, BlockContext, Rules) throws(ContinuationProblem) -> Void
+    ) throws(ContinuationProblem) {
+        try body(&state, context, rules)
     }
 
     /// Counts the block, and the votes that it names.

@@ -7,28 +7,41 @@ import StateTree
 public struct ContinuationProblem: Error, Hashable, Sendable {
     /// As in `GenesisProblem`.
     public let path: String
+    /// Why the state does not allow the amendment at this path.
+    public var rejection: Rejection?
 }
 
-// A restarted chain (<doc:RecoverAChain#Restart-the-chain-from-a-snapshot>).
+// A restarted chain (<doc:StateAndEncoding#Restarts>).
 extension Ledger {
-    /// The genesis that goes on from a final state without some validators. The seats are those of
-    /// the next epoch, whose keys every node has by now.
+    /// The genesis that continues a final state. The seats are those of the next epoch, whose keys
+    /// every node has by now.
     ///
-    /// - Parameter header: of the block that the state is after.
+    /// - Parameters:
+    ///   - header: of the block that the state is after.
+    ///   - terms: the amendments and ancestors; the lost seats are derived. Nil for format 1.
     /// - Precondition: the state has its frame (`hasFrame`); nothing else of it is read.
     public static func genesis(
-        after header: Header, without absent: [Address], at time: Timestamp,
-        over reader: some StateReader
+        after header: Header, without absent: [Address], terms: Continuation.Terms? = nil,
+        at time: Timestamp, over reader: some StateReader
     ) -> Genesis {
         let facts = Queries.chainFacts(over: reader)
         let first = Queries.epoch(over: reader).advanced(by: 1)
-        let elected = Queries.validatorSet(of: first, over: reader)?.validators ?? []
-        let seats = elected.compactMap { seat -> Continuation.Seat? in
-            guard let record = Queries.validator(key: seat.key, over: reader),
-                !absent.contains(record.operatorAddress)
-            else { return nil }
-            return Continuation.Seat(
-                moniker: record.moniker, endpoint: record.endpoint, validator: seat)
+        let amendments = (terms?.amendments ?? []).sorted { $0.precedes($1) }
+        var (seats, lost) = ([Continuation.Seat](), [Continuation.Seat]())
+        for seat in Queries.validatorSet(of: first, over: reader)?.validators ?? [] {
+            guard var record = Queries.validator(key: seat.key, over: reader) else { continue }
+            let account = record.operatorAddress
+            var key = seat.key
+            for case .replaceKey(let signed) in amendments
+            where signed.transaction.sender == account {
+                guard let new = signed.transaction.replacement else { continue }
+                (key, record.profile) = (new.key.key, new.profile ?? record.profile)
+            }
+            let entry = Continuation.Seat(
+                moniker: record.moniker, endpoint: record.endpoint,
+                validator: Validator(key: key, power: seat.power))
+            let isLost = absent.contains(account) || amendments.contains(.retire(account))
+            if isLost { lost.append(entry) } else { seats.append(entry) }
         }
         guard let asset = Queries.asset(.native, over: reader) else {
             corruptStorage("a state has its native asset")
@@ -39,27 +52,33 @@ extension Ledger {
         genesis.continuation = Continuation(
             genesisHash: facts.genesisHash, height: header.height, blockHash: header.hash,
             stateRoot: header.stateRoot, firstEpoch: first, seats: seats, absent: absent.sorted())
+        genesis.continuation?.terms = terms.map {
+            Continuation.Terms(lostSeats: lost, amendments: amendments, ancestors: $0.ancestors)
+        }
         return genesis
     }
 
-    /// What a genesis with a continuation does to the old chain's last state: an empty block that
-    /// ends the epoch, with the absent in jail and the others in the seats of the next one.
+    /// What a genesis with a continuation does to the old chain's last state: its amendments, and
+    /// an empty block that ends the epoch and seats the remaining validators for the next one.
     ///
     /// - Parameter header: of the block that the state is after.
-    /// - Throws: unless the genesis is the one that follows from the state, its time and its
-    ///   absent validators.
+    /// - Throws: unless the genesis is the one that follows from the state, its time, its absent
+    ///   validators and its amendments.
     public static func found(
         _ genesis: Genesis, after header: Header, over reader: some StateReader
-    ) throws(ContinuationProblem) -> StateChanges {
+    ) throws(ContinuationProblem) -> BlockExecution {
         guard let continuation = genesis.continuation, continuation.follows(header),
             reader.root == header.stateRoot, let validators = try? genesis.validatorSet()
         else { throw ContinuationProblem(path: "continues") }
+        // This also verifies the signatures of key replacements.
+        if let problem = genesis.check().first { throw ContinuationProblem(path: problem.path) }
         guard hasFrame(reader, after: header), hasRoomForEpochs(reader) else {
             throw ContinuationProblem(path: "continues.stateRoot")
         }
         guard genesis.time > header.timestamp else { throw ContinuationProblem(path: "time") }
         let own = self.genesis(
-            after: header, without: continuation.absent, at: genesis.time, over: reader)
+            after: header, without: continuation.absent, terms: continuation.terms,
+            at: genesis.time, over: reader)
         guard genesis == own else {
             let isSame = genesis.continuation == own.continuation
             throw ContinuationProblem(path: isSame ? "parameters" : "continues")
@@ -69,21 +88,30 @@ extension Ledger {
             parentView: .zero, headerTime: genesis.time, parentTimestamp: header.timestamp,
             parentHash: header.hash, proposer: 0, gasLimit: genesis.parameters.blockGasLimit)
         var run = BlockRun(context, over: reader)
-        run.change { state, block in
+        try run.change { state, block, rules throws(ContinuationProblem) in
             state.write(.chainFacts, genesis.facts)
             Epochs.cutShort(at: block, next: validators, in: &state)
-            for account in continuation.absent {
-                guard let record: ValidatorRecord = state.read(.validator(account)),
-                    record.jail == nil
-                else { continue }
-                Staking.jail(record, for: .downtime, until: block.now, in: &state)
+            guard let terms = continuation.terms else {
+                return jail(continuation.absent, at: block, in: &state)
             }
+            try Amendments.apply(
+                terms.amendments, excluding: continuation.absent, at: block, rules: rules,
+                in: &state)
         }
         do {
             try run.begin()
-            return try run.finish(.byStake, sets: []).changes
+            return try run.finish(.byStake, sets: [])
         } catch {
             throw ContinuationProblem(path: "continues.stateRoot")
+        }
+    }
+
+    /// The exclusion of format 1, after which a validator can return with all its power.
+    private static func jail(_ absent: [Address], at block: BlockContext, in state: inout State) {
+        for account in absent {
+            guard let record: ValidatorRecord = state.read(.validator(account)), record.jail == nil
+            else { continue }
+            Staking.jail(record, for: .downtime, until: block.now, in: &state)
         }
     }
 

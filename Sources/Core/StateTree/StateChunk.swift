@@ -37,6 +37,30 @@ public struct StateChunk: Sendable {
     }
 }
 
+extension StateChunk {
+    /// Proves a key's value or its absence.
+    ///
+    /// - Parameter proof: the one that this chunk was checked with.
+    /// - Precondition: the key's hash has the chunk's prefix.
+    public func record(of key: [UInt8], proof: [UInt8]) -> StateRecord {
+        let keyHash = StateTree.keyHash(key)
+        var siblings = stride(from: 0, to: proof.count, by: 32).map {
+            Digest(Array(proof[$0..<$0 + 32]))
+        }
+        var range = leaves.indices
+        while range.count > 1 {
+            let (left, right) = leaves.halves(of: range, depth: siblings.count)
+            let (own, other) = keyHash.bit(at: siblings.count) ? (right, left) : (left, right)
+            siblings.append(SubtreeHash(leaves, other, depth: siblings.count + 1).digest)
+            range = own
+        }
+        let end: StateProof.End = range.first.map { .leaf(leaves[$0]) } ?? .empty
+        return StateRecord(
+            key: key, value: entries[range].first { $0.key == key }?.value,
+            proof: StateProof(siblings: siblings, end: end))
+    }
+}
+
 extension StateEntry {
     /// Key and value, each behind its length.
     public func append(to writer: inout ByteWriter) {

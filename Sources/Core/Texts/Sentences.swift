@@ -578,6 +578,8 @@ public enum Sentences {
             second call: turnout was too low, so the vote stays open for another period
         gov.by_petition
             by petition
+        gov.by_restart
+            by a restart of the chain
         gov.by_proposal
             by proposal {proposal}
         """

@@ -23,8 +23,10 @@ enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
         _ home: HomeFolder, _ settings: DiskSettings = DiskSettings(), genesis: Genesis,
-        _ software: SoftwareVersions = SoftwareVersions(), _ progress: ProgressReport = .silent
+        _ software: SoftwareVersions = SoftwareVersions(), _ progress: ProgressReport = .silent,
+        haltHeight: Height? = nil
     ) throws(NodeError) -> OpenedData {
+        let halt = haltHeight ?? Height(.max)
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
         let lock: FileLock
@@ -42,7 +44,7 @@ enum DataFolder {
         let database: Database
         do throws(StorageError) {
             try checkSpace(at: home.data)
-            try home.takeFetchedSnapshot(of: genesis, settings)
+            try home.takeFetchedSnapshot(of: genesis, settings, through: halt)
             database = try Migration.open(
                 home.database, of: genesis.hash, createIfMissing: genesis.continuation == nil,
                 progress: progress)
@@ -65,9 +67,13 @@ enum DataFolder {
         }
         try loadTree(of: blocks, in: home, progress)
         do {
-            try blocks.executeAbove(genesis, software: software)
+            try blocks.executeAbove(genesis, software: software, through: halt)
         } catch {
             throw .inconsistentData(path: home.database, detail: error.text)
+        }
+        if let state = blocks.tables.state()?.height, let last = blocks.last?.height, state < last {
+            blocks.tables.sync()
+            throw .replayHalted(state: state, last: last)
         }
         let chain = try openChain(blocks, in: home, genesis: genesis)
         let anchor = Anchor(settings.trustedCheckpoint, on: genesis)

@@ -1,5 +1,6 @@
 import Chain
 import Host
+import Texts
 
 /// What a node keeps on its disk, and the snapshots that it makes and takes; a part of
 /// `NodeConfiguration`.
@@ -7,9 +8,10 @@ public struct DiskSettings: Equatable, Sendable {
     public static let keepKey = "disk.keep"
     static let intervalKey = "snapshots.interval"
     public static let checkpointKey = "snapshots.checkpoint"
+    static let trustKey = "snapshots.trustingPeriod"
     static let budgetKey = "archive.budget"
     static let replayKey = "archive.replay"
-    static let keys = [keepKey, intervalKey, checkpointKey, budgetKey, replayKey]
+    static let keys = [keepKey, intervalKey, checkpointKey, trustKey, budgetKey, replayKey]
 
     /// A home that does not say it keeps all: no new release deletes what an older one has stored.
     public var retention = Retention.archive
@@ -17,6 +19,7 @@ public struct DiskSettings: Equatable, Sendable {
     public var checkpoint: Checkpoint?
     /// Not a setting: the checkpoint that the node saved in an earlier run (`SavedCheckpoint`).
     public var savedCheckpoint: Checkpoint?
+    public var trustingMillisecondsMax = Genesis.trustingMillisecondsMax
     var archiveBudget = DiskSize(bytes: 4 << 30)
     var replaysRecords = true
 
@@ -28,6 +31,7 @@ public struct DiskSettings: Equatable, Sendable {
         case Self.keepKey: retention.rawValue
         case Self.intervalKey: String(schedule.interval)
         case Self.checkpointKey: checkpoint?.description ?? ""
+        case Self.trustKey: DurationText.print(trustingMillisecondsMax)
         case Self.budgetKey: archiveBudget.text
         case Self.replayKey: replaysRecords ? "on" : "off"
         default: nil
@@ -54,6 +58,11 @@ public struct DiskSettings: Equatable, Sendable {
                     + "\(text)"
             }
             checkpoint = Checkpoint(text)
+        case Self.trustKey:
+            guard let period = try? DurationText.parse(text), period > 0 else {
+                return "\(key): expected a duration, such as 14d, not \(text)"
+            }
+            trustingMillisecondsMax = period
         case Self.budgetKey:
             guard let size = DiskSize(text) else { return DiskSize.problem(with: text, for: key) }
             archiveBudget = size
@@ -80,6 +89,8 @@ public struct DiskSettings: Equatable, Sendable {
         interval = "\(schedule.interval)"
         # A trusted EPOCH:HASH. The node rejects any history that does not include it.
         checkpoint = "\(checkpoint?.description ?? "")"
+        # The longest time to trust a checkpoint; never over two thirds of the unbonding period.
+        trustingPeriod = "\(DurationText.print(trustingMillisecondsMax))"
 
         [archive]
         # Disk space for past proposals. Above it, the node deletes the documents and comments

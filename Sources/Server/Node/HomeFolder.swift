@@ -1,3 +1,4 @@
+import Cryptography
 import Foundation
 import HomeDirectory
 import Host
@@ -39,5 +40,11 @@ public struct HomeFolder: Equatable, Sendable {
     public var voteLog: String { HomeEntry.voteLog.path(in: path) }
     public var snapshots: SnapshotShelf<SystemFiles> {
         SnapshotShelf(root: HomeEntry.snapshots.path(in: path), on: SystemFiles())
+    }
+
+    /// The last state of an earlier chain, with which clients prove what a restart undid.
+    public func restartState(of ancestor: Digest) -> SnapshotFolder<SystemFiles> {
+        SnapshotFolder(
+            path: "\(HomeEntry.restarts.path(in: path))/\(ancestor.hex)", on: SystemFiles())
     }
 }

@@ -67,7 +67,9 @@ public final class Node: Service {
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let report = ProgressReport { logger.notice("\($0)") }
-        let data = try DataFolder.open(home, configuration.disk, genesis: genesis, software, report)
+        let data = try DataFolder.open(
+            home, configuration.disk, genesis: genesis, software, report,
+            haltHeight: configuration.operations.haltHeight)
         var signer: VoteSigner<SystemFiles>?
         signerLock = try OpenedSigning.lock(mode, in: home)
         let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
@@ -111,7 +113,7 @@ public final class Node: Service {
         loop = ReplicaLoop(inputs: inputs, machinery: machinery, replica: replica)
         parts = AccessParts(
             genesis: genesis, epochs: epochs, view: view, blocks: data.blocks.forOthers(),
-            machinery: machinery, inputs: inputs, dataPath: home.data, halt: halt,
+            machinery: machinery, inputs: inputs, home: home, halt: halt,
             anchor: trust.anchor, signing: signing,
             documents: NodeDocuments(configuration.documents, home, view, data.blocks, machinery))
         health = HealthMonitor(parts, trust, identity)

@@ -6,6 +6,7 @@ import Consensus
 import Cryptography
 import Host
 import Ledger
+import Metering
 import Networking
 import Replica
 import StateTree
@@ -19,7 +20,7 @@ struct AccessParts: Sendable {
     let blocks: BlockStore<NodeTables>
     let machinery: ReplicaLoop.Machinery
     let inputs: Mailbox<LoopInput>
-    let dataPath: String
+    let home: HomeFolder
     /// What keeps the node from going on since an earlier run.
     let halt: EarlierHalt?
     let anchor: Anchor
@@ -27,6 +28,7 @@ struct AccessParts: Sendable {
     let documents: NodeDocuments
     let fetching = FetchProgress()
 
+    var dataPath: String { home.data }
     var network: Network { machinery.network }
     var clock: WallClock { machinery.clock }
     var metrics: NodeMetrics { machinery.metrics }
@@ -188,5 +190,13 @@ extension NodeAccess {
         powers = { parts.epochs.powers(of: $0) }
         views = { await parts.openViews() }
         genesis = { parts.genesis.encoded() }
+        lineage = parts.genesis.lineage
+        restartRecord = { ancestor, key in
+            let folder = parts.home.restartState(of: ancestor)
+            guard let (record, bytes) = folder.record(of: key.bytes) else { return nil }
+            // The chunk is read, and hashed twice.
+            WorkMeter.charge(3 * bytes, .storedByte)
+            return record
+        }
     }
 }

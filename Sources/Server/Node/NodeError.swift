@@ -16,6 +16,8 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
     case signerRecordDamaged(StorageError)
     case signerClientInUse
     case inconsistentData(path: String, detail: String)
+    /// The halt height stopped the replay after a rollback, below the last stored block.
+    case replayHalted(state: Height, last: Height)
     /// The genesis continues another chain, and the home has no state of it yet.
     case noState
     /// A setting that only a development chain accepts.
@@ -37,6 +39,9 @@ public enum NodeError: Error, Sendable, CustomStringConvertible {
             "signing record: \(error)"
         case .signerClientInUse: "another node uses this node's client ID at the signer"
         case .inconsistentData(let path, let detail): "\(path): \(detail)"
+        case .replayHalted(let state, let last):
+            "\(OperationsSettings.haltKey) stopped the replay after block \(state), but the node "
+                + "has finalized blocks up to \(last)"
         case .noState: "the genesis continues an earlier chain, whose state is missing"
         case .developmentOnly(let setting):
             "\(setting): only a development chain accepts this setting"

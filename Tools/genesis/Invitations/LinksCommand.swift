@@ -42,7 +42,9 @@ extension GenesisCommand {
             guard !genesis.invitations.isEmpty else {
                 throw CommandError(
                     "genesis.no_invitations", "\(options.genesis) has no invitations",
-                    hint: "`genesis add-accounts` invites the rows without an address",
+                    hint: genesis.continuation == nil
+                        ? "`genesis add-accounts` invites the rows without an address"
+                        : "the earlier links still work; their holders enter the new genesis hash",
                     exit: .notFound)
             }
             let file = try GenesisLinks(

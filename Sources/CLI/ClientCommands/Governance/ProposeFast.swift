@@ -123,20 +123,6 @@ extension ProposeCommand {
     }
 }
 
-extension PausableModule {
-    /// The module that a person named.
-    init(argument: String) throws {
-        guard let module = PausableModule(name: argument) else {
-            let names = PausableModule.allCases.map(\.name)
-            throw CommandError(
-                "pause.module", "`\(argument)` is not a module that can be paused",
-                hint: didYouMean(argument, in: names) ?? names.joined(separator: ", "),
-                exit: .usage)
-        }
-        self = module
-    }
-}
-
 /// A draft from what a dry run printed.
 enum PrintedDraft {
     /// Only the encoded transaction is read, so an edit to the readable copy would be ignored.

@@ -36,6 +36,9 @@ extension InviteCommand {
         @Option(help: "A file with the link.")
         var linkFile: String?
 
+        @Option(help: "The new genesis hash, if the chain was restarted after you got the link.")
+        var genesisHash: String?
+
         @OptionGroup var options: WriteOptions
 
         func validate() throws {
@@ -55,9 +58,11 @@ extension InviteCommand {
             guard (try? options.from()) != nil else {
                 throw ValidationError("pass --name to create an account, or --from to use yours")
             }
+            let restart = try await options.client.restart(of: link.genesisHash)
+            if let restart { try options.client.follow(restart, confirmedBy: genesisHash) }
             let desk = try await StakeDesk(options, isForOne: true)
             let (builder, chain) = (desk.builder, desk.chain)
-            guard chain.genesisHash == link.genesisHash else {
+            guard chain.genesisHash == restart?.hash ?? link.genesisHash else {
                 throw CommandError(
                     "tx.wrong_chain", "the invitation is for a different chain",
                     hint: Self.wrongChainHint(for: link, chain), exit: .refused)

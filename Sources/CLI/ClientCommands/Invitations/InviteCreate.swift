@@ -68,7 +68,7 @@ extension InviteCommand {
             let lock = FileLock.editing(people.path)
             defer { lock.release() }
             try await people.load()
-            var file = try linksFile(for: list, of: funder, chain)
+            var file = try await linksFile(for: list, of: funder, builder)
             let saved = Set(file.entries.map(\.key))
             let rows = try await assignLinks(to: list, in: &file, people, of: funder, builder).map {
                 let action = CommunityAction.createInvitation(
@@ -127,14 +127,18 @@ extension InviteCommand {
             return assigned
         }
 
-        private func linksFile(for list: GuestList, of funder: String, _ chain: ChainInfo) throws
-            -> LinksFile
+        private func linksFile(
+            for list: GuestList, of funder: String, _ builder: TransactionBuilder
+        )
+            async throws -> LinksFile
         {
             guard FileManager.default.fileExists(atPath: to) else {
                 return LinksFile(path: to, titles: list.guests.first?.cells.map(\.title) ?? [])
             }
+            let earlier = try await builder.client.lineage(of: builder.chain).map(\.genesisHash)
+            let chains = earlier + [builder.chain.genesisHash]
             return try LinksFile(reading: to, option: "--to") {
-                $0.funder == funder && $0.genesisHash == chain.genesisHash
+                $0.funder == funder && chains.contains($0.genesisHash)
             }
         }
 

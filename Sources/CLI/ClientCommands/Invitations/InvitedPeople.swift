@@ -38,7 +38,8 @@ struct InvitedPeople {
 
     mutating func load() async throws {
         try journal.load()
-        if FileManager.default.fileExists(atPath: path) {
+        let earlier = try await journal.inherit(through: builder).map { $0 + ".people" }
+        for path in earlier + [path] where FileManager.default.fileExists(atPath: path) {
             let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
             guard let stored = try? JSONDecoder().decode([Invitation].self, from: Data(bytes))
             else {
@@ -46,6 +47,7 @@ struct InvitedPeople {
                     "bulk.journal", "\(path) is corrupt",
                     hint: "delete it, and then use only your latest links file", exit: .storage)
             }
+            // Each file includes those of the chains before it.
             invitations = stored
         }
         let hasInvited = journal.batches.flatMap(\.actions).contains {

@@ -99,6 +99,14 @@ package actor AnswerCheck {
             }
             return (block, state)
         } catch let error as LightClientError {
+            if case .otherChain = error, let known = chain?.client.genesisHash,
+                (try? await node.offeredGenesis())?.continues(known) == true
+            {
+                throw CommandError(
+                    "light.restarted", "the node says that the chain was restarted",
+                    hint: "review the restart and confirm its genesis hash: "
+                        + NextCommand.text(["genesis", "follow"]), exit: .refused)
+            }
             throw CommandError(
                 "proof.refused", "invalid proof from \(node.displayedBase): \(error.sentence)",
                 hint: error.advice, exit: .refused)

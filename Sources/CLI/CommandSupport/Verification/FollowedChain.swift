@@ -15,7 +15,6 @@ import Terminal
 /// They are kept in the home, so that no node can show it another chain of the same name later.
 struct FollowedChain {
     private let home: String
-    private let file: String
     private(set) var client: LightClient
 
     /// - Parameters:
@@ -30,35 +29,54 @@ struct FollowedChain {
             throw CommandError(
                 "node.answer", "the node returned an invalid chain ID", exit: .notReached)
         }
-        let folder = HomeEntry.lightClients.path(in: NodeHome(home).path)
-        let file = "\(folder)/\(chainID)"
         if let checkpoint {
             let client = try await LightClient(checkpoint, of: chainID) {
                 try await proofs(from: $0, limit: 1, through: node).first
             }
-            return FollowedChain(home: home, file: file, client: client)
+            return FollowedChain(home: home, client: client)
         }
+        if let client = try pinned(chainID, home: home) {
+            return FollowedChain(home: home, client: client)
+        }
+        return FollowedChain(
+            home: home, client: try LightClient(await firstGenesis(of: chainID, through: node)))
+    }
+
+    static func file(of chainID: ChainID, home: String) -> String {
+        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/\(chainID)"
+    }
+
+    /// What the home has followed so far, or else its own genesis.
+    static func pinned(_ chainID: ChainID, home: String) throws -> LightClient? {
+        let (file, files) = (file(of: chainID, home: home), NodeHome(home))
         if let kept = FileManager.default.contents(atPath: file) {
             guard let client = try? LightClient(decoding: Array(kept)) else {
                 throw CommandError(
                     "light.damaged", "\(file) is corrupt",
                     hint: "delete it, and pass --checkpoint EPOCH:HASH", exit: .storage)
             }
-            return FollowedChain(home: home, file: file, client: client)
+            return client
         }
-        let genesis = try await genesis(of: chainID, home: NodeHome(home), through: node)
-        return FollowedChain(home: home, file: file, client: try LightClient(genesis))
+        guard files.exists(files.genesis), let own = try? GenesisFile.readChecked(files.genesis),
+            own.chainID == chainID
+        else { return nil }
+        return try LightClient(own)
     }
 
-    /// The home's own if it has one.
-    private static func genesis(
-        of chainID: ChainID, home: NodeHome, through node: Client
-    ) async throws -> Genesis {
-        if home.exists(home.genesis), let own = try? GenesisFile.readChecked(home.genesis),
-            own.chainID == chainID
-        {
-            return own
+    static func pin(_ client: LightClient, home: String) throws {
+        let (file, bytes) = (file(of: client.chainID, home: home), client.encoded())
+        guard FileManager.default.contents(atPath: file) != Data(bytes) else { return }
+        do {
+            try HomeEntry.lightClients.createDirectory(in: NodeHome(home).path)
+            try DurableFile.replace(file, with: bytes, access: HomeEntry.lightClients.access)
+        } catch {
+            throw CommandError("file.write", "cannot write \(file): \(error)", exit: .storage)
         }
+    }
+
+    private static func firstGenesis(of chainID: ChainID, through node: Client) async throws
+        -> Genesis
+    {
         let bytes = try await node.bytes(Routes.genesis)
         guard let genesis = try? Genesis(decoding: bytes), genesis.chainID == chainID else {
             throw LightClientError.invalidGenesis
@@ -102,15 +120,8 @@ struct FollowedChain {
         {
             throw .notInState(key: StateKey.chainFacts.bytes)
         }
-        keep()
+        // A home that cannot be written follows the chain again the next time.
+        try? Self.pin(client, home: home)
         return state
-    }
-
-    /// A home that cannot be written follows the chain anew the next time.
-    private func keep() {
-        let bytes = client.encoded()
-        guard FileManager.default.contents(atPath: file) != Data(bytes) else { return }
-        try? HomeEntry.lightClients.createDirectory(in: NodeHome(home).path)
-        try? DurableFile.replace(file, with: bytes, access: HomeEntry.lightClients.access)
     }
 }

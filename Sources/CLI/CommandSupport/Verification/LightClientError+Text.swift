@@ -30,7 +30,7 @@ extension LightClientError {
         case .forgottenEpoch, .needsEpochs, .otherCheckpoint:
             "use another node, or pass a newer --checkpoint"
         case .otherChain, .otherValidators:
-            "use another node. If the chain restarted from a new genesis, delete its file from "
+            "use another node. To trust a different chain with this ID, delete its file from "
                 + "`light` in your home directory, and replace any genesis.json there"
         case .invalidGenesis: "update this binary, or use another node"
         case .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,

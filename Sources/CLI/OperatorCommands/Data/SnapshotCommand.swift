@@ -28,8 +28,11 @@ package struct SnapshotCommand: ParsableCommand {
         @Argument(help: "The file to create.")
         var file: String
 
-        @Option(help: "Export the state at this height, within the last 1,000 blocks.")
+        @Option(help: "Export the state after this block, replaying stored blocks if necessary.")
         var height: UInt64?
+
+        @Option(help: "An earlier snapshot file to replay from, if the node has no older state.")
+        var from: String?
 
         @OptionGroup var options: HomeOptions
 
@@ -41,16 +44,17 @@ package struct SnapshotCommand: ParsableCommand {
             let manifest = try home.withCopy { copy in
                 let (head, migrates) = try home.open(copy.path) { blocks, state in
                     let head = try self.head(in: blocks, below: state.height)
-                    try home.checkKept(head.header.height, blocks, state)
                     try checkSpace(for: blocks.tables.database, in: home)
-                    let isPast = head.header.height < state.height
-                    return (head, isPast && blocks.tables.database.isLegacy)
+                    let isOther = head.header.height != state.height
+                    return (head, isOther && blocks.tables.database.isLegacy)
                 }
                 if migrates { Console.note("Working on a temporary copy; the home is unchanged.") }
-                return try home.open(copy.path, needsHistory: migrates) { blocks, state in
-                    try home.rollBack(blocks, state, to: head.header.height)
+                return try home.open(copy.path, needsHistory: migrates) { blocks, newest in
+                    let past = PastState(home: home, blocks: blocks, scratch: copy.path + "-replay")
+                    defer { try? FileManager.default.removeItem(atPath: past.scratch) }
+                    let state = try past.state(at: head.header.height, beside: newest, from: from)
                     let folder = SnapshotFolder(path: copy.path + "-chunks", on: SystemFiles())
-                    return try write(head, blocks, of: home.genesis, through: folder)
+                    return try write(head, state, blocks, of: home.genesis, through: folder)
                 }
             }
             manifest.show(of: file, options.output)
@@ -84,17 +88,19 @@ package struct SnapshotCommand: ParsableCommand {
                 height == nil
                     ? "the node has no finalized block yet"
                     : "the node has no finalization certificate for block \(wanted)",
-                hint: nearest.map {
-                    "the nearest earlier block with one is --height \($0.header.height)"
-                },
+                hint: wanted < blocks.lowest.lowered(by: 1)
+                    ? "its oldest block is \(blocks.lowest); use an archive node or an older backup as --home"
+                    : nearest.map {
+                        "the nearest earlier block with one is --height \($0.header.height)"
+                    },
                 exit: .notFound)
         }
 
         private func write(
-            _ head: BlockProof, _ blocks: BlockStore<NodeTables>, of genesis: Genesis,
+            _ head: BlockProof, _ state: Snapshot, _ blocks: BlockStore<NodeTables>,
+            of genesis: Genesis,
             through folder: SnapshotFolder<SystemFiles>
         ) throws -> SnapshotManifest {
-            guard let state = blocks.tables.state() else { preconditionFailure("it had a state") }
             let last = head.header.epoch
             if Queries.epoch(over: state) > last { blocks.keepProof(of: last, over: state) }
             var maker = try SnapshotMaker(
@@ -214,28 +220,23 @@ package struct SnapshotCommand: ParsableCommand {
             guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
                 throw CommandError(
                     "genesis.other_chain", "\(genesis ?? "") does not continue this node's chain",
-                    hint: "switch to each intermediate genesis first. To undo a switch, rename "
-                        + "data-… and genesis-….json in the home directory to their original "
-                        + "names", exit: .refused)
+                    hint: "switch to each intermediate genesis first. To undo a switch, move the "
+                        + "contents of data/chain-… back to data, and rename genesis-….json to "
+                        + "genesis.json", exit: .refused)
             }
             try home.files.makeFolders()
             try home.files.whileStopped {
-                try checkGain(of: snapshot.manifest, for: home, goesOver: isOther)
-                if !isOther, chain.continuation?.follows(snapshot.manifest.header) == true {
-                    try Rehearse.run(snapshot, in: home.files)
-                }
-                // The old chain's data stay until the new ones are whole, and for good.
-                let target = isOther ? HomeFolder(path: home.files.path + "/next") : home.folder
-                defer { if isOther { try? FileManager.default.removeItem(atPath: target.path) } }
                 try home.mapped {
-                    try FileSystem.makeDirectory(target.data)
-                    try target.replaceDatabase(continuing: isOther ? home.folder : nil) {
+                    if isOther { return try restart(home, as: chain, from: snapshot) }
+                    try checkGain(of: snapshot.manifest, for: home, goesOver: false)
+                    let isFirst = chain.continuation?.follows(snapshot.manifest.header) == true
+                    if isFirst { try Rehearse.run(snapshot, in: home.files) }
+                    try home.folder.replaceDatabase {
                         try snapshot.install(
-                            of: chain, after: isOther ? home.genesis : nil,
-                            checkpoint: home.settings.checkpoint, into: $0)
+                            of: chain, checkpoint: home.settings.checkpoint, into: $0)
+                        if isFirst { try keepState(of: snapshot, in: home) }
                         return true
                     }
-                    if isOther { try move(home, to: chain, withData: target.data) }
                 }
             }
             let new = chain.continuation.map { _ in ["chain    \(chain.hash)"] } ?? []
@@ -273,13 +274,39 @@ package struct SnapshotCommand: ParsableCommand {
             try confirmLoss("Delete the node's blocks up to \(height)?", isConfirmed: yes)
         }
 
+        private func keepState(of snapshot: SnapshotFile, in home: StoredHome) throws {
+            try snapshot.copy(
+                to: home.folder.restartState(of: snapshot.manifest.header.genesisHash))
+        }
+
         /// The genesis comes last: until then the same command can be repeated.
-        private func move(_ home: StoredHome, to chain: Genesis, withData data: String) throws {
+        private func restart(_ home: StoredHome, as chain: Genesis, from snapshot: SnapshotFile)
+            throws
+        {
             let name = home.genesis.hash.hex.prefix(8)
-            var kept = "\(home.files.data)-\(name)"
-            while home.files.exists(kept) { kept += "+" }
-            try FileSystem.replace(kept, by: home.files.data)
-            try FileSystem.replace(home.files.data, by: data)
+            let kept = "\(home.files.data)/chain-\(name)"
+            let stored = (try? Database(path: home.folder.database, createIfMissing: false))
+                .flatMap { BlockStore(NodeTables(database: $0)).genesisHash }
+            if stored != chain.hash {
+                if stored != nil { try checkGain(of: snapshot.manifest, for: home, goesOver: true) }
+                let hasRecords = try home.folder.restartDatabase(as: chain, keeping: kept) {
+                    let entry = try snapshot.install(
+                        of: chain, after: home.genesis, checkpoint: home.settings.checkpoint,
+                        into: $0)
+                    guard let entry else {
+                        throw CommandError(
+                            "snapshot.unproven", "\(file) is a later snapshot of the new chain",
+                            hint: "switch with the snapshot from which the genesis was created",
+                            exit: .refused)
+                    }
+                    try keepState(of: snapshot, in: home)
+                    return entry
+                }
+                if !hasRecords {
+                    Console.note(
+                        "warning: the old database is damaged, so its records were not copied")
+                }
+            }
             try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
             // The new chain may end the epoch of the old one's checkpoint with another block.
             if home.settings.checkpoint != nil {

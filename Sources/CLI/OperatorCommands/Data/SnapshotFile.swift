@@ -152,27 +152,45 @@ struct SnapshotFile {
 
     /// Makes an empty database that of the snapshot, under a genesis of its chain or one that
     /// continues it.
+    ///
+    /// - Returns: the restart's journal entry, if the genesis continues the snapshot.
+    @discardableResult
     func install(
         of genesis: Genesis, after old: Genesis? = nil, checkpoint: Checkpoint?,
         into blocks: BlockStore<some Tables>
-    ) throws {
+    ) throws -> RestartEntry? {
         var installer = SnapshotInstaller(manifest, into: blocks)
         try read(
             of: genesis, after: old, checkpoint: checkpoint, keep: { installer.add($0) },
             take: { installer.add($0) })
         guard manifest.header.genesisHash != genesis.hash else {
             guard installer.finish() else { throw forged(Self.lacksFrame) }
-            return
+            return nil
+        }
+        if let old, let terms = genesis.continuation?.terms, terms.ancestors != old.lineage {
+            throw mismatch(at: "continues.ancestors")
         }
         do {
-            try installer.finish(founding: genesis)
+            return try installer.finish(founding: genesis)
         } catch {
             guard error.path != "continues.stateRoot" else { throw forged(Self.lacksFrame) }
-            throw CommandError(
-                "genesis.invalid",
-                "the genesis does not match \(path): \(error.path) differs",
-                hint: "use the unmodified output of `genesis continue`")
+            throw mismatch(at: error.path)
         }
+    }
+
+    private func mismatch(at field: String) -> CommandError {
+        CommandError(
+            "genesis.invalid", "the genesis does not match \(path): \(field) differs",
+            hint: "use the unmodified output of `genesis continue`")
+    }
+
+    /// Stores the chunks of a file that was installed before.
+    func copy(to folder: SnapshotFolder<some Files>) throws {
+        let again = try SnapshotFile(path)
+        let chunks = sequence(state: again.file) { Self.next(in: $0) }.lazy.compactMap {
+            if case .chunk(_, let chunk) = $0 { chunk } else { nil }
+        }
+        try folder.store(again.manifest, chunks: chunks)
     }
 
     private static let lacksFrame = "its parameters, validators or epochs are missing or unreadable"

@@ -82,6 +82,13 @@ enum StartCommandError {
                 "node.storage", error.description, hint: advice(toMove: path), exit: .storage)
         case .invalidGenesis, .invalidConditions, .noState:
             CommandError("node.start", error.description)
+        case .replayHalted:
+            CommandError(
+                "node.halt_height", error.description,
+                hint: "export this state with "
+                    + Shell.command(["snapshot", "create", "FILE", "--home", home.path])
+                    + ", or set \(OperationsSettings.haltKey) to 0 to replay the rest",
+                exit: .refused)
         case .developmentOnly:
             CommandError("node.development_only", error.description, exit: .refused)
         case .genesisMismatch(_, _, let found):

@@ -62,6 +62,13 @@ public enum Routes {
     public static let genesis = Route<String>(
         "/v1/genesis", "The canonically encoded genesis, whose hash identifies the chain.",
         mediaType: "application/octet-stream")
+    public static let restarts = Route<RestartsJSON>(
+        "/v1/restarts", "The chains that this one continues after a restart.")
+    public static let restartAccount = Route<RestartAccountJSON>(
+        "/v1/restarts/:genesis/accounts/:address",
+        "An account's sequences in the last state of a chain that this one continues.",
+        [.text("genesis", "The earlier chain's genesis hash.", format: "hash"), .account],
+        problems: [.statePruned])
     public static let upgrade = Route<UpgradeJSON>.ofState(
         "/v1/upgrade", "Protocol version and upgrade readiness.")
     public static let upgradePreview = Route<UpgradePreviewJSON>(

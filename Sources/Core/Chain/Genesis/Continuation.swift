@@ -32,6 +32,62 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
         }
     }
 
+    /// An earlier chain of the same community, and the last of its blocks that a restart kept.
+    public struct Ancestor: CanonicalCodable, Hashable, Sendable {
+        public let genesisHash: Digest
+        public let height: Height
+        public let stateRoot: Digest
+
+        public init(genesisHash: Digest, height: Height, stateRoot: Digest) {
+            (self.genesisHash, self.height, self.stateRoot) = (genesisHash, height, stateRoot)
+        }
+
+        public init(from reader: inout ByteReader) throws(DecodeError) {
+            (genesisHash, height, stateRoot) = try reader.read()
+        }
+
+        public func encode(into writer: inout ByteWriter) {
+            writer.write(genesisHash, height, stateRoot)
+        }
+    }
+
+    /// The fields that format 2 adds.
+    public struct Terms: CanonicalCodable, Hashable, Sendable {
+        public static let format: UInt8 = 2
+        public static let amendmentsMax = 1_024
+        public static let ancestorsMax = 256
+
+        /// The elected seats that the restart removes.
+        public var lostSeats: [Seat]
+        /// In the order of `Amendment.precedes`.
+        public var amendments: [Amendment]
+        /// The old chain's `lineage`.
+        public var ancestors: [Ancestor]
+
+        public init(
+            lostSeats: [Seat] = [], amendments: [Amendment] = [], ancestors: [Ancestor] = []
+        ) {
+            (self.lostSeats, self.amendments, self.ancestors) = (lostSeats, amendments, ancestors)
+        }
+
+        public init(from reader: inout ByteReader) throws(DecodeError) {
+            let format = try reader.readUInt8()
+            guard format == Self.format else {
+                throw .unknownTag(type: "Continuation.format", tag: UInt64(format))
+            }
+            lostSeats = try reader.readList(limit: Limits.validatorsMax, minimumElementSize: 42)
+            amendments = try reader.readList(limit: Self.amendmentsMax, minimumElementSize: 9)
+            ancestors = try reader.readList(limit: Self.ancestorsMax, minimumElementSize: 72)
+        }
+
+        public func encode(into writer: inout ByteWriter) {
+            writer.write(Self.format)
+            writer.writeList(lostSeats)
+            writer.writeList(amendments)
+            writer.writeList(ancestors)
+        }
+    }
+
     /// The genesis of the old chain.
     public let genesisHash: Digest
     /// The old chain's last block, and the root of the state after it.
@@ -42,6 +98,8 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
     public let seats: [Seat]
     /// The operators of the validators that are gone: they are jailed, and lose nothing.
     public let absent: [Address]
+    /// Nil in format 1, which release 0.4 and earlier wrote.
+    public var terms: Terms?
 
     public init(
         genesisHash: Digest, height: Height, blockHash: Digest, stateRoot: Digest,
@@ -62,12 +120,14 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
         (genesisHash, height, blockHash, stateRoot, firstEpoch) = try reader.read()
         seats = try reader.readList(limit: Limits.validatorsMax, minimumElementSize: 42)
         absent = try reader.readList(limit: Self.absentMax, minimumElementSize: 32)
+        if reader.remaining > 0 { terms = try Terms(from: &reader) }
     }
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(genesisHash, height, blockHash, stateRoot, firstEpoch)
         writer.writeList(seats)
         writer.writeList(absent)
+        terms?.encode(into: &writer)
     }
 
     /// Whether a header is that of the old chain's last block.
@@ -78,6 +138,14 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
 }
 
 extension Genesis {
+    /// The chains that this one continues, oldest first. Format 1 names only the last.
+    public var lineage: [Continuation.Ancestor] {
+        guard let old = continuation else { return [] }
+        let last = Continuation.Ancestor(
+            genesisHash: old.genesisHash, height: old.height, stateRoot: old.stateRoot)
+        return (old.terms?.ancestors ?? []) + [last]
+    }
+
     /// The rules that a genesis with a continuation breaks, as far as they show without its state.
     func problems(of continuation: Continuation) -> [GenesisProblem] {
         var problems: [GenesisProblem] = []
@@ -100,6 +168,33 @@ extension Genesis {
         for (name, count) in counts where count >= 1 << 62 {
             problems.add("continues.\(name)", "must be below 2^62")
         }
+        let amendments = continuation.terms?.amendments ?? []
+        for (index, amendment) in amendments.enumerated() {
+            let isInOrder = index == 0 || amendments[index - 1].precedes(amendment)
+            let problem =
+                isInOrder ? problem(of: amendment, in: continuation) : "is repeated or out of order"
+            if let problem { problems.add("continues.amendments[\(index)]", problem) }
+        }
         return problems
+    }
+
+    private func problem(of amendment: Amendment, in old: Continuation) -> String? {
+        switch amendment {
+        case .retire, .cancel: return nil
+        case .pause(let pause):
+            guard pause.module.revision <= revision else { return "needs a later protocol version" }
+            return (1...ModulePause.durationMax).contains(pause.duration)
+                ? nil : "a pause lasts from 1 ms to 7 days"
+        case .replaceKey(let signed):
+            let transaction = signed.transaction
+            guard let new = transaction.replacement,
+                transaction
+                    == .keyReplacement(
+                        by: transaction.sender, to: new.key, profile: new.profile, on: chainID,
+                        after: old.blockHash)
+            else { return "is not a key replacement for block \(old.height)" }
+            return (try? Verified(signed, genesisHash: old.genesisHash)) == nil
+                ? "has no valid signature for the old genesis" : nil
+        }
     }
 }

@@ -57,6 +57,34 @@ public struct GovernanceArchive<Disk: Tables> {
         }
     }
 
+    /// Copies what happened up to a restart into the new chain's database. That chain uses the
+    /// numbers of dropped proposals, comments and motions again.
+    public func copy(to other: GovernanceArchive, through last: Height) {
+        guard let state = other.tables.state().map({ State(over: $0) }) else { return }
+        func hadEnded(_ id: ProposalID) -> Bool {
+            guard let proposal: Proposal = state.read(.proposal(id)) else { return false }
+            return proposal.status.isFinal && proposal.steps.last?.height ?? .genesis <= last
+        }
+        tables.copyIndex(prefix: ArchiveKey.proposals, to: other.tables) { row in
+            // The key starts with `g`, the proposal and the kind.
+            switch ArchiveKey(rawValue: row.key[9]) {
+            case .comment:
+                (try? ProposalComment(decoding: row.value)).map { $0.header.height <= last }
+                    ?? false
+            case .revision:
+                (try? ProposalRevision(decoding: row.value)).map { $0.height <= last } ?? false
+            case .record, .ballot, .fetchedBallot, nil:
+                hadEnded(ProposalID(bigEndian(row.key[1..<9])))
+            }
+        }
+        for prefix in [ArchiveKey.documents, ArchiveKey.inventories] {
+            tables.copyIndex(prefix: prefix, to: other.tables) {
+                hadEnded(ProposalID(bigEndian($0.key.suffix(8))))
+            }
+        }
+        MotionArchive(self).copy(to: MotionArchive(other), through: last)
+    }
+
     // MARK: Reading
 
     public func proposal(_ id: ProposalID) -> ArchivedProposal? {

@@ -63,6 +63,14 @@ public struct MotionArchive<Disk: Tables> {
         tables.write([.delete(.index, key(.content, bigEndian(id.value)))])
     }
 
+    func copy(to other: MotionArchive, through last: Height) {
+        tables.copyIndex(prefix: Self.prefix, to: other.tables) { row in
+            let number: UInt64 = bigEndian(row.key.suffix(8))
+            let id = MotionID(row.key[1] == Kind.committee.rawValue ? ~number : number)
+            return motion(id, withContent: false)?.motion.end.map { $0.height <= last } ?? false
+        }
+    }
+
     // MARK: Reading
 
     public func motion(_ id: MotionID, withContent: Bool) -> ArchivedMotion? {

@@ -60,15 +60,20 @@ extension BlockStore {
 
     /// Executes the final blocks above the state again, which there are after it was rolled back.
     /// They stay as they are, so that nothing which the node has signed or served is lost.
+    ///
+    /// - Parameter source: has the blocks, if this database has only a state.
     public func executeAbove(
-        _ genesis: Genesis, software: SoftwareVersions, signatures: SignatureCheck = .ed25519
+        _ genesis: Genesis, software: SoftwareVersions, through last: Height = Height(.max),
+        from source: BlockStore? = nil, signatures: SignatureCheck = .ed25519
     ) throws(BlockFault) {
-        let genesisHash = genesis.hash
-        while let state = tables.state(), let hash = hash(at: state.height.advanced(by: 1)) {
+        let (genesisHash, source) = (genesis.hash, source ?? self)
+        while let state = tables.state(), state.height < last,
+            let hash = source.hash(at: state.height.advanced(by: 1))
+        {
             let height = state.height.advanced(by: 1)
-            let isFirst = state.height == genesis.height
-            guard let block = block(hash),
-                let parent = isFirst ? genesis.summary : header(at: state.height)?.summary,
+            let before = source.header(at: state.height) ?? header(at: state.height)
+            guard let block = source.block(hash),
+                let parent = state.height == genesis.height ? genesis.summary : before?.summary,
                 let instance = Queries.instance(of: block.header.epoch, after: parent, over: state)
             else { throw .missing(height) }
             var executor = BlockExecutor(

@@ -49,12 +49,17 @@ struct BlockJournal: CanonicalCodable {
 
 extension BlockJournal {
     init(_ final: FinalBlock) {
-        let (header, writes) = (final.block.header, final.execution.changes.writeList)
+        let header = final.block.header
+        self.init(final.execution, height: header.height, time: header.timestamp)
+        transactions = final.block.body.transactions.map {
+            Source(id: $0.id, memo: $0.transaction.memo)
+        }
+    }
+
+    init(_ execution: BlockExecution, height: Height, time: Timestamp) {
+        let writes = execution.changes.writeList
         self.init(
-            height: header.height, time: header.timestamp, movements: final.execution.movements,
-            transactions: final.block.body.transactions.map {
-                Source(id: $0.id, memo: $0.transaction.memo)
-            },
+            height: height, time: time, movements: execution.movements,
             stakeKeys: StateKeyRange.stakeRecords.flatMap {
                 writes.places(from: $0.lower, to: $0.upper).map(writes.rows.key)
             })

@@ -14,12 +14,13 @@ extension Journal {
     }
 
     /// The gap that opens if the next blocks are not recorded.
-    private var end: JournalGap? { tables.decoded(.meta, MetaKey.journalThrough.bytes) }
+    var end: JournalGap? { tables.decoded(.meta, MetaKey.journalThrough.bytes) }
 
     /// The blocks that are missing for all but the `permanentAccounts`.
     var unavailable: JournalGap? {
         let (gap, lowest) = (gaps.last, blocks.lowest)
         let pruned = lowest.lowered(by: 1)
+        if let inherited, inherited.restart == pruned { return inherited.missing }
         guard pruned > gap?.last ?? .genesis else {
             return gap.map { JournalGap(last: $0.last, until: $0.until) }
         }
@@ -102,6 +103,10 @@ extension Journal {
     ///
     /// - Parameter last: the snapshot's height. A continued chain discards the blocks above it.
     public func copyTreasury(through last: Height, to other: Journal) {
+        copy(through: last, to: other, withMembers: false)
+    }
+
+    func copy(through last: Height, to other: Journal, withMembers: Bool) {
         guard var end, end.first > Height(1), gaps.allSatisfy({ $0.last <= last }) else { return }
         if end.first > last.advanced(by: 1) {
             guard let header = blocks.header(at: last) else { return }
@@ -113,15 +118,16 @@ extension Journal {
         tables.forEachPage(.receipts, prefix: JournalKey.blocks) { rows in
             var writes: [RowWrite] = []
             for row in rows where Height(endOf: row.key) <= last {
-                if let kept = try? BlockJournal(decoding: row.value).part(of: permanent) {
+                let journal = try? BlockJournal(decoding: row.value)
+                if let kept = withMembers ? journal : journal?.part(of: permanent) {
                     put(kept, in: &writes)
                 }
             }
             other.tables.write(writes)
         }
-        for account in permanent.sorted() {
-            let balances = StateKeyRange.balances(of: account).lower
-            tables.copyIndex(prefix: JournalKey.undos + balances, to: other.tables) {
+        let balances = permanent.sorted().map { StateKeyRange.balances(of: $0).lower }
+        for prefix in withMembers ? [[]] : balances {
+            tables.copyIndex(prefix: JournalKey.undos + prefix, to: other.tables) {
                 Height(endOf: $0.key) <= last
             }
         }

@@ -48,6 +48,8 @@ public enum MetaKey: String, CaseIterable, Sendable {
     /// which an older release pruned.
     case streamsLowest
     case streamsGap
+    /// The members' books that a restart copied from the old chain.
+    case journalInherited
     /// The last block that `MotionBackfill` has scanned.
     case motionsThrough
 

@@ -57,13 +57,23 @@ public struct SnapshotInstaller<Rows: Tables> {
     /// Commits the state, and what a genesis does that continues it.
     ///
     /// - Precondition: all chunks were added.
-    public mutating func finish(founding genesis: Genesis) throws(ContinuationProblem) {
-        let changes = try Ledger.found(genesis, after: manifest.header, over: commit(with: []))
+    @discardableResult
+    public mutating func finish(founding genesis: Genesis) throws(ContinuationProblem)
+        -> RestartEntry
+    {
+        let before = commit(with: [])
+        let execution = try Ledger.found(genesis, after: manifest.header, over: before)
+        var entry = RestartEntry(head: genesis.summary)
+        Journal(blocks).add(
+            BlockJournal(execution, height: genesis.height, time: genesis.time), before: before,
+            in: &entry.writes)
         var writes: [RowWrite] = []
+        GovernanceArchive(blocks).add(execution, before: before, in: &writes)
         blocks.putGenesisHash(genesis.hash, in: &writes)
         blocks.putLowest(genesis.height.advanced(by: 1), in: &writes)
-        blocks.tables.commit(changes, with: writes)
+        blocks.tables.commit(execution.changes, with: writes)
         blocks.tables.sync()
+        return entry
     }
 
     private mutating func commit(with writes: [RowWrite]) -> Rows.State {

@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import StateTree
 
 /// The folder of one snapshot: a file for each chunk, and `manifest` once all of them are there.
 ///
@@ -46,6 +47,25 @@ public struct SnapshotFolder<Disk: Files> {
     public func epochs(_ portion: Int) -> [EpochProof]? {
         let proofs: EpochProofs? = read("epochs-\(portion)")
         return proofs?.items
+    }
+
+    /// Proves a key in the snapshot's state, and reports the size of the chunk that this hashed.
+    public func record(of key: [UInt8]) -> (record: StateRecord, bytes: Int)? {
+        let keyHash = StateTree.keyHash(key)
+        guard let manifest,
+            let index = manifest.prefixes.firstIndex(where: { $0.contains(keyHash) }),
+            let chunk = chunk(index), let part = manifest.open(chunk)
+        else { return nil }
+        return (part.record(of: key, proof: chunk.proof), chunk.bytes.count)
+    }
+
+    /// Replaces the content with a snapshot from elsewhere, whose chunks the caller has verified.
+    public func store(_ manifest: SnapshotManifest, chunks: some Sequence<Chunk>)
+        throws(StorageError)
+    {
+        try clear()
+        for chunk in chunks { try write(chunk, as: "\(chunk.index)") }
+        try write(manifest, as: "manifest")
     }
 
     /// The chunks that have a file.

@@ -22,13 +22,13 @@ public struct SnapshotSync<Disk: Files> {
         /// A snapshot of which less comes in half a minute is given up, if a peer has another.
         public var windowBytesMin = 4 * Chunk.bytesMax
         /// For how long the genesis or a checkpoint vouches for a history; nil: for ever.
-        var trustingMilliseconds: UInt64?
+        public var trustingMilliseconds: UInt64?
         public var signatures = SignatureCheck.ed25519
         public var seed: UInt64 = 0
 
         public init(genesis: Genesis) {
             self.genesis = genesis
-            trustingMilliseconds = genesis.trustingMilliseconds
+            trustingMilliseconds = genesis.trustingMilliseconds()
         }
     }
 

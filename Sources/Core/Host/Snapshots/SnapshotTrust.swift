@@ -35,7 +35,7 @@ public struct SnapshotTrust: Sendable {
         self.manifest = manifest
         self.signatures = signatures
         vouchedAt = genesis.time
-        trustingMilliseconds = genesis.trustingMilliseconds
+        trustingMilliseconds = genesis.trustingMilliseconds()
         self.checkpoints = checkpoints.filter { $0.epoch >= genesis.firstEpoch }
         do {
             client = try LightClient(genesis)
@@ -111,9 +111,18 @@ public struct SnapshotTrust: Sendable {
 }
 
 extension Genesis {
-    /// For how long a genesis or a checkpoint vouches for what is signed behind it: two thirds of
-    /// the unbonding time. Nil on a chain of development, whose stake is free within minutes.
-    public var trustingMilliseconds: UInt64? {
-        parameters.rulesKind == .development ? nil : parameters.unbonding / 3 * 2
+    /// A forged history can omit a vote that shortened unbonding, so the period has a limit of its
+    /// own: two thirds of mainnet's default unbonding period.
+    public static let trustingMillisecondsMax = 14 * Milliseconds.day
+
+    /// How long a genesis or a checkpoint vouches for what is signed after it: two thirds of the
+    /// shortest known unbonding period. Nil on a development chain, whose stake is free in minutes.
+    ///
+    /// - Parameter unbonding: the latest known value.
+    public func trustingMilliseconds(
+        unbonding: UInt64? = nil, atMost limit: UInt64 = Genesis.trustingMillisecondsMax
+    ) -> UInt64? {
+        guard parameters.rulesKind != .development else { return nil }
+        return min(min(parameters.unbonding, unbonding ?? .max) / 3 * 2, limit)
     }
 }

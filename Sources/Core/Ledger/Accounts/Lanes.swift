@@ -96,6 +96,22 @@ public enum Lanes {
         return table?.nextSequence(of: lane, at: height) ?? 0
     }
 
+    /// Whether the sender's encoded records after a block show that a transaction had not executed.
+    public static func ruleOut(
+        _ transaction: Transaction, through height: Height, account: [UInt8]?, lanes: [UInt8]?
+    ) -> Bool {
+        guard transaction.lane != 0 else {
+            guard let account else { return true }
+            return (try? Account(decoding: account)).map { $0.sequence <= transaction.sequence }
+                ?? false
+        }
+        // After this height, the lane may have been used and forgotten.
+        guard height <= transaction.validUntil else { return false }
+        guard let lanes else { return true }
+        guard let table = try? LaneTable(decoding: lanes) else { return false }
+        return table.nextSequence(of: transaction.lane, at: height) ?? 0 <= transaction.sequence
+    }
+
     /// Counts a transaction of a lane other than 0. The account enters the sweep's line once.
     static func use(
         _ transaction: Transaction, table: LaneTable?, at height: Height, in state: inout State

@@ -136,15 +136,21 @@ enum Signers {
     private static func reached(
         _ party: Party, by keys: [AccountKey], in state: State
     ) throws(Rejection) -> SignerSet? {
-        let set: SignerSet? =
-            switch party.authority {
-            case nil: keys.first { $0.isFirst(of: party.account) }.map { SignerSet($0) }
-            case .key(let key): SignerSet(key)
-            case .threshold(let keys, let threshold): SignerSet(keys, threshold: threshold)
-            case .rights: state.read(.rights(party.account), as: Rights.self)?.custody.signers
-            case .module: throw .moduleCannotSign(party.account)
-            }
+        let set = try signers(of: party.account, party.authority, among: keys, in: state)
         return set?.isReached(by: keys) == true ? set : nil
+    }
+
+    /// - Parameter keys: for an account without a record, which belongs to its first key.
+    static func signers(
+        of account: Address, _ authority: Authority?, among keys: [AccountKey], in state: State
+    ) throws(Rejection) -> SignerSet? {
+        switch authority {
+        case nil: keys.first { $0.isFirst(of: account) }.map { SignerSet($0) }
+        case .key(let key): SignerSet(key)
+        case .threshold(let keys, let threshold): SignerSet(keys, threshold: threshold)
+        case .rights: state.read(.rights(account), as: Rights.self)?.custody.signers
+        case .module: throw .moduleCannotSign(account)
+        }
     }
 
     /// Takes the keys of one authority. Without a record, the account belongs to the key that it is
@@ -179,5 +185,16 @@ enum Signers {
             // `checkSets` handles these.
             throw .wrongSigners(account)
         }
+    }
+}
+
+extension Queries {
+    /// Who signs for an account. Nil if it has no record, and its first key is not among `keys`.
+    public static func signers(
+        of account: Address, among keys: [AccountKey], over reader: some StateReader
+    ) -> SignerSet? {
+        let state = State(over: reader)
+        let record: Account? = state.read(.account(account))
+        return try? Signers.signers(of: account, record?.authority, among: keys, in: state)
     }
 }

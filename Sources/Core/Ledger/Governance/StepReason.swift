@@ -9,6 +9,7 @@ extension Reason {
     static let byProposer = Reason("gov.by_proposer")
     static let secondCall = Reason("gov.second_call")
     static let byPetition = Reason("gov.by_petition")
+    static let byRestart = Reason("gov.by_restart")
     static let tooFewCandidates = Reason("election.too_few_candidates")
     static let noMandate = Reason("election.no_mandate")
 

@@ -6,6 +6,7 @@ import HummingbirdCore
 import Metering
 import NIOCore
 import StateQueries
+import StateTree
 
 // What a client follows a chain by (<doc:Proofs#Track-validator-sets>).
 struct ProofRoutes: RouteGroup {
@@ -13,6 +14,19 @@ struct ProofRoutes: RouteGroup {
 
     func addRoutes(to table: inout RouteTable) {
         table.respond(Routes.genesis) { _, _ in bytesResponse(await node.genesis()) }
+        table.answer(Routes.restarts) { _, _ in RestartsJSON(node.lineage) }
+        table.answer(Routes.restartAccount) { _, context in
+            let ancestor = try context.path.digest("genesis")
+            let address = try queries.address(in: context.path)
+            guard let account = await node.restartRecord(ancestor, .account(address)),
+                let lanes = await node.restartRecord(ancestor, .lanes(address))
+            else {
+                throw Problem(
+                    .statePruned, "This node does not have the last state of that chain.",
+                    hint: "Use a node that took part in the restart.")
+            }
+            return RestartAccountJSON([account, lanes])
+        }
         table.answer(Routes.receiptProof) { _, context in
             guard let place = await node.transactionPlace(try context.path.digest("hash")),
                 let block = await finalizedBlock(place.height),

@@ -4,6 +4,7 @@ import Codec
 import Consensus
 import Cryptography
 import Host
+import Ledger
 import LightClient
 import Logging
 import Metering
@@ -252,6 +253,9 @@ extension ChunkDesk {
     init(_ parts: AccessParts, _ settings: DiskSettings, home: HomeFolder) {
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: parts.genesis)
         sync.checkpoint = settings.trustedCheckpoint
+        sync.trustingMilliseconds = parts.genesis.trustingMilliseconds(
+            unbonding: parts.view.current.rules.parameters.unbonding,
+            atMost: settings.trustingMillisecondsMax)
         sync.mayJump = settings.retention != .archive
         self.init(
             sync, home: home, blocks: parts.blocks, documents: parts.documents,

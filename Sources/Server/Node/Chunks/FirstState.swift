@@ -32,6 +32,8 @@ public final class FirstState: Service {
             key: networkKey, logger: logger)
         var sync = SnapshotSync<SystemFiles>.Configuration(genesis: genesis)
         sync.checkpoint = configuration.disk.trustedCheckpoint
+        sync.trustingMilliseconds = genesis.trustingMilliseconds(
+            atMost: configuration.disk.trustingMillisecondsMax)
         // Any snapshot is better than none, however close to the genesis it is.
         sync.lead = 0
         desk = ChunkDesk(

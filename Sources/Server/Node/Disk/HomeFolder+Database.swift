@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import Foundation
+import HomeDirectory
 import Host
 import Storage
 
@@ -9,24 +10,22 @@ extension HomeFolder {
     /// Fills a new database beside the home's, and lets it take that one's place. A crash leaves
     /// the old one or the new one, and never half of one.
     ///
-    /// - Parameters:
-    ///   - predecessor: the home of the chain that the new database continues.
-    ///   - fill: returns false if the old one is to stay.
+    /// - Parameter fill: returns false if the old one is to stay.
     @discardableResult
-    public func replaceDatabase(
-        continuing predecessor: HomeFolder? = nil, by fill: (BlockStore<NodeTables>) throws -> Bool
-    ) throws -> Bool {
+    public func replaceDatabase(by fill: (BlockStore<NodeTables>) throws -> Bool) throws -> Bool {
         try removeUnfinishedDatabases()
         defer { try? removeUnfinishedDatabases() }
         var isCopied = true
         let isFilled = try Self.fill(database + ".new") { new in
             guard try fill(new) else { return false }
-            isCopied = (predecessor ?? self).copyRecords(
-                to: new, isContinuation: predecessor != nil)
+            isCopied = copyRecords(to: new) { old in
+                guard old.genesisHash == new.genesisHash else { return }
+                GovernanceArchive(old).copy(to: GovernanceArchive(new))
+                Journal(old).copyTreasury(through: new.lowest.lowered(by: 1), to: Journal(new))
+            }
             return true
         }
         guard isFilled else { return false }
-        if let predecessor { try DocumentFiles(predecessor).copy(to: self) }
         // A damaged database may hold the only copy of the records, so it is not deleted.
         let suffix = isCopied ? ".old" : ".damaged-\(time(nil))"
         if FileSystem.exists(database) { try FileSystem.replace(database + suffix, by: database) }
@@ -34,20 +33,54 @@ extension HomeFolder {
         return true
     }
 
-    /// Preserves the governance archive and the treasury's books, which no snapshot contains.
+    /// Switches the data to a chain that continues the home's, and moves the old chain's files to
+    /// the directory `kept`. Nothing leaves `data`, which may be a volume of its own. After a crash,
+    /// the same call completes the switch.
+    ///
+    /// - Returns: false if the old database is damaged, so that its records were not copied.
+    public func restartDatabase(
+        as genesis: Genesis, keeping kept: String,
+        by fill: (BlockStore<NodeTables>) throws -> RestartEntry
+    ) throws -> Bool {
+        try removeUnfinishedDatabases()
+        defer { try? removeUnfinishedDatabases() }
+        if !FileSystem.exists(database), FileSystem.exists(kept + "/db") {
+            try FileSystem.replace(database, by: kept + "/db")
+        }
+        let isCopied = try Self.fill(database + ".new") { new in
+            let entry = try fill(new)
+            return copyRecords(to: new) { old in
+                GovernanceArchive(old).copy(
+                    to: GovernanceArchive(new), through: genesis.height.lowered(by: 1))
+                Journal(old).copy(to: Journal(new), continuedBy: entry)
+            }
+        }
+        try FileSystem.makeDirectory(kept)
+        for entry: HomeEntry in [
+            .snapshots, .starts, .divergence, .unverified, .voteLog, .database,
+        ]
+        where FileSystem.exists(entry.path(in: path)) {
+            var target = kept + entry.name.dropFirst(HomeEntry.data.name.count)
+            while FileSystem.exists(target) { target += "+" }
+            try FileSystem.replace(target, by: entry.path(in: path))
+        }
+        try FileSystem.replace(database, by: database + ".new")
+        return isCopied
+    }
+
+    /// Preserves the governance archive and the books, which no snapshot contains.
     ///
     /// - Returns: false if the database is damaged.
-    private func copyRecords(to new: BlockStore<NodeTables>, isContinuation: Bool) -> Bool {
+    private func copyRecords(
+        to new: BlockStore<NodeTables>, by copy: (BlockStore<NodeTables>) -> Void
+    )
+        -> Bool
+    {
         guard FileSystem.exists(database) else { return true }
         guard let opened = try? Database(path: database, createIfMissing: false),
             opened.damage() == nil
         else { return false }
-        let old = BlockStore(NodeTables(database: opened))
-        guard isContinuation || old.genesisHash == new.genesisHash else { return true }
-        GovernanceArchive(old).copy(to: GovernanceArchive(new))
-        // The genesis of a continued chain takes the height after the snapshot.
-        let snapshot = new.lowest.lowered(by: isContinuation ? 2 : 1)
-        Journal(old).copyTreasury(through: snapshot, to: Journal(new))
+        copy(BlockStore(NodeTables(database: opened)))
         new.tables.sync()
         return true
     }
@@ -73,12 +106,15 @@ extension HomeFolder {
     }
 
     /// Makes the snapshot that the last run has fetched the home's state, if it is ahead of that.
-    func takeFetchedSnapshot(of genesis: Genesis, _ settings: DiskSettings) throws(StorageError) {
+    func takeFetchedSnapshot(of genesis: Genesis, _ settings: DiskSettings, through halt: Height)
+        throws(StorageError)
+    {
         try removeUnfinishedDatabases()
         let folder = snapshots.fetched
         // An archive of a chain that was founded anew has no other way to its first state.
         guard settings.retention != .archive || genesis.continuation != nil,
-            let manifest = folder.wanted(under: settings.trustedCheckpoint), folder.manifest != nil
+            let manifest = folder.wanted(under: settings.trustedCheckpoint), folder.manifest != nil,
+            manifest.height <= halt
         else { return }
         if manifest.header.genesisHash == genesis.hash, try isBehind(manifest.header) {
             // The tree takes about as much as the entries, and tables are merged beside each other.

@@ -32,7 +32,8 @@ struct HistoryTrust: Sendable {
         if signing.discardsLaterBlocks { file.remove() }
         checkpoint = signing.discardsLaterBlocks ? settings.checkpoint : settings.trustedCheckpoint
         anchor = Anchor(checkpoint, on: genesis)
-        trustingPeriod = genesis.trustingMilliseconds
+        trustingPeriod = genesis.trustingMilliseconds(
+            unbonding: view.rules.parameters.unbonding, atMost: settings.trustingMillisecondsMax)
         markerPath = HomeEntry.unverified.path(in: home.path)
         guard let oldest = trustingPeriod.map(clock.now().lowered) else { return }
         guard view.head.timestamp < oldest else {

@@ -23,6 +23,10 @@ struct BulkJournal {
         /// All have the same actions, and at most one can execute. Each is recorded before it
         /// leaves this process.
         var attempts: [Transaction] = []
+        /// From the journal of a chain that this one continues, so it is not saved here.
+        var isInherited = false
+        /// Inherited, and neither confirmed as paid nor proven undone.
+        var isUnknown = false
 
         init() {}
 
@@ -60,14 +64,29 @@ struct BulkJournal {
         }
     }
 
-    let path: String
+    let directory: String
+    let sender: String
+    private let memo: String
+    private var genesisHash: Digest
     var batches: [Batch] = []
 
+    var path: String {
+        let scope = Digest(.message, genesisHash.bytes + Array(memo.utf8))
+        return "\(directory)/\(sender)-\(scope.hex.prefix(32)).json"
+    }
+
     init(memo: String, of sender: String, _ chain: ChainInfo, home: String?) {
-        let directory = HomeEntry.payments.path(in: Home.path(home))
+        directory = HomeEntry.payments.path(in: Home.path(home))
         try? HomeEntry.payments.createDirectory(in: Home.path(home))
-        let scope = Digest(.message, chain.genesisHash.bytes + Array(memo.utf8))
-        path = "\(directory)/\(sender)-\(scope.hex.prefix(32)).json"
+        (self.sender, self.memo, genesisHash) = (sender, memo, chain.genesisHash)
+    }
+
+    /// The same account's journal for the same memo on an earlier chain.
+    func loaded(for ancestor: Continuation.Ancestor) throws -> BulkJournal {
+        var old = self
+        (old.genesisHash, old.batches) = (ancestor.genesisHash, [])
+        try old.load()
+        return old
     }
 
     mutating func load() throws {
@@ -86,7 +105,7 @@ struct BulkJournal {
 
     /// Changes the batch with these actions, adding it if necessary, and syncs the journal to disk.
     mutating func update(_ actions: [Action], _ change: (inout Batch) -> Void) throws {
-        let index = batches.firstIndex { $0.actions == actions } ?? batches.count
+        let index = batches.firstIndex { !$0.isInherited && $0.actions == actions } ?? batches.count
         if index == batches.count { batches.append(Batch()) }
         change(&batches[index])
         try save()
@@ -94,7 +113,7 @@ struct BulkJournal {
 
     func save() throws {
         do {
-            try DurableFile.replace(path, with: json(File(batches)))
+            try DurableFile.replace(path, with: json(File(batches.filter { !$0.isInherited })))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

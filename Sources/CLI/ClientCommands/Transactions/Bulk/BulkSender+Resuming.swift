@@ -20,8 +20,11 @@ extension BulkSender {
                 journal.batches.remove(at: index)
             }
         }
-        let unknown = try await reconcileMotions(in: &journal)
+        let unknownMotions = try await reconcileMotions(in: &journal)
         let earlier = overlap(in: journal).map { journal.batches[$0] }
+        let unconfirmed = Set(earlier.filter(\.isUnknown).flatMap(\.actions))
+            .subtracting(earlier.filter { !$0.isUnknown }.flatMap(\.actions))
+        let unknown = unknownMotions.union(unconfirmed)
         let wanted = Set(rows.map(\.action))
         guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
         else { throw CommandError.unfinishedList }
@@ -53,9 +56,12 @@ extension BulkSender {
                     + "send only the difference. Pass a different --memo only if every row is a "
                     + "new payment, as in the next month's payroll")
         }
-        let doubtful = rows.count { unknown.contains($0.action) }
+        let doubtfulRows = rows.filter { unknown.contains($0.action) }
+        let doubtful = doubtfulRows.count
         if doubtful > 0 {
-            let problem = CommandError.unknownMotion(rows: doubtful)
+            let problem: CommandError =
+                unknownMotions.isEmpty
+                ? .unknownAfterRestart(doubtfulRows) : .unknownMotion(rows: doubtful)
             guard repeated.count < rows.count else { throw problem }
             Console.note("warning: \(problem.message), so they are skipped; \(problem.hint ?? "")")
         }
@@ -175,6 +181,15 @@ extension CommandError {
             hint: "check `committee queue --all`, or repeat this command with --no-verify and an "
                 + "archive node that you trust. Another --memo would pay every row again",
             exit: .refused)
+    }
+
+    fileprivate static func unknownAfterRestart(_ rows: [BulkSender.Row]) -> CommandError {
+        CommandError(
+            "bulk.unknown",
+            "\(rows.count) rows, from \(rows.first?.label ?? "") on, may have been paid before the "
+                + "chain was restarted",
+            hint: "check the sender's statement with `account history --csv -`, and pay any "
+                + "missing rows as a new list with another --memo", exit: .refused)
     }
 
     fileprivate static let unfinishedList = CommandError(

@@ -44,6 +44,7 @@ struct BulkSender {
         let lock = FileLock.editing(journal.path)
         defer { lock.release() }
         try journal.load()
+        try await journal.inherit(through: builder)
         let earlier = try await resume(&journal)
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)
         let covered = Set(earlier.flatMap(\.actions).map(\.payee))

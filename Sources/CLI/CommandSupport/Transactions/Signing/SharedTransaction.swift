@@ -44,6 +44,10 @@ package struct SharedTransaction {
         }
     }
 
+    package func signed(by signers: SignerSet) -> SignedTransaction? {
+        signed(Parties(sender: signers))
+    }
+
     /// Asks the node who has to sign.
     package func parties(_ client: Client, _ chain: ChainInfo) async throws -> Parties {
         guard genesisHash == chain.genesisHash else {
@@ -70,6 +74,10 @@ package struct SharedTransaction {
 }
 
 extension SharedTransaction {
+    package init(genesisHash: Digest, _ transaction: Transaction) {
+        self.init(genesisHash: genesisHash, transaction: transaction)
+    }
+
     /// Refuses to let a file be overwritten that has signatures of other keys than these, which
     /// the writer could not make again.
     ///

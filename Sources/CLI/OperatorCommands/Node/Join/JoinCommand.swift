@@ -112,7 +112,11 @@ extension NodeCommand {
         private func checkTrust(
             in genesis: Genesis, through client: Client, _ status: StatusJSON, home: NodeHome?
         ) async throws {
-            let root = TrustRoot(genesis: genesis, now: .now)
+            var root = TrustRoot(genesis: genesis, now: .now)
+            root.unbonding = try? await ChainInfo(client).parameters.unbonding
+            if let settings = try? NodeHome(Home.nodePath(self.home)).diskSettings() {
+                root.limit = settings.trustingMillisecondsMax
+            }
             if let given = checkpoint.flatMap({ Checkpoint($0) }) {
                 let end = try await TrustRoot.end(of: given, through: client)
                 // The command that made a home goes on with it, however long ago that was.

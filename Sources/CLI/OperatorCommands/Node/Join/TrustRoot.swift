@@ -14,11 +14,16 @@ import Texts
 struct TrustRoot {
     let genesis: Genesis
     let now: Timestamp
+    /// As the remote node reports it. It needs no proof, because it can only shorten the trust.
+    var unbonding: UInt64?
+    var limit = Genesis.trustingMillisecondsMax
 
     var isGenesisEnough: Bool { isRecent(genesis.time) }
 
     private func isRecent(_ time: Timestamp) -> Bool {
-        genesis.trustingMilliseconds.map { now <= time.advanced(by: $0) } ?? true
+        genesis.trustingMilliseconds(unbonding: unbonding, atMost: limit).map {
+            now <= time.advanced(by: $0)
+        } ?? true
     }
 
     /// The block that a checkpoint names. Its hash is compared, so no node can lie about its time.

@@ -1,0 +1,34 @@
+import ArgumentParser
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+
+/// `althing genesis follow` (<doc:RecoverAChain#Tell-the-members>).
+struct FollowCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "follow",
+        abstract: "Review a restart of your chain, and confirm its new genesis hash.",
+        discussion: """
+            Anyone can derive a restart, so get the hash from a source other than the node. Your \
+            keys, contacts and payment journals are kept.
+
+            Example:
+              althing genesis follow --node https://dao.example.org
+            """)
+
+    @Option(help: "The new genesis hash, if you do not want to enter it at the prompt.")
+    var genesisHash: String?
+
+    @OptionGroup var options: ClientOptions
+
+    func run() async throws {
+        let genesis = try await options.offeredGenesis()
+        try options.follow(genesis, confirmedBy: genesisHash)
+        if options.checkpoint != nil { _ = try await options.connect() }
+        options.output.show(JSON.object(["hash": .string(genesis.hash.hex)]), id: genesis.hash.hex)
+        {
+            ["You now follow the restarted chain. Sign any saved transaction files again."]
+        }
+    }
+}

@@ -1,0 +1,44 @@
+import Chain
+import Cryptography
+import StateTree
+
+/// What a restart means for the chain's next days, for the operators who decide on it.
+public struct RestartOutlook: Sendable {
+    /// The daily allowance raises the power by half in ln 1.5 / 0.1 days at the earliest.
+    private static let halfMoreMilliseconds = 4 * Milliseconds.day
+
+    /// The earliest that the excluded validators could hold a third of the power again, in
+    /// milliseconds after the restart. Nil if their stake is too small.
+    public let canHaltAfter: UInt64?
+    /// The tracks that cannot pass without the votes of the excluded and retired operators.
+    public let blockedTracks: [Track]
+    /// The same after a warm-up period, when the retired self-bonds have left the total.
+    public let blockedTracksLater: [Track]
+
+    /// - Parameter reader: the old chain's last state.
+    public init(_ restart: Continuation, over reader: some StateReader) {
+        let (state, rules) = (State(over: reader), Rules(over: reader))
+        let parameters = rules.parameters
+        func selfBonds(_ accounts: [Address]) -> UInt64 {
+            accounts.reduce(0) { $0 + Staking.selfBond(of: $1, in: state).value }
+        }
+        let returning = restart.absent.filter { !restart.retired.contains($0) }
+        let excluded = returning.reduce(0) { $0 + Staking.bonded(with: $1, in: state).value }
+        let power = restart.seats.reduce(0) { $0 + $1.validator.power }
+        let isGradual = CountedStake.isKept(rules.revision, parameters.rulesKind)
+        canHaltAfter =
+            2 * UInt128(excluded) < UInt128(power)
+            ? nil : isGradual ? Self.halfMoreMilliseconds : parameters.unbonding
+
+        let total = Queries.bondedTotal(over: reader)
+        let later = total.lowered(by: selfBonds(restart.retired))
+        let votes = BallotAmounts(
+            yes: later.lowered(by: selfBonds(returning)).value, no: 0, abstain: 0, veto: 0)
+        func blocked(_ total: Amount) -> [Track] {
+            Track.allCases.filter {
+                !Tally.isPassing(votes, total: total.value, row: parameters.row($0))
+            }
+        }
+        (blockedTracks, blockedTracksLater) = (blocked(total), blocked(later))
+    }
+}

@@ -1,0 +1,47 @@
+import Chain
+import Cryptography
+import Terminal
+import Texts
+
+extension Genesis {
+    /// What a restart changes, for everyone who decides whether to follow it. The lines omit the
+    /// new genesis hash, which must come from an independent source.
+    package var restartSummary: [String] {
+        guard let old = continuation else { return [] }
+        let lost = old.terms?.lostSeats ?? []
+        func power(_ seats: [Continuation.Seat]) -> UInt64 {
+            seats.reduce(Amount.zero) { $0.advanced(by: $1.validator.power) }.value
+        }
+        func names(_ seats: [Continuation.Seat], of total: UInt64) -> String {
+            seats.map {
+                "\(printable($0.moniker)) \(PercentText.print($0.validator.power, of: total))"
+            }.joined(separator: ", ")
+        }
+        var lines = ["validators  " + names(old.seats, of: power(old.seats))]
+        if old.terms != nil {
+            let total = power(old.seats + lost)
+            lines.append(
+                "power kept  \(PercentText.print(power(old.seats), of: total))"
+                    + (lost.isEmpty ? "" : ", without " + names(lost, of: total)))
+        }
+        lines += old.absent.map { "excludes    \($0.text(prefix: prefix))" }
+        return lines + (old.terms?.amendments ?? []).map(summary)
+    }
+
+    package func summary(of amendment: Amendment) -> String {
+        switch amendment {
+        case .retire(let account): return "retires     \(account.text(prefix: prefix))"
+        case .replaceKey(let signed):
+            let key = signed.transaction.replacement?.key.key.hex ?? ""
+            return "new key     \(signed.transaction.sender.text(prefix: prefix)): \(key)"
+        case .pause(let pause):
+            // Only a development chain's clock runs during the outage.
+            let end =
+                kind == .development
+                ? TimeText.print(time.advanced(by: pause.duration))
+                : "\(DurationText.print(pause.duration)) after the first new block"
+            return "pauses      \(pause.module.name), until \(end)"
+        case .cancel(let id): return "cancels     proposal \(id)"
+        }
+    }
+}
