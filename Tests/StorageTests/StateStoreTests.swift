@@ -296,10 +296,13 @@ import Testing
         change(column, row.key, to: value, in: store)
         let damaged = try #require(NodeTables(database: store.database).state())
         #expect(throws: damaged.mismatch) { try damaged.check() }
+        #expect(throws: damaged.mismatch) { try damaged.check(leavesMax: 10) }
         TreeDirectory(of: store.database).removeAll()
         #expect(throws: damaged.mismatch) { try damaged.loadTree(.silent) }
         change(column, row.key, to: row.value, in: store)
         #expect(try store.snapshot()?.check() == 50)
+        #expect(try store.snapshot()?.check(leavesMax: 10) == 50)
+        #expect(try store.snapshot()?.check(leavesMax: 0) == 50)
     }
 
     private func change(

@@ -43,7 +43,8 @@ enum DataFolder {
         }
         let database: Database
         do throws(StorageError) {
-            try checkSpace(at: home.data)
+            try Database.checkSpace(at: home.data)
+            if genesis.kind != .development { DiskReserve(in: home.data).create() }
             try home.takeFetchedSnapshot(of: genesis, settings, through: halt)
             database = try Migration.open(
                 home.database, of: genesis.hash, createIfMissing: genesis.continuation == nil,
@@ -123,20 +124,6 @@ enum DataFolder {
             detail: "the disk is full: \(free >> 20) MiB free, but a snapshot needs "
                 + "\(needed >> 20) MiB"
         )
-    }
-
-    /// What opening may write: the rows of the write-ahead log, as tables.
-    static let startBytesMin: UInt64 = 64 * 1024 * 1024
-
-    /// Without room RocksDB ends the process in the middle of opening.
-    private static func checkSpace(at path: String) throws(StorageError) {
-        guard let free = FileSystem.diskBytes(at: path)?.free else { return }
-        guard free >= startBytesMin else {
-            throw .io(
-                path: path,
-                detail: "the disk is full: \(free / 1024) KiB free, but starting needs "
-                    + "\(startBytesMin / 1024) KiB")
-        }
     }
 }
 

@@ -2,6 +2,20 @@ import CRocksDB
 import Host
 
 extension Database {
+    /// Opening turns the write-ahead log into tables, and preallocates a new log.
+    static let openingBytesMin: UInt64 = 64 << 20
+
+    /// RocksDB aborts the process if the disk fills up while it opens a database.
+    public static func checkSpace(at path: String) throws(StorageError) {
+        guard let free = FileSystem.diskBytes(at: path)?.free, free < openingBytesMin else {
+            return
+        }
+        throw .io(
+            path: path,
+            detail: "the disk is full: \(free >> 10) KiB free, but opening the database needs "
+                + "\(openingBytesMin >> 10) KiB")
+    }
+
     /// Without `CURRENT`, RocksDB would create an empty database and delete the existing tables.
     static func checkNew(_ path: String) throws(StorageError) {
         guard FileSystem.exists(path) else { return }

@@ -33,6 +33,7 @@ public final class Database: @unchecked Sendable {
     }
 
     public let path: String
+    public let treeStatus = TreeWriteStatus()
     let failure: StorageFailureHandler
     let handle: OpaquePointer
     /// Whether the state has a format before 5. Its values can be read, but commits and history
@@ -54,6 +55,7 @@ public final class Database: @unchecked Sendable {
         let exists = FileSystem.exists("\(path)/CURRENT")
         guard createIfMissing || exists else { throw .missing(path: path) }
         if !exists { try Self.checkNew(path) }
+        try Self.checkSpace(at: exists ? path : FileSystem.parent(of: path))
         self.path = path
         self.failure = failure
         let cache = unsafe DatabaseOptions.cache()

@@ -136,12 +136,27 @@ public struct Snapshot: CommittedState {
 
     /// Derives the root from the values alone.
     ///
+    /// - Parameter leavesMax: about how many leaves to hold in memory. A larger state is read in
+    ///   up to 64 passes, one per subtree, which needs no disk space.
     /// - Returns: the number of entries.
-    public func check() throws(StorageError) -> Int {
-        var leaves = allLeaves()
+    public func check(leavesMax: Int = 1 << 20) throws(StorageError) -> Int {
+        let count = pages().reduce(0) { $0 + $1.count }
+        var bits = 0
+        while (count >> bits) > leavesMax, bits < 6 { bits += 1 }
+        let parts = (0..<(1 << bits)).map { hash(under: KeyPrefix(index: $0, bits: bits)) }
+        guard SubtreeHash(joining: parts[...]).digest == root else { throw mismatch }
+        return count
+    }
+
+    private func hash(under prefix: KeyPrefix) -> SubtreeHash {
+        var leaves: [TreeLeaf] = []
+        for page in pages() {
+            for entry in page where prefix.contains(StateTree.keyHash(entry.key)) {
+                leaves.append(TreeLeaf(hashing: entry.key, entry.value))
+            }
+        }
         leaves.sort { $0.key < $1.key }
-        guard SubtreeHash(leaves, leaves.indices, depth: 0).digest == root else { throw mismatch }
-        return leaves.count
+        return SubtreeHash(leaves, leaves.indices, depth: prefix.bits)
     }
 
     var mismatch: StorageError {

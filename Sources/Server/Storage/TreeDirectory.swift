@@ -2,6 +2,17 @@ import Glibc
 import HomeDirectory
 import Host
 import Metering
+import Synchronization
+
+/// The outcome of the latest write of a database's tree files.
+public final class TreeWriteStatus: Sendable {
+    private let latest = Mutex<String?>(nil)
+
+    /// The directory and the cause; nil if the write succeeded.
+    public var failure: String? { latest.withLock { $0 } }
+
+    func record(failure: String?) { latest.withLock { $0 = failure } }
+}
 
 /// The tree files of a database. They lie inside its directory, so they move with it; RocksDB's
 /// checkpoints, and therefore backups, leave them out.
@@ -9,12 +20,14 @@ struct TreeDirectory: TreeFiles, Sendable {
     let path: String
     private let failure: StorageFailureHandler
     private let report: ProgressReport
+    private let status: TreeWriteStatus
 
     init(
         of database: Database, named name: String = Database.treeDirectory,
         report: ProgressReport = .silent
     ) {
         self.report = report
+        status = database.treeStatus
         (path, failure) = ("\(database.path)/\(name)", database.failure)
     }
 
@@ -27,8 +40,10 @@ struct TreeDirectory: TreeFiles, Sendable {
         do {
             try DurableFile.replace(
                 "\(path)/\(name)", with: bytes, sync: false, temporary: "\(path)/new")
+            status.record(failure: nil)
             return true
         } catch {
+            status.record(failure: "\(path): \(error)")
             report.update("Cannot write to \(path): \(error). Memory use grows until you fix this.")
             return false
         }

@@ -110,7 +110,8 @@ package struct DatabaseCommand: ParsableCommand {
             commandName: "prune",
             abstract: "Delete a stopped node's old blocks and free the disk space immediately.",
             discussion: """
-                A running node prunes gradually in the background.
+                A running node prunes gradually in the background. On a full disk, this command \
+                uses the space that the node reserved for it.
 
                 Example:
                   althing db prune --keep small --yes --home node
@@ -142,6 +143,7 @@ package struct DatabaseCommand: ParsableCommand {
                 try confirmLoss(
                     "Delete blocks that the disk.keep setting would retain?", isConfirmed: yes)
             }
+            try home.files.whileStopped { DiskReserve(in: home.folder.data).release() }
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
             let (first, lowest) = try home.change { blocks, _ in

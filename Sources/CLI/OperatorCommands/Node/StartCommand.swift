@@ -76,7 +76,9 @@ enum StartCommandError {
     static func of(_ error: NodeError, home: NodeHome) -> CommandError {
         switch error {
         case .storage(let cause):
-            CommandError("node.storage", cause.description, hint: advice(on: cause), exit: .storage)
+            CommandError(
+                "node.storage", cause.description,
+                hint: advice(on: cause) ?? spaceAdvice(on: cause, home), exit: .storage)
         case .inconsistentData(let path, _):
             CommandError(
                 "node.storage", error.description, hint: advice(toMove: path), exit: .storage)
@@ -135,9 +137,18 @@ enum StartCommandError {
 
     /// The command that gives the data of another chain a name that nothing has yet.
     private static func putAway(_ home: NodeHome, of chain: Digest) -> String {
-        var kept = "\(home.data)-\(chain.hex.prefix(8))"
+        var (top, data) = (stat(), stat())
+        let isOwnVolume =
+            stat(home.path, &top) == 0 && lstat(home.data, &data) == 0
+            && (data.st_dev != top.st_dev || data.st_mode & S_IFMT == S_IFLNK)
+        var kept = home.data + (isOwnVolume ? "/old" : "") + "-\(chain.hex.prefix(8))"
         while home.exists(kept) { kept += "+" }
-        return Shell.move(home.data, to: kept)
+        guard isOwnVolume else { return Shell.move(home.data, to: kept) }
+        // A mount point cannot be renamed, and renaming a link would leave its volume unused.
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: home.data + "/")) ?? []
+        let moved = names.sorted().filter { $0 != "lost+found" && !$0.hasPrefix("old-") }
+        let sources = moved.map { Shell.quoted("\(home.data)/\($0)") }.joined(separator: " ")
+        return "mkdir \(Shell.quoted(kept)) && mv \(sources) \(Shell.quoted(kept))"
     }
 
     /// A vote that the record does not have: this home is from a backup, or not the only one.
@@ -174,6 +185,16 @@ enum StartCommandError {
         case .newerFormat: "install the release that last ran this node, or a later one"
         case .locked, .missing, .io: nil
         }
+    }
+
+    private static func spaceAdvice(on error: StorageError, _ home: NodeHome) -> String? {
+        let text = error.description
+        guard text.contains("the disk is full") || text.contains("No space left") else {
+            return nil
+        }
+        let prune = Shell.command(["db", "prune", "--keep", "small", "--home", home.path])
+        return "enlarge the disk or delete other files, but nothing in the home directory. To "
+            + "delete old blocks instead, stop the node and run: \(prune)"
     }
 
     /// Votes are safe without log and database, as long as the signer has its record.

@@ -107,6 +107,11 @@ final class HealthMonitor: Sendable {
                 + "could have forged it (a long-range attack)."
             problems.append(.init(.historyUnverified, message))
         }
+        if let failure = parts.blocks.tables.database.treeStatus.failure {
+            problems.append(
+                SafeguardCause.treeUnwritable.issue(
+                    "Memory use grows, because the tree files cannot be written to \(failure)."))
+        }
         let lead = parts.network.clockLead
         if lead.magnitude > Limits.clockDriftMillisecondsMax {
             let direction = lead < 0 ? "behind" : "ahead of"

@@ -5,6 +5,7 @@ enum SafeguardCause: String, CaseIterable {
     case jailRisk = "jail_risk"
     case keyInUse = "key_in_use"
     case endpointStale = "endpoint_stale"
+    case treeUnwritable = "tree_unwritable"
 
     func issue(_ message: String) -> HealthJSON.Issue {
         .init(cause: rawValue, isCritical: self != .endpointStale, message, advice: advice)
@@ -21,6 +22,9 @@ enum SafeguardCause: String, CaseIterable {
         case .endpointStale:
             "Register a host name that resolves to all your nodes, or this node's address: althing "
                 + "validator edit --endpoint HOST:PORT --from NAME"
+        case .treeUnwritable:
+            "Free some disk space, and make the node's user the directory's owner. This clears "
+                + "with the next successful write, or after a restart."
         }
     }
 }
