@@ -160,6 +160,6 @@ struct OpenedSigning: Sendable {
             keys?.publicKeys.first(where: view.instance.isAlone), in: view.instance,
             at: view.head.height, votes: recovery.signedVotes.map(\.value),
             forgotten: recovery.forgotten, isSilent: history?.silentSince != nil,
-            hasBlock: blocks.hasBlock)
+            lastVote: history?.lastVote, hasBlock: blocks.hasBlock)
     }
 }
