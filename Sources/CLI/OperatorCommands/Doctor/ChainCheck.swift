@@ -57,6 +57,12 @@ struct ChainCheck {
             let status = try? await client.unverified(Routes.status).marked
         else {
             guard let process else { return checkup.unknown("node", "not running") }
+            guard process.isVisible else {
+                return checkup.unknown(
+                    "node",
+                    "running in another container or on another host, and not reachable at "
+                        + "\(base); run `althing doctor` there")
+            }
             return checkup.wrong(
                 "node", "process \(process.id) is running but does not respond at \(base)",
                 cure:
@@ -160,7 +166,11 @@ struct ChainCheck {
         }
         // A local key shows which validator a wrong signer should have served.
         for key in consensusKeys.reversed() + (signer == nil ? [] : home.localPublicKeys) {
-            guard let validator = try? await client.validator(withKey: key) else { continue }
+            let found: ValidatorJSON?
+            do { found = try await client.validator(withKey: key) } catch {
+                return checkup.unknown("record", "not checked: cannot query the validators")
+            }
+            guard let validator = found else { continue }
             checkRegistration(validator, &checkup)
             if !home.usesRemoteSigner { await checkRecord(client, validator, &checkup) }
             return
@@ -239,7 +249,7 @@ struct ChainCheck {
     private func checkUse(_ client: Client, hasSeat: Bool, _ checkup: inout Checkup) async {
         guard let key = networkKey,
             let peers = try? await client.unverifiedList(Routes.peers, limit: 1_000).marked
-        else { return }
+        else { return checkup.unknown("copy", "not checked: cannot compare with the node's peers") }
         guard peers.contains(where: { $0.nodeID == key }) else {
             guard !hasSeat else { return }
             return checkup.unknown(
@@ -257,16 +267,23 @@ struct ChainCheck {
     private func checkRecord(_ client: Client, _ validator: ValidatorJSON, _ checkup: inout Checkup)
         async
     {
-        guard let seat = validator.seat, consensusKeys.contains(seat.publicKey),
+        guard let seat = validator.seat, consensusKeys.contains(seat.publicKey) else { return }
+        guard
             let heads = try? await client.unverifiedList(Routes.blocks, limit: ChainCheck.blocksMax)
                 .marked
-        else { return }
+        else { return checkup.unknown("record", "not checked: the other node lists no blocks") }
         for head in heads where head.epoch == seat.epoch {
             guard let block = try? await client.unverified(Routes.block, head.hash.hex).marked,
                 let view = block.value.latestVote(of: seat.index)
             else { continue }
             // Read after the vote was seen, so that a record that goes on has it.
-            guard let last = SignerRecord.lastVote(in: home.signedVotes) else { return }
+            let recorded: (Epoch, View)?
+            do { recorded = try SignerRecord.lastVote(in: home.signedVotes) } catch {
+                return checkup.unknown("record", "not checked: \(error)")
+            }
+            guard let last = recorded else {
+                return checkup.unknown("record", "not checked: the signing record has no vote")
+            }
             guard last >= (head.epoch, view) else {
                 return checkup.wrong(
                     "record",
@@ -279,5 +296,6 @@ struct ChainCheck {
             }
             return checkup.fine("record", "matches the votes on chain")
         }
+        checkup.unknown("record", "not checked: the latest blocks have no vote by this key")
     }
 }

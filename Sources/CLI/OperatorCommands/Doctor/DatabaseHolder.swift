@@ -6,6 +6,9 @@ import HomeDirectory
 struct DatabaseHolder {
     let id: pid_t
 
+    /// The system hides the ID of a process in another container or on another host.
+    var isVisible: Bool { id > 0 }
+
     /// nil if none runs. It only asks who has the database's lock, and takes nothing.
     static func find(in home: NodeHome) -> DatabaseHolder? {
         FileLock.databaseHolder(in: home.path).map(DatabaseHolder.init)

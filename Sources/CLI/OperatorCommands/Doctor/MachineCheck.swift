@@ -2,6 +2,7 @@ import CommandSupport
 import Foundation
 import GenesisTool
 import Node
+import Storage
 import Terminal
 
 /// What can be wrong with the machine: what the system gives a node, and what else takes it.
@@ -21,6 +22,7 @@ struct MachineCheck {
         checkMemory(&checkup)
         checkSpace(&checkup)
         checkDiskSpeed(&checkup)
+        checkTreeFiles(&checkup)
         checkPorts(&checkup)
     }
 
@@ -30,6 +32,9 @@ struct MachineCheck {
     private static let filesMin = 4_096
 
     private func checkFiles(_ checkup: inout Checkup) {
+        guard process?.isVisible ?? true else {
+            return checkup.unknown("files", "not checked: the node's process is not visible here")
+        }
         var limits = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limits)
         // A node takes by itself what the hard limit allows; a service may have another than a
@@ -75,17 +80,36 @@ struct MachineCheck {
     private static let spaceMin: UInt64 = 2 << 30
 
     private func checkSpace(_ checkup: inout Checkup) {
+        checkSpace(at: home.path, as: "disk", &checkup)
+        var (top, data) = (stat(), stat())
+        guard stat(home.path, &top) == 0, stat(home.data, &data) == 0, top.st_dev != data.st_dev
+        else { return }
+        checkSpace(at: home.data + "/", as: "data disk", &checkup)
+    }
+
+    private func checkSpace(at path: String, as check: String, _ checkup: inout Checkup) {
         var disk = statvfs()
-        guard statvfs(home.path, &disk) == 0 else { return }
+        guard statvfs(path, &disk) == 0 else {
+            return checkup.unknown(check, "not checked: cannot read the free space of \(path)")
+        }
         let free = UInt64(disk.f_bavail) * UInt64(disk.f_frsize)
         guard free >= MachineCheck.spaceMin, disk.f_favail > 1_000 || disk.f_files == 0 else {
             checkup.wrong(
-                "disk", "\(sizeText(bytes: free)) and \(disk.f_favail) inodes free",
+                check, "\(sizeText(bytes: free)) and \(disk.f_favail) inodes free",
                 cure: "free some disk space; to see the node's usage: `du -xh "
-                    + "\(Shell.quoted(home.path)) | sort -h | tail`")
+                    + "\(Shell.quoted(path)) | sort -h | tail`")
             return
         }
-        checkup.fine("disk", "\(sizeText(bytes: free)) free")
+        checkup.fine(check, "\(sizeText(bytes: free)) free")
+    }
+
+    /// A running node reports this itself.
+    private func checkTreeFiles(_ checkup: inout Checkup) {
+        let path = "\(HomeFolder(path: home.path).database)/\(Database.treeDirectory)"
+        guard process == nil, home.exists(path), access(path + "/", W_OK) != 0 else { return }
+        checkup.wrong(
+            "tree files", "cannot write to \(path)",
+            cure: "make it a directory that the node's user owns: `ls -ld \(Shell.quoted(path))`")
     }
 
     /// How long half of the votes may wait for the disk.

@@ -50,7 +50,7 @@ extension SignerCommand {
         private func hasRegisteredKey(_ home: NodeHome) -> Bool {
             let founders = try? GenesisFile.read(home.genesis).validatorSet()
             let remembered = try? GivenText.read(file: HomeFolder(path: home.path).validator)
-            return SignerRecord.lastVote(in: home.signedVotes) != nil
+            return (try? SignerRecord.lastVote(in: home.signedVotes)) != nil
                 || home.localPublicKeys.contains {
                     founders?.index(of: $0) != nil || remembered?.contains($0.hex) == true
                 }

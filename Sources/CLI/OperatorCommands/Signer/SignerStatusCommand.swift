@@ -29,7 +29,7 @@ extension SignerCommand {
             if let sealed { try home.check(sealed, match: settings) }
             let keys = sealed?.consensusKeys.map(\.hex) ?? snapshot?.keys
             let networkKey = sealed?.networkKey.hex ?? snapshot?.networkKey
-            let last = SignerRecord.lastVote(in: home.record)
+            let (last, lastText) = lastVote()
             let silence = SignerMonitor.Cause.stuck.issue(
                 "The signer reports no status: it is starting, blocked or from release 0.3.")
             let problems = snapshot?.problems ?? (isRunning ? [silence] : [])
@@ -49,7 +49,7 @@ extension SignerCommand {
             var rows: [(String, String)] = [
                 ("address", settings.address), ("chain", settings.chainID.text),
                 ("running", isRunning ? "yes" : "no"), ("failover", settings.failover),
-                ("last vote", last.map { "view \($1) of epoch \($0)" } ?? "none"),
+                ("last vote", lastText),
             ]
             rows += (keys ?? ["pass --unlock to read the keys"]).map { ("key", $0) }
             if let networkKey { rows.append(("network", networkKey)) }
@@ -61,6 +61,16 @@ extension SignerCommand {
             rows += problems.map { ($0.severity, "\($0.message) \($0.advice)") }
             output.show(json, id: settings.address) {
                 rows.map { printable($0.padding(to: 11, gap: 1) + $1) }
+            }
+        }
+
+        private func lastVote() -> (vote: (Epoch, View)?, text: String) {
+            do {
+                let last = try SignerRecord.lastVote(in: home.record)
+                return (last, last.map { "view \($1) of epoch \($0)" } ?? "none")
+            } catch {
+                Console.note("warning: cannot read the signing record: \(error)")
+                return (nil, "unknown")
             }
         }
 
