@@ -57,7 +57,9 @@ public struct NodeHome: Sendable {
             do {
                 try DurableFile.createDirectory(folder)
             } catch {
-                throw CommandError("file.write", "cannot create the directory \(folder)")
+                throw CommandError(
+                    "file.write", "cannot create the directory \(folder): \(error)",
+                    exit: error.code == ENOSPC ? .storage : .failed)
             }
             try adopt(folder)
         }

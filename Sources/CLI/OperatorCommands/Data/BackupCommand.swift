@@ -39,9 +39,20 @@ package struct BackupCommand: ParsableCommand {
         do {
             try work()
         } catch  where !(error is CommandError) {
-            let cause = (error as? CocoaError)?.localizedDescription ?? "\(error)"
-            throw CommandError("file.write", "cannot write \(path): \(cause)", exit: .storage)
+            throw writeError(path, error)
         }
+    }
+
+    private static func writeError(_ path: String, _ error: any Error) -> CommandError {
+        var cause = "\(error)"
+        if let error = error as? CocoaError {
+            let code = (error.userInfo["NSUnderlyingError"] as? POSIXError)?.code.rawValue
+            cause = code.map { String(cString: strerror($0)) } ?? error.localizedDescription
+        }
+        return CommandError(
+            "file.write", "cannot write \(path): \(cause)",
+            hint: "check that the disk has free space, and that this user can write there",
+            exit: .storage)
     }
 
     struct Create: ParsableCommand {
@@ -57,7 +68,9 @@ package struct BackupCommand: ParsableCommand {
                   althing backup create saved --home node
                 """)
 
-        @Argument(help: "The directory to create.")
+        private static let staging = ".part"
+
+        @Argument(help: "A new or empty directory.")
         var folder: String
 
         @OptionGroup var options: HomeOptions
@@ -66,7 +79,8 @@ package struct BackupCommand: ParsableCommand {
             let home = try StoredHome(options.files)
             let target = NodeHome(folder)
             let names = try? FileManager.default.contentsOfDirectory(atPath: target.path)
-            guard !target.exists(target.path) || names == [] else {
+            let isEmpty = names?.allSatisfy { ["lost+found", Self.staging].contains($0) } ?? false
+            guard !target.exists(target.path) || isEmpty else {
                 throw CommandError(
                     "file.exists", "\(target.path) already exists",
                     hint: "use a new directory for each backup", exit: .refused)
@@ -78,11 +92,7 @@ package struct BackupCommand: ParsableCommand {
                     exit: .usage)
             }
             removeLeftovers(beside: target.path)
-            let part = NodeHome("\(target.path).part-\(getpid())")
-            defer { try? FileManager.default.removeItem(atPath: part.path) }
-            try part.makeFolders()
-            let height = try save(home, to: part)
-            try writing(to: target.path) { try DurableFile.publish(part.path, as: target.path) }
+            let height = try isEmpty ? fill(target, from: home) : create(target, from: home)
             let size = bytes(below: target.path)
             let json = JSON.object([
                 "folder": .string(target.path), "height": height.map { .string("\($0)") } ?? .null,
@@ -99,6 +109,41 @@ package struct BackupCommand: ParsableCommand {
                 "The database copy is not verified. Check it before you delete an older backup:",
                 "  " + Shell.command(["db", "check", "--home", target.path]),
             ])
+        }
+
+        private func create(_ target: NodeHome, from home: StoredHome) throws -> Height? {
+            let part = NodeHome("\(target.path).part-\(getpid())")
+            defer { try? FileManager.default.removeItem(atPath: part.path) }
+            try part.makeFolders()
+            let height = try save(home, to: part)
+            try writing(to: target.path) { try DurableFile.publish(part.path, as: target.path) }
+            return height
+        }
+
+        /// An existing directory may be a mount point, which a rename cannot replace.
+        private func fill(_ target: NodeHome, from home: StoredHome) throws -> Height? {
+            let lock: FileLock
+            do {
+                lock = try FileLock.directory(target.path)
+            } catch {
+                throw writeError(target.path, error)
+            }
+            defer { lock.release() }
+            let part = NodeHome("\(target.path)/\(Self.staging)")
+            try? FileManager.default.removeItem(atPath: part.path)
+            defer { try? FileManager.default.removeItem(atPath: part.path) }
+            try part.makeFolders()
+            let height = try save(home, to: part)
+            // This fails on a volume that root owns. The keys are private either way.
+            _ = chmod(target.path, 0o700)
+            try writing(to: target.path) {
+                let names = try FileManager.default.contentsOfDirectory(atPath: part.path)
+                // The checksums come last, because a restore refuses a directory without them.
+                for name in names.filter({ $0 != sumsFile }) + [sumsFile] {
+                    try DurableFile.publish("\(part.path)/\(name)", as: "\(target.path)/\(name)")
+                }
+            }
+            return height
         }
 
         /// A killed run leaves its unfinished backup behind, with the keys in it.
@@ -169,6 +214,8 @@ package struct BackupCommand: ParsableCommand {
                 for name in missing {
                     let path = "\(home.path)/\(name)"
                     try? FileManager.default.removeItem(atPath: path + ".part")
+                    // A partial copy would keep a full disk full.
+                    defer { try? FileManager.default.removeItem(atPath: path + ".part") }
                     try writing(to: path) {
                         try FileManager.default.copyItem(
                             atPath: "\(backup.path)/\(name)", toPath: path + ".part")
@@ -214,6 +261,7 @@ package struct BackupCommand: ParsableCommand {
                 _ = try blocks.checkBlocks(of: try GenesisFile.read(backup.genesis))
             } catch {
                 try? FileManager.default.removeItem(atPath: path)
+                if case StorageError.io = error { throw writeError(path, error) }
                 if case StorageError.newerFormat = error {
                     throw CommandError(
                         "backup.newer", "the backup's database was written by a newer release",

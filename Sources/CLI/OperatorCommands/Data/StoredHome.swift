@@ -158,9 +158,11 @@ extension NodeHome {
 
     /// Files that another user makes in a home, above all root, its node could not open.
     func checkOwner() throws {
-        let facts = try? FileManager.default.attributesOfItem(atPath: path)
+        let facts = try? FileManager.default.attributesOfItem(atPath: resolved(path))
         guard let owner = facts?[.ownerAccountID] as? NSNumber, owner.uint32Value != geteuid()
         else { return }
+        // Kubernetes gives a volume to the container's group, and leaves root as its owner.
+        if owner.uint32Value == 0, access(path, W_OK) == 0 { return }
         let name = facts?[.ownerAccountName] as? String ?? "#\(owner)"
         let words = Array(CommandLine.arguments.dropFirst())
         throw CommandError(
@@ -184,8 +186,14 @@ func confirmLoss(_ question: String, isConfirmed: Bool) throws {
     }
 }
 
+/// `FileManager` does not follow a symbolic link at the end of a path.
+private func resolved(_ path: String) -> String {
+    URL(fileURLWithPath: path).resolvingSymlinksInPath().path
+}
+
 /// What all files below a folder take.
 func bytes(below folder: String) -> UInt64 {
+    let folder = resolved(folder)
     let names = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
     return names.reduce(0) { sum, name in
         let facts = try? FileManager.default.attributesOfItem(atPath: "\(folder)/\(name)")
