@@ -114,7 +114,8 @@ extension Network {
             logger.debug("A peer closed the connection during the handshake.")
             return
         }
-        complain("it is unreachable or closed the handshake", about: attempt, level: .info)
+        let subject = configuration.relays.isEmpty ? "it" : "it or the relay"
+        complain("\(subject) is unreachable or closed the handshake", about: attempt, level: .info)
     }
 
     // MARK: Faults
@@ -157,9 +158,11 @@ extension Network {
     /// Logs the trouble with a configured peer once, until it is another one.
     func complain(_ reason: String, about attempt: DialPlan.Attempt, level: Logger.Level) {
         guard state.withLock({ $0.dialing.isNews(reason, about: attempt) }) else { return }
-        logger.log(
-            level: level, "Cannot connect to a peer: \(reason).",
-            metadata: ["address": "\(attempt.address)"])
+        var metadata: Logger.Metadata = ["address": "\(attempt.address)"]
+        if let endpoint = relay(for: attempt) {
+            metadata["relay"] = "\(Self.describe(endpoint.socketAddress()))"
+        }
+        logger.log(level: level, "Cannot connect to a peer: \(reason).", metadata: metadata)
     }
 
     private static func explain(_ fault: PeerFault) -> String {

@@ -33,6 +33,29 @@ extension Network {
             targetAddress: .address(IPEndpoint(address, port: port).socketAddress()))
     }
 
+    /// Warns if the error is a relay's refusal rather than an unreachable peer.
+    ///
+    /// - Returns: whether it was.
+    func reportRelayFailure(_ error: any Error, in attempt: DialPlan.Attempt) -> Bool {
+        let reason: String
+        if let failure = error as? SOCKSError.ConnectionFailed {
+            let unreachable: [SOCKSServerReply] = [
+                .networkUnreachable, .hostUnreachable, .refused, .ttlExpired,
+            ]
+            guard !unreachable.contains(failure.reply) else { return false }
+            let meaning = failure.reply == .notAllowed ? ", not allowed by its rules" : ""
+            reason = "the relay refused the request (SOCKS5 reply \(failure.reply.value)\(meaning))"
+        } else if error is SOCKSError.InvalidAuthenticationSelection {
+            reason = "the relay refused this node, or requires authentication"
+        } else if error is SOCKSError.InvalidProtocolVersion {
+            reason = "the relay is not a SOCKS5 server"
+        } else {
+            return false
+        }
+        complain(reason, about: attempt, level: .warning)
+        return true
+    }
+
     /// A handshake with a port scanner would tie this node's key to its address.
     func bypassesRelays(_ remote: SocketAddress?) -> Bool {
         !configuration.relays.isEmpty && hostKey(of: remote) != nil

@@ -45,6 +45,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private var identity: IdentityPayload?
     private let createdAt = NIODeadline.now()
     private var isActive = false
+    private var isRefusedByRelay = false
     private var holdsPendingSlot: Bool
     private var fault: PeerFault?
     private var openedAt: NIODeadline?
@@ -111,7 +112,8 @@ final class ConnectionHandler: ChannelDuplexHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // A reset or a broken pipe: the connection is gone and the peer is not to blame.
+        // A reset, a broken pipe or a relay's refusal: the peer is not to blame.
+        if let attempt, network.reportRelayFailure(error, in: attempt) { isRefusedByRelay = true }
         stage = .closed
         context.close(promise: nil)
     }
@@ -130,7 +132,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
         network.connectionEnded(
             id, peer: peer, attempt: attempt, outcome: dialOutcome(), fault: fault,
-            wasHandshake: openedAt == nil)
+            wasHandshake: openedAt == nil && !isRefusedByRelay)
         self.context = nil
     }
 
