@@ -14,6 +14,11 @@ static inline void curl_require_tls(CURL *handle) {
     curl_easy_setopt(handle, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
 }
 
+// The option is a macro in older libcurl versions.
+static inline void curl_set_reply_timeout(CURL *handle, long seconds) {
+    curl_easy_setopt(handle, CURLOPT_SERVER_RESPONSE_TIMEOUT, seconds);
+}
+
 static inline void curl_set_callbacks(
     CURL *handle, void *context, curl_write_callback header, curl_write_callback body,
     curl_xferinfo_callback progress) {

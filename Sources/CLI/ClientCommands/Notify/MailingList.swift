@@ -17,20 +17,32 @@ struct MailingList: NoticeDestination {
     var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
 
     func deliver(_ notice: ChainNotice) async throws {
+        try await deliver(notice, to: recipients)
+    }
+
+    private func deliver(_ notice: ChainNotice, to envelope: [String]) async throws {
         do {
-            try await transport.send(message(notice), from: sender, to: recipients)
+            try await transport.send(message(notice), from: sender, to: envelope)
         } catch {
             // A title that trips a spam filter must not block all later notices.
             if error.kind == .content, notice.title != nil {
                 var plain = notice
                 (plain.title, plain.text) = (nil, notice.headline + ".")
-                return try await deliver(plain)
+                return try await deliver(plain, to: envelope)
             }
-            let host = transport.server.host ?? ""
+            let (host, refused) = (transport.server.host ?? "", error.recipient)
+            let target = refused.map { " to \($0)" } ?? ""
+            let text = "cannot send mail\(target) through \(host): \(printable(error.cause))"
+            let others = envelope.filter { $0 != refused }
+            if error.kind == .setup, refused != nil, !others.isEmpty {
+                Console.note("warning: \(text); skipping this recipient")
+                return try await deliver(notice, to: others)
+            }
+            // systemd does not restart after a usage error, which avoids an account lockout.
             throw DeliveryFailure(
                 error: CommandError(
-                    "mail.failed", "cannot send mail through \(host): \(printable(error.cause))",
-                    hint: Self.hint(for: error.cause)),
+                    "mail.failed", text, hint: Self.hint(for: error.cause),
+                    exit: error.kind == .login ? .usage : .failed),
                 retrySeconds: error.kind == .temporary ? 0 : nil)
         }
     }
