@@ -10,7 +10,7 @@ public enum OutputFormat: String, CaseIterable, ExpressibleByArgument, Sendable 
 }
 
 /// The flags that say how a result is printed.
-public struct OutputOptions: ParsableArguments {
+public struct OutputOptions: ParsableArguments, Sendable {
     @Option(
         name: .shortAndLong, help: "Output format (default: table on a terminal, otherwise json).")
     public var output: OutputFormat?

@@ -1,7 +1,7 @@
 import Terminal
 
 /// A webhook or a mailing list.
-protocol NoticeDestination {
+protocol NoticeDestination: Sendable {
     /// For messages, so it contains no secret.
     var name: String { get }
     /// Selects the saved progress.

@@ -53,8 +53,7 @@ struct NoticeSource {
     }
 
     /// The extensions and reminders of all open votes, and the terms that end soon.
-    func current(lead: UInt64) async throws -> [ChainNotice] {
-        let now = try await client.unverified(Routes.status).marked.timeMs
+    func current(at now: Timestamp, lead: UInt64) async throws -> [ChainNotice] {
         let open = try await client.list(
             Routes.proposals, query: [("status", "voting")], limit: 10_000)
         return try await termReminders(at: now)
@@ -69,6 +68,41 @@ struct NoticeSource {
             "gap", "gap.\(height)", "Notifications may be missing",
             "Notifications after block \(height) may be missing, because the node has pruned those "
                 + "blocks. Check the proposals and the watched accounts.", path: "proposals")
+    }
+
+    /// Nil for a brief stall, and on a devnet, whose clock can jump.
+    func stall(in status: StatusJSON) -> ChainNotice? {
+        guard chain.kind != .development, let stall = status.standstill,
+            stall.milliseconds.value >= 600_000
+        else { return nil }
+        return notice(
+            "chainStalled", "stalled.\(status.height)", "The chain has stalled",
+            "The node has seen no block after block \(status.height) for over ten minutes. "
+                + "Transactions and votes cannot be confirmed until the chain resumes.",
+            path: "validators")
+    }
+
+    /// Omits the new genesis hash, which members must get from an independent source.
+    func chainChange() -> ChainNotice {
+        notice(
+            "chainChanged", "changed.\(chain.genesisHash.hex.prefix(16))",
+            "The node serves a different chain",
+            "The node now serves a different or restarted chain. Notifications have stopped "
+                + "until the notifier's operator confirms the new chain.", path: "proposals")
+    }
+
+    func restart(_ restart: NotifyProgress.Restart) -> ChainNotice {
+        var text = "The chain was restarted after block \(restart.height)."
+        if restart.reached > restart.kept {
+            text += " The old chain's blocks after block \(restart.kept) were dropped, so "
+            text += "notifications about them no longer apply."
+        }
+        let covered = min(restart.reached, restart.kept)
+        if covered < restart.height {
+            text += " Notifications between block \(covered) and the restart may be missing."
+        }
+        return notice(
+            "chainRestarted", "restarted", "The chain was restarted", text, path: "proposals")
     }
 
     func test() -> ChainNotice {
@@ -146,8 +180,12 @@ struct NoticeSource {
         _ type: String, _ key: String, _ headline: String, _ text: String, path: String
     ) -> ChainNotice {
         ChainNotice(
-            id: "\(chain.genesisHash.hex.prefix(16)):\(key)", type: type,
+            id: Self.id(key, on: chain), type: type,
             chainId: "\(chain.description.chainID)", headline: printable(headline),
             text: printable(text), url: page.map { $0 + ($0.hasSuffix("/") ? "#/" : "/#/") + path })
+    }
+
+    static func id(_ key: String, on chain: ChainInfo) -> String {
+        "\(chain.genesisHash.hex.prefix(16)):\(key)"
     }
 }

@@ -1,11 +1,23 @@
 import API
 import Chain
 import CommandSupport
+import Cryptography
+import Synchronization
 import Terminal
 
 /// Follows a node and posts notices. Progress is saved after each delivery, so a crash repeats at
 /// most one notice and loses none.
-struct Notifier {
+struct Notifier: Sendable {
+    /// The first permanent failure among a command's notifiers.
+    final class Ending: Sendable {
+        private let first = Mutex<(any Error)?>(nil)
+
+        var failure: (any Error)? { first.withLock { $0 } }
+
+        func record(_ error: any Error) { first.withLock { $0 = $0 ?? error } }
+    }
+
+    private static let restartCode = "light.restarted"
     private static let pollSeconds = 2
     private static let attemptsOnceMax = 3
 
@@ -19,14 +31,26 @@ struct Notifier {
     /// Since the last delivery or complete poll.
     var failures = 0
 
-    /// Posts what is due. It never waits out a failure, which would delay other destinations.
+    /// After another destination's permanent failure, this one gets one last poll, so that it still
+    /// receives everything while cron or systemd keeps restarting the command.
+    func run(isOnce: Bool, until ending: Ending) async {
+        var notifier = self
+        do {
+            while let seconds = try await notifier.poll(isOnce: isOnce || ending.failure != nil) {
+                try await Task.sleep(for: .seconds(seconds))
+            }
+        } catch {
+            ending.record(error)
+        }
+    }
+
+    /// Posts what is due.
     ///
     /// - Returns: the seconds until the next poll; nil if a single run is complete.
-    mutating func poll(isOnce: Bool) async throws -> Int? {
+    private mutating func poll(isOnce: Bool) async throws -> Int? {
         let mayRetry = { (failures: Int) in !isOnce || failures < Self.attemptsOnceMax }
         do {
-            while try await postNextPage() {}
-            try await postCurrent()
+            try await postDue()
             failures = 0
             return isOnce ? nil : Self.pollSeconds
         } catch let failure as DeliveryFailure {
@@ -43,6 +67,35 @@ struct Notifier {
             if failures == 1 { Console.note("warning: \(error.message); retrying") }
             return 1 << min(failures, 4)
         }
+    }
+
+    private mutating func postDue() async throws {
+        do {
+            let status = try await checkedStatus()
+            if let restart = progress.state.restart {
+                try await post(notices.restart(restart))
+                try progress.update { $0.restart = nil }
+            }
+            while try await postNextPage() {}
+            for notice in try await notices.current(at: status.timeMs, lead: lead) {
+                try await postOnce(notice)
+            }
+            if let stall = notices.stall(in: status) { try await postOnce(stall) }
+        } catch let error as CommandError where error.code == Self.restartCode {
+            try await postOnce(notices.chainChange())
+            throw error
+        }
+    }
+
+    /// Anyone can derive a restarted chain, so the notifier never follows one while it runs.
+    private func checkedStatus() async throws -> StatusJSON {
+        let status = try await client.unverified(Routes.status).marked.value
+        guard status.genesisHash != notices.chain.genesisHash else { return status }
+        throw CommandError(
+            Self.restartCode, "the node now serves a different or restarted chain",
+            hint: "get the new genesis hash from an independent source, confirm it with `"
+                + NextCommand.text(["genesis", "follow"]) + "`, and start the notifier again",
+            exit: .refused)
     }
 
     /// - Returns: whether more events may follow.
@@ -81,19 +134,18 @@ struct Notifier {
                 Routes.events, query: filter + [("since", cursor.text)]
             ).marked.value
         } catch let error as CommandError where error.code == ProblemKind.eventsPruned.code {
+            _ = try await checkedStatus()
             let oldest = try await client.unverified(Routes.events, query: filter).marked.value
             try await post(notices.gap(after: cursor.height))
             return oldest
         }
     }
 
-    private mutating func postCurrent() async throws {
-        for notice in try await notices.current(lead: lead)
-        where !progress.state.reminded.contains(notice.id) {
-            try await post(notice)
-            try progress.update {
-                $0.reminded = $0.reminded.suffix(NotifyProgress.remindedMax - 1) + [notice.id]
-            }
+    private mutating func postOnce(_ notice: ChainNotice) async throws {
+        guard !progress.state.reminded.contains(notice.id) else { return }
+        try await post(notice)
+        try progress.update {
+            $0.reminded = $0.reminded.suffix(NotifyProgress.remindedMax - 1) + [notice.id]
         }
     }
 
@@ -109,7 +161,8 @@ struct Notifier {
             error.code, error.message,
             hint: (error.hint.map { $0 + "; " } ?? "")
                 + "the next run sends this notification again; if you correct the webhook or the "
-                + "recipients, add --since \(height), because each has its own progress")
+                + "recipients, add --since \(height), because each has its own progress",
+            exit: error.exit == .usage ? .usage : .failed)
     }
 }
 

@@ -2,6 +2,7 @@ import API
 import ArgumentParser
 import Chain
 import CommandSupport
+import Cryptography
 import Foundation
 import Terminal
 
@@ -64,7 +65,7 @@ package struct NotifyCommand: AsyncParsableCommand {
     package func run() async throws {
         let destinations = try destinations()
         let lead = try DurationHint.parse(remind, "--remind", code: "notify.remind")
-        let (client, chain, head) = try await connect()
+        let (client, chain, head, lineage) = try await connect(for: destinations)
         let watched = try watch.map { chain.text(try chain.address($0, home: options.home)) }
         guard since ?? 0 <= head.value else {
             throw CommandError(
@@ -74,8 +75,8 @@ package struct NotifyCommand: AsyncParsableCommand {
         guard !test else { return try await send(notices.test(), to: destinations) }
         let notifiers = try destinations.map { destination in
             let progress = try NotifyProgress(
-                for: destination, chain, home: options.home, start: since.map { Height($0) } ?? head
-            )
+                for: destination, chain, lineage: lineage, home: options.home,
+                start: since.map { Height($0) } ?? head)
             options.output.note([
                 "sending events after block \(progress.state.cursor.height) to \(destination.name)",
                 "progress is saved in \(progress.path)",
@@ -97,11 +98,18 @@ package struct NotifyCommand: AsyncParsableCommand {
     }
 
     /// Waits out a rate limit. Any other failure at the start is more likely a wrong `--node`.
-    private func connect() async throws -> (Client, ChainInfo, head: Height) {
+    private func connect(for destinations: [any NoticeDestination]) async throws -> (
+        Client, ChainInfo, head: Height, lineage: [Continuation.Ancestor]
+    ) {
         while true {
             do {
                 let (client, chain) = try await options.connect()
-                return (client, chain, try await client.unverified(Routes.status).marked.height)
+                let head = try await client.unverified(Routes.status).marked.height
+                let isNew = destinations.contains {
+                    !NotifyProgress.exists(for: $0, on: chain.genesisHash, home: options.home)
+                }
+                guard isNew, !test else { return (client, chain, head, []) }
+                return (client, chain, head, try await client.lineage(of: chain))
             } catch let error as CommandError where error.isRateLimit && !once && !test {
                 Console.note("warning: \(error.message); retrying")
                 try await Task.sleep(for: .seconds(5))
@@ -123,23 +131,14 @@ package struct NotifyCommand: AsyncParsableCommand {
         }
     }
 
-    /// After a permanent failure the other destinations get one last poll, so that they still
-    /// receive everything while cron or systemd keeps restarting the command.
+    /// Each destination has its own task, so that a slow one does not delay the others.
     private func follow(_ notifiers: [Notifier]) async throws {
-        var queue = notifiers.map { (due: ContinuousClock.now, notifier: $0) }
-        var failure: (any Error)?
-        while !queue.isEmpty {
-            queue.sort { $0.due < $1.due }
-            var next = queue.removeFirst()
-            try await Task.sleep(until: next.due)
-            do {
-                guard let seconds = try await next.notifier.poll(isOnce: once || failure != nil)
-                else { continue }
-                queue.append((.now + .seconds(seconds), next.notifier))
-            } catch {
-                failure = failure ?? error
+        let (isOnce, ending) = (once, Notifier.Ending())
+        await withTaskGroup(of: Void.self) { group in
+            for notifier in notifiers {
+                group.addTask { await notifier.run(isOnce: isOnce, until: ending) }
             }
         }
-        if let failure { throw failure }
+        if let failure = ending.failure { throw failure }
     }
 }
