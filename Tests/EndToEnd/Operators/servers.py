@@ -1,0 +1,267 @@
+"""Ordinary server conditions: full disks, containers, volumes, mail servers and restarts."""
+
+import json
+import os
+import shutil
+import socketserver
+import subprocess
+import threading
+from contextlib import contextmanager
+
+from harness.expect import equal, wait_for
+from harness.ports import new_host
+from harness.proxy import serve
+from trials import trial
+
+PARAMETERS = {"consensus.epochLength": 100_000, "consensus.idleInterval": "1s"}
+USER = 10001
+
+
+def sole_validator(cluster):
+    settings = {"disk.keep": "archive"}
+    (node,) = cluster.found((100_000,), kind="dev", parameters=PARAMETERS, settings=settings)
+    cluster.start()
+    return node
+
+
+def unshared(cluster, flags, script):
+    """Runs a script in new namespaces, with the binary as $0."""
+    result = subprocess.run(
+        ["unshare", flags, "bash", "-ec", script, cluster.binary],
+        cwd=cluster.directory,
+        env=cluster.environment,
+        capture_output=True,
+        text=True,
+        timeout=240,
+    )
+    equal((result.returncode, result.stderr[-2000:] if result.returncode else ""), (0, ""))
+    return result.stdout
+
+
+@contextmanager
+def tcp_server(handle):
+    handler = type("Handler", (socketserver.StreamRequestHandler,), {"handle": handle})
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), handler) as server:
+        server.daemon_threads = True
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"127.0.0.1:{server.server_address[1]}"
+        finally:
+            server.shutdown()
+
+
+@trial(gate=True)
+def full_disk(cluster):
+    node, *_ = cluster.found()
+    node.start().kill()
+    script = """
+        mkdir disk; mount -t tmpfs -o size=300m tmpfs disk; cp -a v1 disk; ulimit -c 0
+        for command in "db stats" "db check" "db rollback" "backup create saved" "node start"; do
+            cat /dev/zero >>disk/fill || true
+            "$0" $command --home disk/v1 2>&1 || echo "exit $?"
+        done
+        "$0" db prune --keep small --home disk/v1 >&2
+        "$0" db check --home disk/v1 >&2
+    """
+    output = unshared(cluster, "-rm", script)
+    assert output.count("exit 74") == output.count("db prune --keep small") == 5, output
+
+
+@trial(gate=True)
+def container(cluster):
+    node = sole_validator(cluster)
+    other = cluster.follower("other")
+    cluster.start()
+
+    def record():
+        result = node.attempt(f"doctor --node {other.api}", env={"TMPDIR": "/missing"})
+        return next(line for line in result.stdout.splitlines() if '"record"' in line)
+
+    assert "matches the votes" in record()
+    votes = node.home / "signer/signed-votes"
+    votes.rename(node.home / "votes")
+    votes.mkdir()
+    assert "not checked" in record()
+    votes.rmdir()
+    (node.home / "votes").rename(votes)
+
+    script = f"""
+        ALTHING_API_LISTEN={new_host()} "$0" doctor --home v1 || true
+        mkdir volume; mount -t tmpfs tmpfs volume; mkdir volume/lost+found volume/.part
+        "$0" backup create volume --home v1
+        "$0" backup restore volume --home restored
+        mkdir small; mount -t tmpfs -o size=4k tmpfs small
+        "$0" backup create small --home v1 2>&1 || echo "exit $?"
+    """
+    output = unshared(cluster, "-rmpf", script)
+    assert "process 0" not in output and "not visible here" in output, output
+    assert "No space left on device" in output and "exit 74" in output, output
+
+
+@trial(gate=True)
+def volumes(cluster):
+    node = sole_validator(cluster)
+    node.stop()
+    size = json.loads(node.output("db stats"))["bytes"]
+    (node.home / "data").rename(cluster.directory / "volume")
+    (node.home / "data").symlink_to(cluster.directory / "volume")
+    assert json.loads(node.output("db stats"))["bytes"] > size / 2
+    node.output("backup create saved")
+    shutil.rmtree(node.home / "data/db")
+    node.output("backup restore saved")
+    node.output("db prune --keep small --yes")
+    assert (node.home / "data").is_symlink()
+    if os.geteuid() != 0:
+        return print("skipped without root: a root-owned home")
+
+    cluster.directory.chmod(0o755)
+    node.binary, node.user = shutil.copy(cluster.binary, cluster.directory), USER
+    subprocess.run(["chown", "-RL", f"{USER}:{USER}", node.home], check=True)
+    assert "home.denied" in node.attempt("db check", user=None).stderr
+    os.chown(node.home, 0, USER)
+    node.home.chmod(0o2755)
+    assert "home.denied" in node.attempt("db check").stderr
+    node.home.chmod(0o2775)
+    node.output("db check")
+
+
+@trial(gate=True)
+def unwritable_tree(cluster):
+    node = sole_validator(cluster)
+    node.stop()
+    tree = node.home / "data/db/tree"
+    shutil.rmtree(tree, ignore_errors=True)
+    tree.touch()
+    assert "tree files" in node.attempt("doctor -q").stdout
+    node.start()
+    equal(node.wait_problem("tree_unwritable")["severity"], "critical")
+    assert "tree_unwritable" in node.attempt("doctor -q").stdout
+    tree.unlink()
+    node.restart()
+    assert "tree_unwritable" not in node.problems()
+
+
+@trial(gate=True)
+def lost_blocks(cluster):
+    node = sole_validator(cluster)
+    partial, complete = cluster.follower("partial"), cluster.follower("complete")
+    cluster.start(partial)
+    node.output("backup create saved")
+    partial.wait_height(goal := node.height() + 3)
+    partial.stop()
+    node.wait_blocks(2)
+    node.stop()
+    (node.home / "data/db").rename(cluster.directory / "db")
+    node.output("backup restore saved")
+    node.start()
+    partial.start()
+    node.wait_height(goal)
+    equal((node.status()["halt"] or {}).get("kind"), "lostBlocks")
+
+    # A peer with all blocks ends the report.
+    (cluster.directory / "db").rename(complete.home / "data/db")
+    complete.start()
+    node.wait("the report to end", lambda: node.status()["halt"] is None)
+
+
+@trial(gate=True)
+def relay_refusal(cluster):
+    def refuse(self):
+        self.request.recv(99)
+        self.request.send(b"\5\0")
+        self.request.recv(300)
+        self.request.send(b"\5\2\0\1" + bytes(6))
+
+    (node,) = cluster.found((100_000,), kind="dev")
+    with tcp_server(refuse) as relay:
+        node.env = {"ALTHING_P2P_RELAYS": relay, "ALTHING_P2P_KNOWN": new_host()}
+        node.start()
+        node.wait("a failed dial", lambda: "Cannot connect to a peer" in node.log())
+    line = next(line for line in node.log().splitlines() if "Cannot connect to a peer" in line)
+    assert "not allowed" in line and relay in line, line
+
+
+@trial(gate=True)
+def mail(cluster):
+    delivered = []
+
+    def exchange(self):
+        def say(text):
+            self.wfile.write(text.encode() + b"\r\n")
+
+        say("220 mail.test")
+        recipients = []
+        for line in self.rfile:
+            if line.startswith(b"EHLO"):
+                say("250-mail.test\r\n250 AUTH GSSAPI LOGIN")
+            elif line.startswith(b"AUTH LOGIN"):
+                for prompt in ("VXNlcm5hbWU6", "UGFzc3dvcmQ6"):
+                    say(f"334 {prompt}")
+                    reply = self.rfile.readline()
+                say("235 ok" if reply.strip() == b"c2VjcmV0" else "535 wrong password")
+            elif line.startswith(b"RCPT"):
+                recipients.append(line.decode().strip()[9:-1])
+                say("550 no such user" if b"gone" in line else "250 ok")
+            elif line.startswith(b"DATA"):
+                say("354 continue")
+                while self.rfile.readline() not in (b".\r\n", b""):
+                    pass
+                delivered.append(recipients)
+                say("250 queued")
+            elif line.startswith(b"QUIT"):
+                return say("221 bye")
+            else:
+                say("250 ok" if line.startswith(b"MAIL") else "502 unsupported")
+
+    sole_validator(cluster)
+    password = cluster.directory / "password"
+    password.write_text("secret")
+    with tcp_server(exchange) as server:
+        plain = f"notify --test --smtp smtp://{server} --smtp-plaintext --mail-from dao@example.org"
+        login = f"{plain} --smtp-user dao@example.org --smtp-password-file password"
+        everyone = " ".join(f"--mail-to {name}@example.org" for name in ("a", "gone", "b"))
+        for command in (plain, login):
+            result = cluster.attempt(f"{command} {everyone}", check=True)
+            assert "to gone@example.org" in result.stderr, result
+        equal(delivered, [["a@example.org", "b@example.org"]] * 2)
+        cluster.expect_error(f"{login} --mail-to gone@example.org", "to gone@example.org")
+        password.write_text("wrong")
+        equal(cluster.attempt(f"{login} {everyone}").returncode, 64)
+
+
+@trial(gate=True)
+def notifier_restart(cluster):
+    node, lost = cluster.found((300_000, 100_000), kind="dev", parameters=PARAMETERS)
+    cluster.start(node)
+    posts = []
+
+    def receive(request):
+        posts.append(json.loads(request.body))
+        request.reply(204)
+
+    def progress():
+        (file,) = (cluster.directory / "wallet/notify").glob("*.json")
+        return int(json.loads(file.read_text())["cursor"].split(".")[0])
+
+    with serve(receive) as hook:
+        command = f"notify --webhook {hook} --node {node.api}"
+        cluster.output(f"{command} --once")
+        kept = json.loads(node.output("snapshot create old.snapshot"))["height"]
+        with cluster.background(command) as notifier:
+            wait_for("a block that will be dropped", lambda: progress() > int(kept) + 1)
+            node.stop()
+            cluster.output(
+                "genesis continue old.snapshot --genesis genesis.json --write-to new.json "
+                f"--without {cluster.accounts[lost.name]}"
+            )
+            node.output("snapshot restore old.snapshot --genesis new.json --yes")
+            cluster.start(node)
+            equal(notifier.wait(60), 6)
+        equal([post["type"] for post in posts], ["chainChanged"])
+        assert node.status()["genesisHash"][:16] not in json.dumps(posts)
+        assert "genesis follow" in (cluster.directory / "background.log").read_text()
+        for _ in range(2):
+            cluster.output(f"{command} --once")
+    types = [post["type"] for post in posts if post["type"] != "validatorJailed"]
+    equal(types, ["chainChanged", "chainRestarted"])
+    assert f"after block {kept} were dropped" in posts[1]["text"], posts
