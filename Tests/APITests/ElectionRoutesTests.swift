@@ -45,6 +45,24 @@ struct ElectionRoutesTests {
         }
     }
 
+    @Test func `voters are warned that an election's conditions do not bind its result`()
+        async throws
+    {
+        let parameters = chain.genesis.parameters
+        let draft = ProposalDraft(
+            title: "Panel", body: "",
+            decisions: [.committee(.elect(ElectionPlan(name: "panel", seats: 2, threshold: 2)))],
+            conditions: [.heightAtMost(Height(1_000))],
+            deposit: Amount(parameters.depositBase.value * parameters.row(.people).deposit))
+        try await chain.run([.community(.propose(ProposalSubmission(draft), discussion: 60_000))])
+        try await withServer(chain) { client throws in
+            for (number, isWarned) in [(1, false), (2, true)] {
+                let warnings = try await client.get("/v1/gov/proposals/\(number)/warnings").text
+                #expect(warnings.contains("only when its vote opens") == isWarned)
+            }
+        }
+    }
+
     @Test func `the library builds a ballot that the ledger accepts`() async throws {
         chain.makeBlock(afterSeconds: 61)
         chain.makeBlock()

@@ -197,7 +197,9 @@ struct NextText {
             proposal.status != .cancelled
         else { return [] }
         let words = ["gov", "propose", "appoint", printable(name), "--members", "ACCOUNTS"]
-        return ["nobody was seated; to appoint the members instead: " + command(words, proposal)]
+        return [
+            "this election seated nobody; to appoint members instead: " + command(words, proposal)
+        ]
     }
 
     /// What of the deposit comes back to whom.

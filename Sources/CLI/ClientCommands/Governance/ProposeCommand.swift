@@ -43,7 +43,8 @@ struct ProposeCommand: ParsableCommand {
         @Option(
             help: """
                 A condition that must hold at execution, or the proposal expires: treasury=100alt \
-                (at least), height=9000 (at most) or executed=3. Repeatable.
+                (at least), height=9000 (at most) or executed=3. Repeatable. An election checks it \
+                only when its vote opens.
                 """)
         var onlyIf: [String] = []
 

@@ -285,6 +285,7 @@ package struct SnapshotCommand: ParsableCommand {
         {
             let name = home.genesis.hash.hex.prefix(8)
             let kept = "\(home.files.data)/chain-\(name)"
+            try Database.checkSpace(at: home.files.data)
             let stored = (try? Database(path: home.folder.database, createIfMissing: false))
                 .flatMap { BlockStore(NodeTables(database: $0)).genesisHash }
             if stored != chain.hash {

@@ -7,6 +7,7 @@ import KeyTool
 import Ledger
 import Storage
 import Terminal
+import Texts
 
 /// `althing genesis replace-key` (<doc:RecoverAChain#Replace-lost-consensus-keys>).
 struct ReplaceKeyCommand: AsyncParsableCommand {
@@ -67,7 +68,7 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
             if set.isReached(by: shared.keys) { break }
             try await shared.sign(with: keystore.signer(entry, password))
         }
-        try GenesisFile.write(shared.text + "\n", to: writeTo)
+        try (shared.text + "\n").save(as: writeTo)
         Console.write("new key     \(shared.transaction.replacement?.key.key.hex ?? "")")
         Console.note(
             set.isReached(by: shared.keys)

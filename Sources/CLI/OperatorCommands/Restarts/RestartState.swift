@@ -3,6 +3,7 @@ import Cryptography
 import Foundation
 import GenesisTool
 import Host
+import KeyTool
 import Ledger
 import StateTree
 import Storage

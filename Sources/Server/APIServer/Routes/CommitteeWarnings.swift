@@ -25,7 +25,7 @@ extension Warnings {
             accounts.formUnion(choice.representatives.entries.map(\.account))
         }
         return elected(among: accounts.sorted(), over: state).map {
-            "Votes that you delegate to the committee \($0) pass to the winners of its next election."
+            "Votes that you delegate to the committee \($0) pass to its next election's winners."
         }
     }
 
@@ -36,6 +36,27 @@ extension Warnings {
             "The committee \($0) can spend this whole budget at once, even after it loses an "
                 + "election. A budget that is released gradually limits that risk."
         }
+    }
+
+    func election(_ proposal: ProposalView, over state: some StateReader) -> [String] {
+        guard let content = proposal.content else { return [] }
+        var warnings: [String] = []
+        for case .committee(.elect(let plan)) in content.decisions {
+            // Only elections under version 5 are classified.
+            if proposal.isRestructuring != nil, !content.conditions.isEmpty {
+                warnings.append(
+                    "An election's conditions are checked only when its vote opens. They cannot "
+                        + "stop the winners from being seated.")
+            }
+            if (1..<7 * Milliseconds.day).contains(plan.term),
+                Queries.parameters(over: state).rulesKind != .development
+            {
+                warnings.append(
+                    "The winners' term lasts less than a week. After it, the committee cannot act "
+                        + "until another vote seats it.")
+            }
+        }
+        return warnings
     }
 
     /// Their names, which are unique and have only letters, digits and hyphens.

@@ -61,7 +61,7 @@ struct Warnings: NodeReader {
         let paid = Set(GovernanceQueries.beneficiaries(of: decisions)).sorted()
         return related(to: proposal, at: head.timestamp, over: state)
             + frozenCommittees(among: paid, over: state)
-            + immediateBudgets(in: decisions, over: state)
+            + immediateBudgets(in: decisions, over: state) + election(proposal, over: state)
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.

@@ -18,7 +18,7 @@ extension HomeFolder {
         var isCopied = true
         let isFilled = try Self.fill(database + ".new") { new in
             guard try fill(new) else { return false }
-            isCopied = copyRecords(to: new) { old in
+            isCopied = try copyRecords(to: new) { old in
                 guard old.genesisHash == new.genesisHash else { return }
                 GovernanceArchive(old).copy(to: GovernanceArchive(new))
                 Journal(old).copyTreasury(through: new.lowest.lowered(by: 1), to: Journal(new))
@@ -49,7 +49,7 @@ extension HomeFolder {
         }
         let isCopied = try Self.fill(database + ".new") { new in
             let entry = try fill(new)
-            return copyRecords(to: new) { old in
+            return try copyRecords(to: new) { old in
                 GovernanceArchive(old).copy(
                     to: GovernanceArchive(new), through: genesis.height.lowered(by: 1))
                 Journal(old).copy(to: Journal(new), continuedBy: entry)
@@ -74,9 +74,11 @@ extension HomeFolder {
     private func copyRecords(
         to new: BlockStore<NodeTables>, by copy: (BlockStore<NodeTables>) -> Void
     )
-        -> Bool
+        throws(StorageError) -> Bool
     {
         guard FileSystem.exists(database) else { return true }
+        // A full disk must not pass for damage.
+        try Database.checkSpace(at: database)
         guard let opened = try? Database(path: database, createIfMissing: false),
             opened.damage() == nil
         else { return false }

@@ -37,6 +37,7 @@ extension ProposalView {
             isResized
             ? "from \(before.threshold) of \(before.seats) to \(threshold) of \(seats) seats"
             : "by ending its members' term early"
+                + (sitting.appointed == true ? " and making it an elected one" : "")
         return [
             "WARNING   this election restructures the committee, " + change,
             "          vote No to keep the present structure; a vote for a candidate counts as Yes",
