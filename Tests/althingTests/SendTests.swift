@@ -159,6 +159,29 @@ import Testing
         #expect(error?.exit == exit)
     }
 
+    @Test func `a transaction in a pruned block is not called pending`() async throws {
+        let node = try StubNode { request in
+            switch request.line {
+            case "POST /v1/txs": Self.problem(409, "tx.sequence_too_low")
+            case "POST /v1/txs/status":
+                Self.answer(TransactionStatusJSON.self, #"{"status": "unknown"}"#)
+            case let line where line.hasPrefix("GET /v1/txs/"): Self.problem(404, "tx.not_found")
+            default: Self.answer(request)
+            }
+        }
+        let signed = SignedTransaction(
+            transaction: Transaction(
+                chainID: try #require(ChainID("test-1")), sender: Address(Self.key.publicKey),
+                sequence: 0, validUntil: Height(100), maxFee: .zero, gasLimit: 1, actions: []),
+            signatures: [])
+        let waiter = TransactionWaiter(
+            client: try Client(base: node.address), timeoutMilliseconds: 0)
+        let error = await #expect(throws: CommandError.self) {
+            try await waiter.result(of: signed.id, sent: signed)
+        }
+        #expect(error?.message == "\(signed.id) is unknown to this node")
+    }
+
     @Test func `nobody waits for a node that is not there`() async throws {
         let range = try PortRange()
         let client = try Client(base: "http://127.0.0.1:\(range.first)")

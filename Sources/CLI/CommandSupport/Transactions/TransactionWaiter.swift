@@ -46,7 +46,8 @@ package struct TransactionWaiter {
                 // A node that had no place for it may have one now, and one that was started anew
                 // has forgotten what waited. It happens once, however often it is sent.
                 if TransactionWaiter.curable.contains(error.code), let sent {
-                    try await resubmit(sent)
+                    let status = try await resubmit(sent)
+                    if status == .unknown, error.code == "tx.not_found" { unknown = error }
                 }
             } catch let error as CommandError
                 where error.exit == .notReached || error.code.hasPrefix("http.5")
@@ -77,20 +78,20 @@ package struct TransactionWaiter {
         }
     }
 
+    /// - Returns: the transaction's status, if the node reports that its sequence is used.
     /// - Throws: only if another transaction has certainly taken its place.
-    private func resubmit(_ sent: SignedTransaction) async throws {
+    private func resubmit(_ sent: SignedTransaction) async throws -> TransactionStatusJSON.Status? {
         do {
             try await client.send(sent)
         } catch let error as CommandError where error.code == "tx.sequence_too_low" {
-            guard let found = try? await client.status(of: sent).marked.value,
-                found.status == .replaced,
-                found.mayRevive != true
-            else { return }
+            guard let found = try? await client.status(of: sent).marked.value else { return nil }
+            guard found.status == .replaced, found.mayRevive != true else { return found.status }
             throw CommandError(
                 "tx.superseded",
                 "\(sent.id) was replaced by \(found.hash?.hex ?? "another transaction")",
                 hint: printable(found.detail))
         } catch {}
+        return nil
     }
 
     /// The first sequence before a transaction's that is neither used nor in the node's pool; nil
