@@ -13,7 +13,7 @@ ALT = 1_000_000
 DAY = 86_400
 # Only v1 runs: it is a quorum alone.
 SOLE = (9_000_000, 1_000, 1_000, 1_000)
-FAST = {"consensus.blockInterval": "10ms", "consensus.idleInterval": "10ms"}
+FAST = {"consensus.blockInterval": "20ms", "consensus.idleInterval": "20ms"}
 BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 
 
@@ -117,7 +117,7 @@ def go_back_with_amendments(cluster):
         cluster.send("send v1 1alt --verify", "alice")
     equal(len(payroll.pay()), 2)
     payroll.assert_paid_once(node)
-    equal([row["type"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
+    equal([row["kind"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
 
     link = next(csv.DictReader((cluster.directory / "links.csv").open(encoding="utf-8-sig")))
     (cluster.directory / "link").write_text(link["link"])
@@ -132,7 +132,7 @@ def go_back_with_amendments(cluster):
     shutil.rmtree(volume / "restarts")
     cluster.expect_error(payroll.command, "bulk.unknown")
     payroll.assert_paid_once(node)
-    equal([row["type"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
+    equal([row["kind"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
     statement(cluster, "treasury")
 
 
