@@ -35,9 +35,6 @@ export async function keepKey(name, seed) {
   const key = await keyFrom(seed);
   const id = toHex(await addressOfKey(key.publicKey));
   await renameKey({ id, ...key }, name);
-  // Browsers evict storage that is not persistent: on a full disk, or in Safari after a week.
-  // Firefox answers only when the person does, so nothing waits for it.
-  navigator.storage?.persist?.();
   return id;
 }
 

@@ -28,6 +28,15 @@ const openDatabase = (store) =>
     request.onerror = () => reject(request.error);
   });
 
+let hasAskedToPersist = false;
+
+/** Browsers evict storage that is not persistent: on a full disk, or in Safari after a week. */
+function askToPersist() {
+  // Firefox answers only when the person does, so nothing waits for it.
+  if (!hasAskedToPersist) navigator.storage?.persist?.();
+  hasAskedToPersist = true;
+}
+
 /**
  * Runs one transaction. A request's own success proves nothing, because a full quota or a disk
  * error aborts the transaction afterwards.
@@ -42,6 +51,7 @@ export async function transact(store, mode, use) {
     database = await openDatabase(store);
     const transaction = database.transaction(store, mode, { durability: 'strict' });
     const request = use(transaction.objectStore(store));
+    if (mode === 'readwrite') askToPersist();
     return await new Promise((resolve, reject) => {
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = () => reject(transaction.error);
