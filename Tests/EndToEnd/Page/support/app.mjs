@@ -57,7 +57,7 @@ globalThis.fetch = async ({ pathname, searchParams }, options) => {
 export const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
 
 // As on a second visit, because no genesis has the canned hash.
-storage.set('genesis', JSON.stringify(responses.chain));
+storage.set('genesis', JSON.stringify({ ...responses.chain, lineage: [] }));
 await (await module('client/session')).begin();
 const { loadRecords } = await module('client/storage');
 const { printable } = await module('components/dom');

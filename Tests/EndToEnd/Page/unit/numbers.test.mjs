@@ -22,7 +22,9 @@ const responses = {
 };
 Object.defineProperty(globalThis, 'navigator', { value: {} });
 Object.defineProperty(globalThis, 'localStorage', {
-  value: { getItem: (key) => (key === 'genesis' ? JSON.stringify({ asset: alt }) : null) },
+  value: {
+    getItem: (key) => (key === 'genesis' ? JSON.stringify({ asset: alt, lineage: [] }) : null),
+  },
 });
 globalThis.location = new URL('http://node.test/');
 (await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(

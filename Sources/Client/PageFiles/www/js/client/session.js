@@ -5,7 +5,7 @@ import { fromHex, hasCrypto, toHex } from './bytes.js';
 import { chainNow, syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './text/format.js';
 import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './text/labels.js';
-import { readAccounts, readIdentity } from './light/genesis.js';
+import { readAccounts, readAncestry, readIdentity } from './light/genesis.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './text/lookalikes.js';
 import { get, getBytes, list, pageProblem } from './node.js';
 import { hasCommittees, hasCommunity, protocolVersion } from './protocol.js';
@@ -46,6 +46,7 @@ export const common = new Map();
 let nameIndex = null;
 
 const chainOf = (answer) => ({
+  lineage: [], firstEpoch: 0,
   ...answer,
   symbol: answer.asset.symbol.toUpperCase(), decimals: answer.asset.decimals,
   entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
@@ -74,30 +75,48 @@ export async function refreshParameters() {
 }
 
 /**
- * The native symbol and decimals, from the genesis that signatures commit to. A genesis can be
- * large, so the result is cached.
+ * The native symbol and decimals and the chain's ancestry, from the genesis that signatures commit
+ * to. A genesis can be large, so the result is cached. Release 0.4 cached no ancestry.
  * @param {string} genesisHash
  */
-async function nativeUnit(genesisHash) {
+async function genesisFacts(genesisHash) {
   try {
     const cached = JSON.parse(localStorage.getItem('genesis'));
-    if (cached.genesisHash === genesisHash) return cached.asset;
+    if (cached.genesisHash === genesisHash && cached.lineage) return cached;
   } catch { /* This is a first visit, or storage is disabled. */ }
-  const identity = await readIdentity(await getBytes('genesis'));
+  const bytes = await getBytes('genesis');
+  const identity = await readIdentity(bytes);
   if (identity.genesisHash !== genesisHash) {
     throw pageProblem('genesis', 'The genesis does not match its hash.', 'Use another node.');
   }
+  const facts = { ...identity, ...readAncestry(bytes) };
   try {
-    localStorage.setItem('genesis', JSON.stringify(identity));
+    localStorage.setItem('genesis', JSON.stringify(facts));
   } catch { /* Browsing works without storage. */ }
-  return identity.asset;
+  return facts;
 }
+
+/**
+ * @param {string} genesisHash
+ * @returns {import('./light/genesis.js').Ancestor | undefined} if this chain continues that one
+ */
+export const ancestorWith = (genesisHash) =>
+  chain.lineage.find((each) => each.genesisHash === genesisHash);
+
+/**
+ * The storage keys of a journal: this chain's, and its ancestors'.
+ * @type {(kind: string) => {key: string, ancestors: string[]}}
+ */
+export const journalKeys = (kind) => ({ key: `${kind}.${chain.genesisHash}`,
+  ancestors: chain.lineage.map(({ genesisHash }) => `${kind}.${genesisHash}`) });
 
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
   if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
-  if (hasCrypto) answer.asset = await nativeUnit(answer.genesisHash);
-  useChain({ ...answer, treasury: address, prefix: address.slice(0, address.lastIndexOf('1')) });
+  const { asset = answer.asset, lineage = [], firstEpoch = 0 } =
+    hasCrypto ? await genesisFacts(answer.genesisHash) : {};
+  useChain({ ...answer, asset, lineage, firstEpoch, treasury: address,
+    prefix: address.slice(0, address.lastIndexOf('1')) });
   await Promise.all([learnValidators(),
     openAccounts().then(() => refreshActiveAccount(readRecord('account'))),
     chain.kind === 'dev' && learnCommon(),

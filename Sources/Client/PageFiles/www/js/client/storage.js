@@ -150,7 +150,14 @@ export async function migrateRecords() {
 
 // MARK: Records
 
-/** @type {Map<string, unknown>} */
+/**
+ * A journal is a list of entries with IDs. After a chain restart, it continues the journals of
+ * `ancestors`, oldest first. Those never change: the first write copies their entries.
+ * @typedef {string | {key: string, ancestors: string[]}} RecordKey
+ * @typedef {{id: string, value: unknown, hasInherited?: boolean}} Stored
+ */
+
+/** @type {Map<string, Stored>} */
 let snapshot = new Map();
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
@@ -165,37 +172,58 @@ function inOrder(task) {
   return result;
 }
 
+async function load() {
+  /** @type {Stored[]} */
+  const all = await transact('records', 'readonly', (records) => records.getAll());
+  snapshot = new Map(all.map((stored) => [stored.id, stored]));
+}
+
 /** Reads what other tabs have committed. */
-export const loadRecords = () =>
-  inOrder(async () => {
-    /** @type {Fields[]} */
-    const all = await transact('records', 'readonly', (records) => records.getAll());
-    snapshot = new Map(all.map(({ id, value }) => [id, value]));
-  });
+export const loadRecords = () => inOrder(load);
+
+/** @param {RecordKey} name */
+const keysOf = (name) => (typeof name === 'string' ? { key: name, ancestors: [] } : name);
+
+/** @type {(name: RecordKey, stored?: Stored) => any} */
+function contentOf(name, stored) {
+  const { key, ancestors } = keysOf(name);
+  /** @type {Fields[] | undefined} */
+  const own = withLegacy(key, structuredClone(stored?.value));
+  const parent = ancestors.at(-1);
+  if (!parent || stored?.hasInherited) return own;
+  /** @type {Fields[]} */
+  const older = readRecord({ key: parent, ancestors: ancestors.slice(0, -1) }) ?? [];
+  const inherited = older.filter(({ id }) => !own?.some((entry) => entry.id === id));
+  return [...inherited.map((entry) => ({ ...entry, isInherited: true })), ...(own ?? [])];
+}
 
 /**
  * A copy of a record as last loaded. It needs no IndexedDB, which the SDK lacks in Node.js.
- * @param {string} key
+ * @param {RecordKey} name
  */
-export const readRecord = (key) => withLegacy(key, structuredClone(snapshot.get(key)));
+export const readRecord = (name) => contentOf(name, snapshot.get(keysOf(name).key));
 
 /**
  * Changes a record atomically and durably.
- * @param {string} key
+ * @param {RecordKey} name
  * @param {(value: any) => unknown} change gets `undefined` for a new record
  */
-export const updateRecord = (key, change) =>
+export const updateRecord = (name, change) =>
   inOrder(async () => {
-    let value;
+    const { key, ancestors } = keysOf(name);
+    if (ancestors.length) await load();
+    /** @type {Stored} */
+    const stored = { id: key, value: undefined };
     await transact('records', 'readwrite', (records) => {
       const request = records.get(key);
       request.onsuccess = () => {
-        value = structuredClone(change(withLegacy(key, request.result?.value)));
-        records.put({ id: key, value });
+        stored.value = structuredClone(change(contentOf(name, request.result)));
+        if (ancestors.length || request.result?.hasInherited) stored.hasInherited = true;
+        records.put(stored);
       };
       return request;
     });
-    snapshot.set(key, value);
+    snapshot.set(key, stored);
     retireLegacy(key);
   });
 

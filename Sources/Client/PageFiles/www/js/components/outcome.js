@@ -1,5 +1,6 @@
 // Shows a transaction's status or receipt, with advice on what to do next.
 
+import { readJournalFile } from '../client/accounts/signers.js';
 import { toBase64, utf8 } from '../client/bytes.js';
 import { lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
@@ -75,6 +76,19 @@ export function outcomeNotice({ state, hash, detail, isVerified }) {
   ]);
 }
 
+/**
+ * Nodes keep statements across a restart, but not transactions.
+ * @param {string} account
+ */
+export const statementLink = (account) => link(`statements/${account}`, 'See the statement');
+
+/** @type {Record<string, string[]>} */
+const RESTART_STATES = {
+  kept: ['was made before the chain restart', 'It still stands. Do not repeat it.'],
+  undone: ['was undone by the chain restart', 'A proof shows that it has no effect.'],
+  unsettled: ['may have been made before the chain restart', 'Check before you repeat it.'],
+};
+
 /** @param {Fields} earlier an attempt with its status */
 const isOpen = ({ state }) => ['unsent', 'queued', 'pending'].includes(state);
 
@@ -86,6 +100,11 @@ export const attemptNotice = (earlier, noun = 'transaction') =>
 function statusNotice(earlier, noun) {
   const { attempt, state, hash } = earlier;
   const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
+  if (state in RESTART_STATES) {
+    const [verdict, advice] = RESTART_STATES[state];
+    const statement = statementLink(readJournalFile(attempt.file, chain).transaction.sender);
+    return caution('care', `This ${noun} ${verdict}.`, [when, advice, ' ', statement]);
+  }
   if (state === 'succeeded')
     return caution('care', `You have already made this ${noun}.`, [
       when,

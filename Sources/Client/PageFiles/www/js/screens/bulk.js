@@ -21,7 +21,7 @@ import { clearDraft } from '../components/drafts.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
 import { likenesses, openingLabel, openingRows, paymentsIn } from '../components/intents.js';
 import { largestPayments, rowView } from '../components/list-review.js';
-import { outcomeNotice } from '../components/outcome.js';
+import { outcomeNotice, statementLink } from '../components/outcome.js';
 import {
   bold,
   button,
@@ -292,12 +292,16 @@ function controls(page) {
   ];
 }
 
-/** @type {(batch: Batch, status: BatchStatus) => unknown} */
-function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatus }) {
+/** @type {(run: Run, batch: Batch, status: BatchStatus) => unknown} */
+function batchStatus({ sender }, batch, { stage, outcome, motionStatus }) {
+  const { isShared, paidBy, motion, restart } = batch;
   if (stage === 'blocked') return soft('Outcome unknown.');
   if (motionStatus)
     return paragraph(['Status of ', numbered('motion', motion), `: ${motionStatus}.`]);
   if (outcome) return outcomeNotice(outcome);
+  if (restart === 'undone') return soft('Undone by the chain restart. Not signed again yet.');
+  if (restart === 'kept')
+    return paragraph([icon('check', 'good'), ' Paid before the restart. ', statementLink(sender)]);
   if (stage === 'paid')
     return paragraph([
       icon('check', 'good'),
@@ -312,7 +316,16 @@ function batchStatus({ isShared, paidBy, motion }, { stage, outcome, motionStatu
 /** @type {(page: Page, index: number) => unknown} */
 function unprovenNotice(page, index) {
   const { run, statuses } = page.data;
-  const [batch, { canAbandon }] = [run.batches[index], statuses[index]];
+  const [batch, { canAbandon, predatesRestart }] = [run.batches[index], statuses[index]];
+  if (predatesRestart) {
+    return caution(
+      'care',
+      `Transaction ${index + 1} may have been paid before the chain restart.`,
+      `Nothing is sent for its rows. Look for them in the statement, and pay any that are missing in
+      a new list with its own note.`,
+      paragraph(statementLink(run.sender)),
+    );
+  }
   const abandon = async () => {
     page.set({ problem: null });
     await abandonAttempt(run.id, attemptOf(batch)).catch((problem) => page.set({ problem }));
@@ -412,7 +425,7 @@ export function view(page) {
         `batch${at}`,
         `Transaction ${at + 1} of ${statuses.length}`,
         [listed('voices small', batch.rows, rowView), allFields(wire.actions, actionsOf([batch]))],
-        batchStatus(batch, statuses[at]),
+        batchStatus(run, batch, statuses[at]),
       ),
     ),
   ];

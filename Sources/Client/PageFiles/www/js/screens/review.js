@@ -237,7 +237,8 @@ function form(page) {
       'Nothing was sent from this tab.')}</div>${paragraph(retry('Check its status'))}`;
   }
   // The dry run of a motion warns of repetitions that are already on the chain.
-  const isHarmless = earlier?.state === 'succeeded' && (motion || isRepeatable(intent));
+  const isHarmless = ['succeeded', 'kept'].includes(earlier?.state)
+    && (motion || isRepeatable(intent));
   if (earlier && !isHarmless && !state.isRepeating) return repetition(page);
   if (problem) {
     const payers = [deed.sender ?? me.address, signerOf(deed), deed.feePayer];

@@ -1,7 +1,7 @@
 // The outcome of a journaled transaction. It replaces the review in the browser's history, so that
 // Reload and Back never offer to sign again.
 
-import { readFile } from '../client/accounts/signers.js';
+import { readJournalFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
 import { Problem, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
@@ -24,7 +24,7 @@ export async function load({ id, data }) {
       'It may have executed. Check the account’s history before you repeat it.',
     );
   }
-  const { transaction } = readFile(earlier.attempt.file, chain);
+  const { transaction } = readJournalFile(earlier.attempt.file, chain);
   const isFinal = ['succeeded', 'failed'].includes(earlier.state) && earlier.hash;
   const found = isFinal && (await get(`txs/${earlier.hash}`).catch(() => null));
   const created = await createdAccount(transaction, chain.prefix);

@@ -97,11 +97,19 @@ export const fileText = (genesisHash, bytes, signatures) => JSON.stringify({
   signatures: signatures.map((each) => toHex(encoded(wire.signature, each))),
 });
 
-/** @throws unless it is for this chain, and the page understands every byte of the transaction. */
-export function readFile(text, { genesisHash, chainID, prefix }) {
+/**
+ * @param {any} text
+ * @param {any} chain
+ * @throws unless it is for this chain, and the page understands every byte of the transaction.
+ */
+export function readFile(text, { genesisHash, chainID, prefix, lineage }) {
   const file = text.length <= 1 << 18 && JSON.parse(text);
   if (file.format !== format) throw new RangeError('It is not an Althing transaction file.');
   const transaction = decoded(wire.transaction, file.transaction.toLowerCase(), prefix);
+  if (lineage?.some((ancestor) => ancestor.genesisHash === file.genesisHash)) {
+    throw new RangeError(`It predates a chain restart, and is no longer valid. Check the account’s
+      statement before you create a new one.`);
+  }
   if (file.genesisHash !== genesisHash || transaction.chainID !== chainID) {
     throw new RangeError('It is for another chain.');
   }
@@ -112,4 +120,13 @@ export function readFile(text, { genesisHash, chainID, prefix }) {
       return null;
     }
   }) };
+}
+
+/**
+ * Reads a file from this browser's journals, which may predate a restart. Never submit the result.
+ * @type {(text: string, chain: any) => {genesisHash: string, transaction: any}}
+ */
+export function readJournalFile(text, { chainID, prefix }) {
+  const { genesisHash } = JSON.parse(text);
+  return { genesisHash, transaction: readFile(text, { genesisHash, chainID, prefix }).transaction };
 }

@@ -1,9 +1,10 @@
 // This browser's record of lists that are sent in batches. A run is identified by its contents, so
 // choosing the same file again resumes it. Callers that change a run hold the storage lock.
 
+import { readJournalFile } from '../accounts/signers.js';
 import { sha256, toHex, utf8 } from '../bytes.js';
 import { pageProblem } from '../node.js';
-import { chain } from '../session.js';
+import { chain, journalKeys } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -26,6 +27,14 @@ import { readRecord, updateRecord } from '../storage.js';
  * @property {string} [paidBy] the hash of the transaction that is said to have succeeded
  * @property {number} [motion] what that transaction opened, if the sender is a committee
  * @property {boolean} [isProven] whether a receipt proves both; absent in releases 0.3 and 0.4
+ * @property {Slot[]} [slots] one for each attempt, oldest first; absent in releases 0.3 and 0.4
+ * @property {'kept' | 'undone'} [restart] what a chain restart is proven to have done to them
+ */
+/**
+ * The chain and sequence of an attempt. They outlast its file, because a restart can undo even a
+ * proven payment.
+ * @typedef {{genesisHash?: string, sender?: string, lane?: number, sequence?: number | string,
+ *   validUntil?: number}} Slot
  */
 /**
  * @typedef {object} List
@@ -38,7 +47,7 @@ import { readRecord, updateRecord } from '../storage.js';
  */
 /**
  * A run of release 0.3 has no `createdAtMs`.
- * @typedef {List & {id: string, batches: Batch[], createdAtMs?: number}} Run
+ * @typedef {List & {id: string, batches: Batch[], createdAtMs?: number, isInherited?: boolean}} Run
  */
 
 /** Matches `Limits.transactionActionsMax`. */
@@ -46,7 +55,7 @@ const BATCH_ROWS = 64;
 /** Keeps the dry runs of all batches within the node's rate limit. */
 export const BULK_ROWS_MAX = 1_024;
 
-const storageKey = () => `runs.${chain.genesisHash}`;
+const storageKey = () => journalKeys('runs');
 
 /** @returns {Run[]} */
 export const savedRuns = () => readRecord(storageKey()) ?? [];
@@ -55,7 +64,22 @@ export const savedRuns = () => readRecord(storageKey()) ?? [];
 export const attemptOf = ({ file, paidBy }) => file ?? paidBy;
 
 /** @param {Batch} batch */
-export const isStarted = (batch) => Boolean(attemptOf(batch));
+export const isStarted = (batch) => Boolean(attemptOf(batch) ?? batch.restart);
+
+/** @type {(file: string) => Slot} */
+export function slotOf(file) {
+  const { genesisHash, transaction } = readJournalFile(file, chain);
+  const { sender, lane, sequence, validUntil } = transaction;
+  return { genesisHash, sender, lane, sequence, validUntil };
+}
+
+/** @type {(run: Run, batch: Batch) => Slot[]} */
+export function slotsOf({ isInherited }, { slots, file, paidBy }) {
+  if (slots) return slots;
+  if (file) return [slotOf(file)];
+  // Releases 0.3 and 0.4 kept no sequence of a paid batch.
+  return paidBy ? [isInherited ? {} : { genesisHash: chain.genesisHash }] : [];
+}
 
 /** @param {Run} run */
 export const isUnfinished = ({ batches }) =>
@@ -97,12 +121,12 @@ export const saveRuns = (...runs) =>
   ]);
 
 /**
- * Never fails: without this record, the batch's file still tells the node what to look up.
- * @type {(run: Run, batch: Batch, result: Pick<Batch, 'paidBy' | 'motion' | 'isProven'>) =>
- *   Promise<void>}
+ * Never fails: without this record, the batch's stored attempts still tell what to look up.
+ * @type {(run: Run, batch: Batch, result: Partial<Batch>) => Promise<void>}
  */
-export function markPaid(run, batch, result) {
-  Object.assign(batch, result, result.isProven && { file: undefined });
+export function recordOutcome(run, batch, result) {
+  const slots = slotsOf(run, batch);
+  Object.assign(batch, { slots }, result, result.isProven && { file: undefined });
   return updateRecord(storageKey(), (/** @type {Run[]} */ saved) =>
     saved.map((each) => (each.id === run.id ? run : each)),
   ).catch(() => {});

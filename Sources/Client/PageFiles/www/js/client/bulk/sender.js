@@ -23,12 +23,14 @@ import {
   actionsOf,
   attemptOf,
   isStarted,
-  markPaid,
+  recordOutcome,
   newRun,
   rowsOf,
   saveRuns,
   savedRun,
   savedRuns,
+  slotOf,
+  slotsOf,
 } from './journal.js';
 import { refuseRepeats, takeOver } from './overlap.js';
 import { proveBatch, statusOf } from './status.js';
@@ -92,7 +94,8 @@ async function signBatch(run, batch, reviewed) {
   const keys = useful(keyring, sets);
   const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
   if (!isWhole) await reserveLane(transaction, head);
-  batch.file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
+  const file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
+  Object.assign(batch, { file, slots: [...slotsOf(run, batch), slotOf(file)], restart: undefined });
   Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
   Object.assign(batch, { isAbandoned: undefined, isProven: undefined });
   await saveRuns(...trimmed, run);
@@ -129,7 +132,7 @@ export const sendBatch = (id, index, reviewed) =>
     const { transaction, signatures } = readFile(batch.file, chain);
     const result = await send(withSignatures(bytesOf(transaction), signatures));
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
-    await markPaid(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
+    await recordOutcome(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
     await proveBatch(run, batch, result.hash);
     await executeAtOnce(reviewed?.motion, batch.motion);
   });

@@ -4,14 +4,15 @@
 import { readFile } from '../accounts/signers.js';
 import { isEqual } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { isTrusted, motionOpenedBy, provenOutcome } from '../light/receipts.js';
+import { isTrusted, motionOpenedBy, provenOutcome, sequenceAtRestart } from '../light/receipts.js';
 import { isProven, known } from '../light/seal.js';
 import { get } from '../node.js';
 import { chain } from '../session.js';
+import { withStorageLock } from '../storage.js';
 import { isExpired } from '../transactions/lanes.js';
 import { openedMotion, outcomeOfFile } from '../transactions/outcome.js';
 import * as wire from '../wire.js';
-import { markPaid } from './journal.js';
+import { recordOutcome, savedRuns, slotsOf } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
 /** @typedef {Record<string, any>} Fields */
@@ -21,7 +22,7 @@ import { markPaid } from './journal.js';
  * A committee's batch counts as `paid` while its motion is open, too.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
  * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome,
- *   motionStatus?: string, canAbandon?: boolean}} BatchStatus
+ *   motionStatus?: string, canAbandon?: boolean, predatesRestart?: boolean}} BatchStatus
  */
 
 /** @param {Fields} problem */
@@ -62,13 +63,41 @@ export async function proveBatch(run, batch, hash) {
   // An abandoned attempt can take the sequence of the next one, and pay the same rows.
   if (outcome?.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
     const motion = await motionOpenedBy(outcome.receipt);
-    await markPaid(run, batch, { paidBy: String(hash), motion, isProven: true });
+    await recordOutcome(run, batch, { paidBy: String(hash), motion, isProven: true });
   }
   return outcome;
 }
 
+/**
+ * Proves and records whether a restart kept or undid a batch that was signed before it.
+ * @type {(run: Run, batch: Batch) => Promise<boolean>} false if that remains unknown
+ */
+async function settleRestart(run, batch) {
+  const slots = slotsOf(run, batch);
+  const isCurrent = !slots.length || slots.at(-1)?.genesisHash === chain.genesisHash;
+  if (isCurrent || batch.restart) return true;
+  const sequences = [];
+  for (const slot of slots) sequences.push(await sequenceAtRestart(slot.genesisHash, slot));
+  if (sequences.every((each) => each === 'unused')) {
+    const unpaid = { file: undefined, paidBy: undefined, motion: undefined, isProven: undefined };
+    await recordOutcome(run, batch, { ...unpaid, slots: [], restart: 'undone' });
+  } else if (batch.isProven && sequences.at(-1) === 'used') {
+    await recordOutcome(run, batch, { restart: 'kept' });
+  }
+  return Boolean(batch.restart);
+}
+
+/** Checks every list, so that one that a restart has undone shows as unfinished. */
+export const settleAllRuns = () =>
+  withStorageLock(async () => {
+    for (const run of savedRuns()) {
+      for (const batch of run.batches) await settleRestart(run, batch);
+    }
+  });
+
 /** @type {(run: Run, batch: Batch) => Promise<BatchStatus>} */
 export async function statusOf(run, batch) {
+  if (!(await settleRestart(run, batch))) return { stage: 'blocked', predatesRestart: true };
   if (!batch.file) {
     if (batch.motion) return statusOfMotion(batch, batch.motion);
     return { stage: batch.paidBy ? 'paid' : 'unsigned' };
@@ -83,7 +112,7 @@ export async function statusOf(run, batch) {
   if (state === 'succeeded' && hash && !batch.paidBy) {
     const opens = transaction.actions[0].type === 'openMotion';
     const result = opens ? await get(`txs/${hash}`).catch(ignoreMissing) : {};
-    await markPaid(run, batch, { paidBy: hash, motion: openedMotion(result) });
+    await recordOutcome(run, batch, { paidBy: hash, motion: openedMotion(result) });
   }
   if (batch.motion) return statusOfMotion(batch, batch.motion);
   // A replaced file is valid again if its lane resets.

@@ -29,12 +29,13 @@ export const isDevnet = ({ kind, unbonding }) => (kind ? kind === 'dev' : unbond
 
 /** @param bytes what `/v1/genesis` answers. */
 export async function fromGenesis(bytes) {
-  const { chainID, hash, time, parameters, validators } = await readGenesis(bytes);
+  const { chainID, hash, time, parameters, validators, continuation } = await readGenesis(bytes);
   const { kind } = await readIdentity(bytes);
+  const [height, epoch] = continuation ? [continuation.height + 1, continuation.firstEpoch] : [0, 0];
   return {
-    chainID, kind, genesisHash: hash, origin: null, height: 0, time, isForgeable: false,
+    chainID, kind, genesisHash: hash, origin: null, height, time, isForgeable: false,
     unbonding: unbondingOf(parameters), epochs: [],
-    next: { epoch: 0, base: hash, setHash: await hashOfSet(validators) },
+    next: { epoch, base: hash, setHash: await hashOfSet(validators) },
   };
 }
 
@@ -114,14 +115,16 @@ export const isAhead = (known, proof) => {
  * @param {{header: string, descendants: string[]}} proof
  * @param {(first: number, count: number) => Promise<Uint8Array>} load fetches epoch proofs
  * @param {number} now
+ * @param {number} [firstEpoch] the epoch whose base is the genesis
  */
-export async function followBack(known, proof, load, now) {
+export async function followBack(known, proof, load, now, firstEpoch = 0) {
   const { epoch: wanted, height } = signedHeader(proof);
   const later = [...known.epochs.map(({ start }) => start), known.next]
     .filter(({ epoch }) => epoch >= wanted).sort((one, other) => one.epoch - other.epoch)[0];
   if (!later || later.epoch === wanted) return known;
-  refuseUnless(later.epoch - wanted <= EPOCHS_BACK_MAX, 'The block is too old to verify.');
-  const first = Math.max(wanted - 1, 0);
+  refuseUnless(wanted >= firstEpoch && later.epoch - wanted <= EPOCHS_BACK_MAX,
+    'The block is too old to verify.');
+  const first = Math.max(wanted - 1, firstEpoch);
   const items = [];
   while (first + items.length < later.epoch) {
     const count = Math.min(EPOCHS_PER_REQUEST, later.epoch - first - items.length);
@@ -140,7 +143,7 @@ export async function followBack(known, proof, load, now) {
     refuseUnless(known.kind === 'dev'
       || !hasLapsed({ time: header.time, unbonding: known.unbonding }, now),
     'The block is older than the trusting period.');
-    const base = number ? await hashOfHeader(items[number - first - 1].end.header)
+    const base = number > firstEpoch ? await hashOfHeader(items[number - first - 1].end.header)
       : known.genesisHash;
     const start = { epoch: number, base, setHash: header.setHash };
     epoch = { epoch: number, instance: await instanceOf(known.chainID, start), validators, start };

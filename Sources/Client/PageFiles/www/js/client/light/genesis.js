@@ -1,7 +1,9 @@
-// The validators that a chain begins with, out of its genesis.
+// Decodes a genesis: the chain's identity, its first validators, and the chains that it continues.
 
 import { addressOfKey } from '../address.js';
-import { Reader, toHex } from '../bytes.js';
+import { Reader, fromHex, toHex } from '../bytes.js';
+import { address, both, bytes as hash, list, oneOf, struct, text, u64 } from '../codec.js';
+import { module } from '../transactions/actions.js';
 import { decode, hashOf } from './blocks.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
@@ -68,8 +70,34 @@ export async function readIdentity(bytes) {
   return { chainID, prefix, asset, kind, genesisHash: await hashOf('alt.genesis.v1', bytes) };
 }
 
+const seatList = list(struct({ moniker: text, endpoint: text, key: hash, power: u64 }));
+/** Nodes verify the signed key rotation. Only its sender matters here. */
+const rotationSender = both(() => {}, (reader) =>
+  struct({ chainID: text, sender: address }).read(new Reader(reader.blob(), reader.prefix)).sender);
+const amendment = oneOf({
+  retire: [[0], { operator: address }],
+  replaceKey: [[1], { operator: rotationSender }],
+  pause: [[2], { module, durationMs: u64 }],
+  cancel: [[3], { proposal: u64 }],
+});
+const firstFormat = struct({ genesisHash: hash, height: u64, blockHash: hash, stateRoot: hash,
+  firstEpoch: u64, seats: seatList, absent: list(address) });
+const secondFormat = struct({ lostSeats: seatList, amendments: list(amendment),
+  ancestors: list(struct({ genesisHash: hash, height: u64, stateRoot: hash })) });
+
+/** @param {Reader} reader */
+function readContinuation(reader) {
+  const { genesisHash, height, stateRoot, ...first } = firstFormat.read(reader);
+  const isTagged = reader.rest > 0;
+  if (isTagged && reader.u8() !== 2) throw new RangeError('The restart has an unsupported format.');
+  const { ancestors = [], lostSeats, amendments = [] } = isTagged ? secondFormat.read(reader) : {};
+  const lineage = [...ancestors, { genesisHash, height, stateRoot }];
+  return { ...first, height, lostSeats, amendments, lineage };
+}
+
 function read(reader) {
-  const { chainID, time } = readHead(reader);
+  const { chainID, time, prefix } = readHead(reader);
+  reader.prefix = prefix;
   const parameters = readParameters(reader);
   const accounts = reader.list(readAccount);
   readAmounts(reader);
@@ -79,7 +107,48 @@ function read(reader) {
   if (reader.rest) reader.text();
   // Optional sections, such as authorities and committees, may follow; the state proves them.
   if (accounts.length) reader.raw(reader.rest);
-  return { chainID, time, parameters, accounts, entries, delegations };
+  const continuation = reader.rest ? readContinuation(reader) : null;
+  return { chainID, time, parameters, accounts, entries, delegations, continuation };
+}
+
+/**
+ * A chain that was restarted, with its last kept block and the state root after that block.
+ * @typedef {{genesisHash: string, height: number, stateRoot: string}} Ancestor
+ */
+
+/**
+ * @param {Uint8Array} bytes a genesis
+ * @returns {{lineage: Ancestor[], firstEpoch: number}} the lineage is oldest first
+ */
+export function readAncestry(bytes) {
+  const { lineage = [], firstEpoch = 0 } = decode(bytes, read).continuation ?? {};
+  return { lineage, firstEpoch };
+}
+
+/** @param {{power: number | string}[]} seats */
+const powerOf = (seats) => seats.reduce((total, { power }) => total + BigInt(power), 0n);
+
+/**
+ * What a user of an ancestor chain must know before following its restart. Anyone can derive a
+ * restart, so this omits the new genesis hash.
+ * @param {Uint8Array} bytes the new genesis
+ * @param {{genesisHash: string, height?: number}} trusted with its newest verified block
+ * @returns {any} null unless the genesis continues the trusted chain
+ */
+export function describeRestart(bytes, trusted) {
+  const { time, continuation } = decode(bytes, read);
+  const at = continuation?.lineage.findIndex((each) => each.genesisHash === trusted.genesisHash);
+  if (!(at >= 0)) return null;
+  const { height, lineage, seats, lostSeats, absent, amendments } = continuation;
+  return {
+    height, timeMs: time, count: lineage.length - at,
+    droppedBlocksMin: Math.max(0, (trusted.height ?? 0) - lineage[at].height),
+    excluded: absent,
+    lostSeats: lostSeats?.map(({ moniker, power }) => ({ moniker, power: BigInt(power) })) ?? null,
+    retainedPower: powerOf(seats),
+    totalPower: lostSeats ? powerOf([...seats, ...lostSeats]) : null,
+    amendments,
+  };
 }
 
 /** The accounts that a chain begins with; only a development chain gives them names. */
@@ -90,7 +159,9 @@ const order = (one, other) => (one.power === other.power
 
 export async function readGenesis(bytes) {
   const { entries, delegations, ...genesis } = decode(bytes, read);
-  const validators = await Promise.all(entries.map(async ({ operatorKey, key, power }) => {
+  const seats = genesis.continuation?.seats.map(({ key, power }) =>
+    ({ key: fromHex(key), power: BigInt(power) }));
+  const validators = seats ?? await Promise.all(entries.map(async ({ operatorKey, key, power }) => {
     const operator = toHex(await addressOfKey(operatorKey));
     return { key, power: delegations.reduce((total, [, validator, amount]) =>
       total + (validator === operator ? amount : 0n), power) };

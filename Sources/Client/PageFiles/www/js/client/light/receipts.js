@@ -4,7 +4,7 @@
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
 import { encoded, list, struct, u16, u64 } from '../codec.js';
 import { Problem, get } from '../node.js';
-import { chain } from '../session.js';
+import { ancestorWith, chain } from '../session.js';
 import * as wire from '../wire.js';
 import { ProvenState, hashOf, refuseUnless } from './blocks.js';
 import { digits, record } from './result.js';
@@ -110,6 +110,20 @@ async function provenAccount(sender, at) {
   return { ...header, state: new ProvenState(header.stateRoot, proof.records) };
 }
 
+/**
+ * A lane other than 0 counts only if it lasts until `height`.
+ * @type {(state: ProvenState, slot: Fields, height: number) => Promise<bigint>}
+ */
+async function nextSequence(state, { sender, lane }, height) {
+  if (!lane) {
+    const account = await state.bytes(`010000${digits(sender)}`);
+    return account ? new Reader(account).u64() : 0n;
+  }
+  /** @type {{lanes: Fields[]}} */
+  const { lanes } = (await record(state, `010001${digits(sender)}`, laneTable)) ?? { lanes: [] };
+  return BigInt(lanes.find((each) => each.lane === lane && each.validUntil >= height)?.next ?? 0);
+}
+
 /** @param {Fields} transaction */
 async function hasExpiredUnused({ sender, lane, sequence, validUntil, expiresAtMs }) {
   const head = await provenAccount(sender);
@@ -117,14 +131,35 @@ async function hasExpiredUnused({ sender, lane, sequence, validUntil, expiresAtM
   const { state, height, time } =
     lane && head.height > validUntil ? await provenAccount(sender, validUntil) : head;
   if (height < validUntil && time < (expiresAtMs ?? Infinity)) return false;
-  if (!lane) {
-    const account = await state.bytes(`010000${digits(sender)}`);
-    return (account ? new Reader(account).u64() : 0n) <= BigInt(sequence);
-  }
-  /** @type {{lanes: Fields[]}} */
-  const { lanes } = (await record(state, `010001${digits(sender)}`, laneTable)) ?? { lanes: [] };
-  const used = lanes.find((each) => each.lane === lane && each.validUntil >= validUntil);
-  return height <= validUntil && BigInt(used?.next ?? 0) <= BigInt(sequence);
+  const next = await nextSequence(state, { sender, lane }, validUntil);
+  return (!lane || height <= validUntil) && next <= BigInt(sequence);
+}
+
+/**
+ * Proves whether the blocks that a restart kept have used a transaction's sequence. If they have
+ * not, the transaction had no effect, and its signatures are no longer valid.
+ * @param {string | undefined} genesisHash of the ancestor that it was signed for
+ * @param {Fields} slot its sender, lane, sequence and `validUntil`
+ * @returns {Promise<'used' | 'unused' | undefined>} undefined without a proof
+ * @throws only if the node is unreachable or busy
+ */
+export async function sequenceAtRestart(genesisHash, slot) {
+  const { sender, lane, sequence, validUntil } = slot;
+  const ancestor = genesisHash && sender && ancestorWith(genesisHash);
+  // An expired lane forgets its transactions.
+  if (!ancestor || (lane && validUntil < ancestor.height)) return undefined;
+  const next = await get(`restarts/${genesisHash}/accounts/${sender}`)
+    .then(({ records }) =>
+      nextSequence(new ProvenState(ancestor.stateRoot, records), slot, ancestor.height),
+    )
+    .catch(unproven);
+  if (next !== undefined) return next > BigInt(sequence) ? 'used' : 'unused';
+  if (lane) return undefined;
+  // The sequence of lane 0 never decreases, so the current one is an upper bound.
+  const bound = await provenAccount(sender)
+    .then(({ state, height }) => nextSequence(state, slot, height))
+    .catch(unproven);
+  return bound !== undefined && bound <= BigInt(sequence) ? 'unused' : undefined;
 }
 
 /**

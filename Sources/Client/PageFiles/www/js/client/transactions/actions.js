@@ -33,7 +33,7 @@ export const schedule = oneOf({
 }, 'kind');
 
 export const topicNames = ['default', 'treasury', 'protocol', 'people'];
-const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
+export const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
 
 export const sum = { asset: u64, amount: u64 };
 

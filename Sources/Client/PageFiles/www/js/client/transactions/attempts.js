@@ -1,12 +1,13 @@
 // This browser's journal of signed transactions, so that a reload, a crash or a second tab does not
 // repeat one unnoticed. An error never removes an entry: the node may have relayed it anyway.
 
-import { fileText, readFile, withSignatures } from '../accounts/signers.js';
+import { fileText, readJournalFile, withSignatures } from '../accounts/signers.js';
 import { concat, fromHex, isEqual, sha256, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
+import { sequenceAtRestart } from '../light/receipts.js';
 import { get, pageProblem } from '../node.js';
 import { FILE_LIFETIME_MS } from '../protocol.js';
-import { chain } from '../session.js';
+import { chain, journalKeys } from '../session.js';
 import { loadRecords, readRecord, updateRecord } from '../storage.js';
 import * as wire from '../wire.js';
 import { outcomeOfFile } from './outcome.js';
@@ -29,7 +30,8 @@ import { bytesOf, send } from './transaction.js';
  * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
  */
 /**
- * `state` is that of an outcome, or `unsent` if the node has not seen the transaction.
+ * `state` is that of an outcome, or `unsent` if the node has not seen the transaction. One that was
+ * signed before a chain restart is `kept`, `undone` or `unsettled`.
  * @typedef {{attempt: Attempt, state: string, hash?: string | null, previous?: Status[]}} Status
  */
 
@@ -39,7 +41,7 @@ const ATTEMPTS_MAX = 200;
 const PREVIOUS_MAX = 4;
 
 /** Release 0.4 journaled only payments, under this key. */
-const storageKey = () => `payments.${chain.genesisHash}`;
+const storageKey = () => journalKeys('payments');
 
 /**
  * Whether a duplicate costs no more than its fee. The journal never refuses these, so that a full
@@ -81,7 +83,7 @@ const previousOf = ({ previous }) => [previous ?? []].flat().filter(isRelevant);
  * @type {(attempt: Attempt, actions: Fields[], feePayer?: string) => boolean}
  */
 export function signsExactly({ file }, actions, feePayer) {
-  const { transaction } = readFile(file, chain);
+  const { transaction } = readJournalFile(file, chain);
   return (
     (transaction.feePayer ?? null) === (feePayer ?? null) &&
     isEqual(encoded(wire.actions, transaction.actions), encoded(wire.actions, actions))
@@ -101,8 +103,13 @@ export async function attemptStatus(id) {
 
 /** @type {(attempt: Attempt) => Promise<Status>} */
 async function statusOf(attempt) {
+  const { genesisHash, transaction } = readJournalFile(attempt.file, chain);
+  if (genesisHash !== chain.genesisHash) {
+    const sequence = await sequenceAtRestart(genesisHash, transaction);
+    if (sequence === 'unused') return { attempt, state: 'undone' };
+    return { attempt, state: sequence && attempt.paidBy ? 'kept' : 'unsettled' };
+  }
   if (attempt.paidBy) return { attempt, state: 'succeeded', hash: attempt.paidBy };
-  const { transaction } = readFile(attempt.file, chain);
   const outcome = await outcomeOfFile(transaction, await get('status'));
   return { attempt, state: 'unsent', ...outcome };
 }
