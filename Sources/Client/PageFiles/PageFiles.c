@@ -455,6 +455,9 @@ static const struct PageFile files[] = {
     {"js/screens/represent.js", (const unsigned char[]){
 #embed "www/js/screens/represent.js" suffix(, 0)
     }},
+    {"js/screens/restart.js", (const unsigned char[]){
+#embed "www/js/screens/restart.js" suffix(, 0)
+    }},
     {"js/screens/review.js", (const unsigned char[]){
 #embed "www/js/screens/review.js" suffix(, 0)
     }},

@@ -158,6 +158,7 @@ class Tour:
                 "accounts/<board>": "Payroll",
                 "txs/<hash>": "Budget: Payroll",
                 "devnet": "Faucet",
+                "restart": "never restarted",  # restart.py audits the real screen.
                 f"proposals/{GRANT}": "Paul Pereira",
                 f"proposals/{TIMELOCKED}": "Executes in",
                 f"streams/{BUDGET}": "March",

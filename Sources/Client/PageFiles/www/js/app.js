@@ -4,11 +4,11 @@
 import { chainNow, syncClock } from './client/clock.js';
 import { date, duration, useReaderLocale } from './client/text/format.js';
 import { beginScreen, loadShown } from './client/text/labels.js';
-import { beginSeal, lie } from './client/light/seal.js';
+import { beginSeal, isRestartConfirmed, lie, trustedAncestor } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
-import { accounts, actAs, begin, chain, community, electedNames, me, nameOf, offeredMemberships,
-  refreshActiveAccount, short } from './client/session.js';
+import { accounts, actAs, ancestorWith, begin, chain, community, electedNames, me, nameOf,
+  offeredMemberships, refreshActiveAccount, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
@@ -30,7 +30,7 @@ export const pages = {
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
   'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
-  'delegates']) pages[name] = [name, name];
+  'delegates', 'restart']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher',
   'committees'].map((id) => [id, document.getElementById(id)]));
@@ -101,6 +101,17 @@ async function preloadNames(own) {
   await Promise.race([load(), sleep(NAMES_WAIT_MS)]).finally(() => { own.isPreloading = false; });
 }
 
+/** An unconfirmed restart of the trusted chain, or of an invitation's, replaces every screen. */
+function showsRestart() {
+  try {
+    return visit.section === 'restart' || Boolean(trustedAncestor())
+      || (ancestorWith(sessionStorage.getItem('ancestor')) && !isRestartConfirmed());
+  } catch {
+    // The chain has not loaded yet, or storage is disabled and so trusts nothing.
+    return false;
+  }
+}
+
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
@@ -112,7 +123,6 @@ async function open() {
   for (const link of document.querySelectorAll('nav a')) {
     link.ariaCurrent = parse(link.hash).section === own.section ? 'page' : null;
   }
-  const name = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
   // Nothing for half a second: an answer is there before, as a rule.
   const waiting = setTimeout(() => {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
@@ -120,6 +130,7 @@ async function open() {
   try {
     if (!hasSession) await begin();
     hasSession = true;
+    const name = showsRestart() ? 'restart' : pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
     const [module] = await Promise.all([importScreen(name), refreshActiveAccount()]);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     if (own.isOpen()) schedule.reset();
@@ -139,7 +150,7 @@ async function open() {
   head?.focus({ preventScroll: true });
 }
 
-const siteName = () => printable(community.name) || 'Althing';
+const siteName = () => (!showsRestart() && printable(community.name)) || 'Althing';
 
 /** @param {Error} error */
 const mayBeTemporary = (error) => !(error instanceof Problem) || error.status === 429
@@ -159,7 +170,7 @@ function show(own) {
     if (isFirstDraw) draw(places.main, null);
     own.isDrawn = true;
     draw(places.main, own.module.view(own));
-    if (isFirstDraw) restoreDraft(own);
+    if (isFirstDraw && !showsRestart()) restoreDraft(own);
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
     document.title = `${title} · ${siteName()}`;
     loadShown().then((hasLoaded) => hasLoaded && show(own));
@@ -230,7 +241,12 @@ const switcher = () => html`<summary><span class="hear">Active account: </span>$
 
 function showFrame() {
   draw(places.brand, siteName());
-  places.switcher.hidden = !me;
+  places.switcher.hidden = !me || showsRestart();
+  // Any text from the node could suggest a genesis hash.
+  if (showsRestart()) {
+    for (const name of ['pulse', 'foot', 'notice']) draw(places[name], null);
+    return;
+  }
   draw(places.switcher, me && switcher());
   draw(places.committees, committeeOptions());
   const age = Date.now() - contact.at;
@@ -282,6 +298,8 @@ function hear(event, data) {
 async function pollStatus() {
   const fresh = await get('status').catch(() => null);
   if (!fresh) return;
+  // The chain was restarted or reset while this tab was open.
+  if (status && status.genesisHash !== fresh.genesisHash) location.reload();
   status = fresh;
   lag = (fresh.networkHeight ?? fresh.height) - fresh.height;
   syncClock(chain?.kind, status);

@@ -112,6 +112,8 @@ const writers = {
   option: (index) => index + 1,
   taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
+  pausedBy: (_, { proposal }) =>
+    (Number(proposal) ? numbered('proposal', proposal) : 'the chain restart'),
   stream: (id) => [numbered('stream', id), streamTitle(Number(id))],
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'cancel'),
   module: (name) => modules[name] ?? name,
@@ -388,6 +390,7 @@ const sentences = {
   upgradeActivated: 'The upgrade of {proposal} activated in epoch {epoch}',
   upgradeDropped: 'The upgrade of {proposal} was dropped, because too few validators were ready',
   upgradeCancelled: 'The scheduled upgrade was cancelled ({proposal})',
+  pauseEnded: 'The pause of {module} ended, which {pausedBy} had set',
   commentPosted: '{author} posted comment {number} on {proposal}',
   revisionPublished: 'Revision {number} of {proposal} was published',
   optionWon: 'Option {option} won the vote on {proposal}',

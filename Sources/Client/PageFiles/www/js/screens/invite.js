@@ -99,7 +99,14 @@ export async function load(page) {
       },
     };
   if (page.isOpen()) takeLink(page);
-  return loadStep().catch(asProblem);
+  /** @type {Fields} */
+  const data = await loadStep().catch(asProblem);
+  if (data.problem?.ancestor) {
+    // The tab now shows only the restart, until the user confirms it.
+    sessionStorage.setItem('ancestor', data.problem.ancestor);
+    location.reload();
+  }
+  return data;
 }
 
 /** @param {unknown} problem */

@@ -3,13 +3,13 @@
 import { hasCrypto } from '../client/bytes.js';
 import { date, duration } from '../client/text/format.js';
 import { Refusal } from '../client/light/blocks.js';
-import { known, trust } from '../client/light/seal.js';
+import { isRestartConfirmed, known, trust } from '../client/light/seal.js';
 import { Problem, gather, get, list } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
 import { chain, refreshParameters } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, caution, field, form, heading, mono, numbered, section, table, terminal, terms }
-  from '../components/parts.js';
+import { bdi, caution, field, form, heading, link, mono, numbered, section, table, terminal,
+  terms } from '../components/parts.js';
 
 export async function load({ data: previous }) {
   const data = await gather({
@@ -33,13 +33,17 @@ function begin(page, typed) {
   });
 }
 
+/** A restart's hash stays hidden until the user has entered it, so it cannot be copied from here. */
+const genesisText = () => (chain.lineage.length && !isRestartConfirmed()
+  ? html`the genesis of a restart. ${link('restart', 'Check its hash')}`
+  : html`the genesis ${mono(known.genesisHash)}`);
+
 function checks(page) {
   if (!hasCrypto) return '';
   const { wrong } = page.state;
   const value = page.query.get('checkpoint');
   return section('checks', 'Light client', html`${known ? terms([
-    ['Root of trust', known.origin ? html`the checkpoint ${mono(known.origin)}`
-      : html`the genesis ${mono(known.genesisHash)}`],
+    ['Root of trust', known.origin ? html`the checkpoint ${mono(known.origin)}` : genesisText()],
     ['Last verified', `block ${known.height}, ${date(known.time)}`],
   ]) : ''}${value && value !== known?.origin && caution('care', 'Your link contains a checkpoint.',
     'It would replace what this browser trusts. Accept it only if you trust its sender.')}

@@ -226,6 +226,7 @@ function when({ proposal, canReopen }) {
       return ['past', instant(timeMs),
         proposal.election ? 'Nominations ended' : 'Discussion ended', remark];
     }
+    if (code === 'gov.by_restart') return ['past', instant(timeMs), 'Cancelled by a chain restart'];
     if (code === 'gov.second_call') {
       return ['past', instant(timeMs), 'Second call began',
         'Turnout was too low. Earlier ballots still count.'];

@@ -5,9 +5,9 @@ import { fromHex, toHex } from '../bytes.js';
 import { keyFrom } from '../keys.js';
 import { same } from '../light/result.js';
 import { checkInvitation } from '../light/community.js';
-import { proven } from '../light/seal.js';
+import { isRestartConfirmed, proven } from '../light/seal.js';
 import { get, list, pageProblem } from '../node.js';
-import { chain } from '../session.js';
+import { ancestorWith, chain } from '../session.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -38,6 +38,12 @@ export function parseInvitation(query) {
       'This invitation link is incomplete.',
       'Copy the whole link from your message. It ends with “secret=” and 64 characters.',
     );
+  }
+  if (ancestorWith(hash)) {
+    // The link's checkpoint belongs to the old chain.
+    if (isRestartConfirmed()) return { chain: hash, from, checkpoint: '', secret };
+    const problem = pageProblem('restarted', 'The chain was restarted after this invitation.');
+    throw Object.assign(problem, { ancestor: hash });
   }
   if (hash !== chain.genesisHash)
     throw pageProblem(

@@ -3,7 +3,7 @@
 import { hasCrypto } from '../bytes.js';
 import { date } from '../text/format.js';
 import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
-import { chain } from '../session.js';
+import { ancestorWith, chain } from '../session.js';
 import { asset } from './answers.js';
 import { ProvenState, Refusal, refuseUnless } from './blocks.js';
 import { EPOCHS_PER_REQUEST, check, follow, followBack, fromCheckpoint, fromGenesis, hasLapsed,
@@ -54,14 +54,49 @@ async function withKind(state) {
   return { ...state, kind };
 }
 
-async function open() {
-  const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
-  if (kept?.genesisHash === chain.genesisHash) return kept;
+const keptState = () => JSON.parse(localStorage.getItem('chain') ?? 'null');
+
+/** @returns {any} this browser's trusted state, if the node serves a restart of that chain */
+export function trustedAncestor() {
+  const kept = chain.lineage.length > 0 && keptState();
+  return kept && ancestorWith(kept.genesisHash) ? kept : null;
+}
+
+/** @param {any} kept */
+const refuseOtherChain = (kept) =>
   refuseUnless(!kept || (isDevnet(kept) && chain.kind === 'dev'),
     'This node’s chain differs from the one that this browser trusts.');
+
+async function genesisState() {
   const state = await fromGenesis(await getBytes('genesis'));
   refuseUnless(state.genesisHash === chain.genesisHash, 'The genesis does not match its hash.');
   return state;
+}
+
+async function open() {
+  const kept = keptState();
+  if (kept?.genesisHash === chain.genesisHash) return kept;
+  refuseUnless(!trustedAncestor(), 'The chain was restarted. Reload to review the restart.');
+  refuseOtherChain(kept);
+  return genesisState();
+}
+
+/** Whether the user has entered this chain's genesis hash. Trust on first use does not count. */
+export const isRestartConfirmed = () => localStorage.getItem('restart') === chain.genesisHash;
+
+/**
+ * Follows a restart. Anyone can derive one, so only the user can say which is the community's.
+ * @param {string} typed the new genesis hash, from an independent source
+ */
+export async function confirmRestart(typed) {
+  refuseUnless(typed.replace(/\s/g, '').toLowerCase() === chain.genesisHash,
+    'This is not the hash of this node’s genesis. Check it, or use another node.');
+  const kept = keptState();
+  if (kept?.genesisHash !== chain.genesisHash) {
+    if (!trustedAncestor()) refuseOtherChain(kept);
+    startFrom(await genesisState());
+  }
+  localStorage.setItem('restart', chain.genesisHash);
 }
 
 const trustedState = async () => withKind(known ?? await open());
@@ -91,7 +126,7 @@ export async function adoptCheckpoint(checkpoint) {
       'Do not continue. Tell the person who invited you.');
   }
   await last;
-  const kept = JSON.parse(localStorage.getItem('chain') ?? 'null');
+  const kept = keptState();
   if (kept && !(kept.genesisHash === state.genesisHash && hasLapsed(kept, Date.now()))) return;
   startFrom(state);
 }
@@ -110,7 +145,7 @@ export async function finalBlock(proof, state) {
   }
   // The time of a development chain moves as one likes.
   const now = state.kind === 'dev' ? Infinity : Date.now();
-  const block = await check(await followBack(state, proof, load, now), proof, now);
+  const block = await check(await followBack(state, proof, load, now, chain.firstEpoch), proof, now);
   // Resuming from an earlier epoch would forget the checkpoint.
   return { ...block, known: { ...block.known, epochs: state.epochs } };
 }

@@ -1,0 +1,118 @@
+// Describes a chain restart, and follows it once the user has entered its genesis hash. It shows
+// only what that hash covers: any other text from the node could suggest the hash.
+
+import { settleAllRuns } from '../client/bulk/status.js';
+import { Refusal } from '../client/light/blocks.js';
+import { describeRestart, readIdentity } from '../client/light/genesis.js';
+import { confirmRestart, trustedAncestor } from '../client/light/seal.js';
+import { Problem, getBytes, pageProblem } from '../client/node.js';
+import { chain } from '../client/session.js';
+import { exactDuration, grouped, percent } from '../client/text/format.js';
+import {
+  caution,
+  column,
+  field,
+  form,
+  heading,
+  mono,
+  paragraphs,
+  terms,
+  time,
+  userText,
+} from '../components/parts.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const UNAVAILABLE = 'Cannot load the genesis of the restarted chain.';
+
+/** @param {Fields} page */
+export async function load({ data }) {
+  if (data) return data;
+  if (!chain.lineage.length) throw pageProblem('no_restart', 'This chain was never restarted.');
+  const bytes = await getBytes('genesis').catch(() => null);
+  if (!bytes || (await readIdentity(bytes)).genesisHash !== chain.genesisHash)
+    throw pageProblem('load_failed', UNAVAILABLE, 'Reload, or use another node.');
+  const invited = { genesisHash: sessionStorage.getItem('ancestor') };
+  return [trustedAncestor(), invited, chain.lineage.at(-1)]
+    .map((trusted) => trusted && describeRestart(bytes, trusted))
+    .find(Boolean);
+}
+
+/** @type {(page: Fields, typed: FormData) => Promise<void>} */
+async function follow(page, typed) {
+  try {
+    await confirmRestart(String(typed.get('hash')));
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof Problem)) throw error;
+    return page.set({ wrong: error instanceof Refusal ? error.message : UNAVAILABLE });
+  }
+  page.set({ wrong: null, isFollowing: true });
+  // After a failure, each list is checked when it is next used.
+  await settleAllRuns().catch(() => {});
+  if (page.section === 'restart') history.replaceState(null, '', '#/network');
+  location.reload();
+}
+
+/** @type {Record<string, (amendment: Fields) => unknown>} */
+const AMENDMENTS = {
+  retire: ({ operator }) => ['The validator ', mono(operator), ' is retired permanently.'],
+  replaceKey: ({ operator }) => ['The validator ', mono(operator), ' gets a new consensus key.'],
+  pause: ({ module, durationMs }) =>
+    `The ${module} module is paused for ${exactDuration(durationMs)}.`,
+  cancel: ({ proposal }) => `Proposal ${proposal} is cancelled.`,
+};
+
+/** @param {Fields} restart */
+function removedValidators({ lostSeats, excluded, totalPower }) {
+  const lines = [
+    ...(lostSeats ?? []).map((/** @type {Fields} */ { moniker, power }) => [
+      userText(moniker),
+      `, with ${percent(power, totalPower)} of the voting power`,
+    ]),
+    ...excluded.map((/** @type {string} */ operator) => ['Jailed: ', mono(operator)]),
+  ];
+  return lines.length ? paragraphs(lines) : 'None';
+}
+
+/** @param {Fields} page */
+export function view(page) {
+  const { height, timeMs, count, droppedBlocksMin, retainedPower, totalPower } = page.data;
+  /** @type {Fields[]} */
+  const amendments = page.data.amendments;
+  return column(
+    heading(
+      'The chain was restarted',
+      'Anyone can create a restart. Continue only if your community has agreed on this one.',
+    ),
+    count > 1 &&
+      caution('care', `There were ${count} restarts.`, 'Ask what the earlier ones changed.'),
+    terms([
+      ['Continues from', [`Block ${grouped(height)}, restarted on `, time(timeMs)]],
+      [
+        'Blocks dropped',
+        droppedBlocksMin ? `At least ${grouped(droppedBlocksMin)}` : 'None that this browser saw',
+        'Payments and votes in dropped blocks are undone.',
+      ],
+      ['Validators removed', removedValidators(page.data)],
+      ['Voting power retained', totalPower ? percent(retainedPower, totalPower) : 'Unknown'],
+      [
+        'Amendments',
+        amendments.length
+          ? paragraphs(amendments.map((each) => AMENDMENTS[each.type](each)))
+          : 'None',
+      ],
+    ]),
+    form(
+      (/** @type {FormData} */ typed) => follow(page, typed),
+      page.state.isFollowing ? 'Checking your payments…' : 'Follow this restart',
+      field({
+        name: 'hash',
+        label: 'New genesis hash',
+        required: true,
+        wrong: page.state.wrong,
+        hint: `Get it from your community’s announcement or from someone you trust, not from this
+          site. Your wallet and contacts stay in this browser.`,
+      }),
+    ),
+  );
+}
