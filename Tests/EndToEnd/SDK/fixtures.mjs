@@ -71,14 +71,15 @@ async function started(chain) {
 }
 
 /** One validator. It runs protocol version 3, because the SDK must serve older chains too. */
-export async function devChain() {
-  const chain = newChain('dev');
+export async function devChain(home = 'dev', parameters = {}) {
+  const chain = newChain(home);
   const genesis = JSON.parse(await readFile(`${REPOSITORY}/Genesis/devnet.json`, 'utf8'));
+  Object.assign(genesis.parameters, parameters);
   await writeFile('devnet.json', JSON.stringify({ ...genesis, protocolVersion: '3' }));
   await copyFile(`${REPOSITORY}/Genesis/devnet-keys.json`, 'devnet-keys.json');
-  await chain.cli(`init --home dev --genesis devnet.json
+  await chain.cli(`init --home ${home} --genesis devnet.json
     --api-address ${chain.api} --peer-address ${newAddress()}`);
-  return started({ ...chain, node: await startNode('dev') });
+  return started({ ...chain, node: await startNode(home) });
 }
 
 /** Four validators, whose operators v1 to v4 hold 5,000 HBR each. The last node prunes early. */

@@ -6,3 +6,4 @@ import './reads.test.mjs';
 import './signing.test.mjs';
 import './committees.test.mjs';
 import './payments.test.mjs';
+import './restart.test.mjs';

@@ -18,7 +18,11 @@ import { readAccount } from './reads.js';
 /** @import * as SDK from './types.js' */
 /** @import {Context} from './index.js' */
 /** @import {Verifier} from './verifier.js' */
-/** @typedef {{bytes: Uint8Array, hash: string, hex: string, transaction: any}} Signed */
+/**
+ * `ancestor` is the genesis hash that it was signed for, if that predates a restart.
+ * @typedef {{bytes: Uint8Array, hash: string, hex: string, transaction: any,
+ *   ancestor?: string}} Signed
+ */
 
 const TIMEOUT_MS = 120_000;
 const WAIT_MS = 10_000;
@@ -31,7 +35,7 @@ const CREATES_ADDRESS = /^create(Account|Committee|Contract)$/;
 const STATUSES = ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown'];
 
 /** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<Signed>} */
-async function readSigned({ layer, chain }, signed) {
+async function readSigned({ layer, chain, ancestry }, signed) {
   const { bytes, transaction, signature } = parsed('signed transaction', () => {
     const bytes = signed instanceof Uint8Array ? signed.slice() : layer.fromHex(signed.trim());
     const reader = new layer.Reader(bytes, chain.prefix);
@@ -42,12 +46,24 @@ async function readSigned({ layer, chain }, signed) {
   });
   const hash = layer.toHex(await layer.digest('alt.txid.v1', bytes));
   const hex = layer.toHex(bytes);
-  // This chain would call a transaction expired that another chain has executed.
-  if (!(await layer.isGenuine(signature, await layer.messageOf(transaction)))) {
-    const message = 'The transaction was signed for another chain, or its bytes are damaged.';
-    throw new AlthingError('chain.mismatch', message, { hash, signed: hex });
+  for (const ancestor of [undefined, ...ancestry.lineage.map((each) => each.genesisHash)]) {
+    if (await layer.isGenuine(signature, await layer.messageOf(transaction, ancestor)))
+      return { bytes, hex, hash, transaction, ancestor };
   }
-  return { bytes, hex, hash, transaction };
+  // This chain would call a transaction expired that another chain has executed.
+  const message = 'The transaction was signed for another chain, or its bytes are damaged.';
+  throw new AlthingError('chain.mismatch', message, { hash, signed: hex });
+}
+
+/** @type {(verifier: Verifier, signed: Signed) => Promise<SDK.TransactionStatus>} */
+async function statusAfterRestart({ layer }, { ancestor, transaction }) {
+  if ((await layer.sequenceAtRestart(ancestor, transaction).catch(rethrow)) === 'unused') {
+    const detail =
+      'The transaction predates a chain restart, and a proof shows that it has no effect.';
+    return { status: 'expired', hash: null, detail, verified: true };
+  }
+  const detail = 'The transaction predates a chain restart, and may have been executed.';
+  return { status: 'unknown', hash: null, detail, verified: false };
 }
 
 /**
@@ -79,11 +95,10 @@ async function statusOf(verifier, { bytes, transaction }) {
 }
 
 /** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<SDK.TransactionStatus>} */
-export async function transactionStatus(verifier, signed) {
-  const { status, hash, detail, verified } = await statusOf(
-    verifier,
-    await readSigned(verifier, signed),
-  );
+export async function transactionStatus(verifier, given) {
+  const signed = await readSigned(verifier, given);
+  if (signed.ancestor) return statusAfterRestart(verifier, signed);
+  const { status, hash, detail, verified } = await statusOf(verifier, signed);
   return { status, hash, detail, verified };
 }
 
@@ -98,6 +113,12 @@ function matching(receipt, hash) {
  * @type {(verifier: Verifier, signed: Signed, isFirst: boolean) => Promise<any>}
  */
 async function attempt(verifier, signed, isFirst) {
+  if (signed.ancestor) {
+    const { detail, verified } = await statusAfterRestart(verifier, signed);
+    if (verified) return new AlthingError('wallet.expired', detail);
+    const hint = 'Check the account’s statement before you create a new transaction.';
+    throw new AlthingError('wallet.outcome_unknown', detail, { hint });
+  }
   const { layer } = verifier;
   let rejection;
   try {

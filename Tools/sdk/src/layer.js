@@ -36,7 +36,10 @@ import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/g
 import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
 import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
 import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
-import { provenOutcome } from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
+import {
+  provenOutcome,
+  sequenceAtRestart,
+} from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
 import {
   Lie,
   RENAMED,
@@ -62,6 +65,8 @@ import {
   motionWithActions,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/committees.js';
 import {
+  describeRestart,
+  readAncestry,
   readIdentity,
   readParameters,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/genesis.js';
@@ -150,12 +155,15 @@ export const createLayer = (_storage) => ({
   persistable,
   checkCommittee,
   motionWithActions,
+  describeRestart,
+  readAncestry,
   readIdentity,
   readParameters,
   checkAccount,
   blockOf,
   finalBlock,
   provenOutcome,
+  sequenceAtRestart,
   known: () => known,
   startFrom,
   trust,

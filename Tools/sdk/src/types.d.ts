@@ -454,6 +454,30 @@ export interface Wallet extends FeePayer, MotionMethods {
   submit(actions: readonly Action[], options?: SubmitOptions): Promise<Receipt>;
 }
 
+/** What a node claims about a restart of your chain. Anyone can derive a restart. */
+export interface Restart {
+  /** The last block that the latest restart keeps. */
+  height: number;
+  /** When it starts the chain again. */
+  timeMs: number;
+  /** How many restarts there were since your genesis. Only the latest is described. */
+  count: number;
+  /** The dropped blocks that this client has verified. Always 0 from `connect`. */
+  droppedBlocksMin: number;
+  /** The operators of the validators that it jails. */
+  excluded: string[];
+  /** The elected validators that it removes. Null for a restart by release 0.4 or earlier. */
+  lostSeats: { moniker: string; power: bigint }[] | null;
+  retainedPower: bigint;
+  /** The voting power before the restart. Null whenever `lostSeats` is. */
+  totalPower: bigint | null;
+  amendments: (
+    | { type: 'retire' | 'replaceKey'; operator: string }
+    | { type: 'pause'; module: string; durationMs: number | string }
+    | { type: 'cancel'; proposal: number | string }
+  )[];
+}
+
 export class AlthingError extends Error {
   constructor(code: string, message: string, fields?: object);
   /** The SDK's code, such as `proof.invalid`, or the node's, such as `bank.insufficient_funds`. */
@@ -469,6 +493,8 @@ export class AlthingError extends Error {
   signed?: string;
   /** With `wallet.replaced`: the hash of the transaction that used the sequence. */
   replacedBy?: string;
+  /** With `chain.mismatch`, if the node serves a restart of your chain. */
+  restart?: Restart;
   /** Set if the transaction is final but failed. */
   receipt?: API.Transaction;
 }

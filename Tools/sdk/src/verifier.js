@@ -20,13 +20,24 @@ function rejection(layer, error) {
   return new AlthingError(INVALID, message, { hint: 'Use another node.', cause: error });
 }
 
-/** @type {(found: unknown, genesisHash: string) => void} */
-const ensureChain = (found, genesisHash) =>
-  ensure(
-    found === genesisHash,
-    'The node serves another chain. Check the URL and genesisHash.',
-    'chain.mismatch',
-  );
+/**
+ * Anyone can derive a restart, so the error describes it but omits its genesis hash.
+ * @type {(layer: Layer, trusted: {genesisHash: string, height?: number}, genesis?: Uint8Array) =>
+ *   Promise<AlthingError>}
+ */
+async function chainMismatch(layer, trusted, genesis) {
+  const restart = await Promise.resolve(genesis ?? layer.getBytes('genesis'))
+    .then((bytes) => layer.describeRestart(bytes, trusted))
+    .catch(() => null);
+  if (!restart) {
+    const message = 'The node serves another chain. Check the URL and genesisHash.';
+    return new AlthingError('chain.mismatch', message);
+  }
+  const message =
+    `The node reports that the chain was restarted after block ${restart.height}. ` +
+    'Review `restart`, then connect with the new genesisHash from an independent source.';
+  return new AlthingError('chain.mismatch', message, { restart });
+}
 
 export class Verifier {
   height = 0;
@@ -36,11 +47,13 @@ export class Verifier {
   /**
    * @param {Layer} layer
    * @param {ChainInfo} chain
+   * @param {ReturnType<Layer['readAncestry']>} ancestry
    * @param {number} [maxAgeMs]
    */
-  constructor(layer, chain, maxAgeMs = chain.kind === 'dev' ? Infinity : AGE_MAX_MS) {
+  constructor(layer, chain, ancestry, maxAgeMs = chain.kind === 'dev' ? Infinity : AGE_MAX_MS) {
     this.layer = layer;
     this.chain = chain;
+    this.ancestry = ancestry;
     this.maxAgeMs = maxAgeMs;
   }
 
@@ -50,13 +63,16 @@ export class Verifier {
       // The kind must come from the genesis, because dev chains skip the time checks.
       const genesis = await layer.getBytes('genesis');
       const chain = Object.freeze(await layer.readIdentity(genesis));
-      ensureChain(chain.genesisHash, genesisHash.toLowerCase());
-      layer.useChain(chain);
+      const trusted = { genesisHash: genesisHash.toLowerCase() };
+      if (chain.genesisHash !== trusted.genesisHash)
+        throw await chainMismatch(layer, trusted, genesis);
+      const ancestry = layer.readAncestry(genesis);
+      layer.useChain({ ...chain, ...ancestry });
       if (checkpoint) await layer.trust(checkpoint.toLowerCase());
       else layer.startFrom(await layer.fromGenesis(genesis));
       const isOwn = layer.known().genesisHash === chain.genesisHash;
       ensure(isOwn, 'The checkpoint is from another chain.', INVALID);
-      const verifier = new Verifier(layer, chain, maxAgeMs);
+      const verifier = new Verifier(layer, chain, ancestry, maxAgeMs);
       await verifier.refresh();
       return verifier;
     } catch (error) {
@@ -74,7 +90,7 @@ export class Verifier {
       const proven = await state.read(PARAMETERS_KEY, layer.readParameters);
       return { proven: () => proven, parameters: () => response.parameters };
     });
-    layer.useChain({ ...this.chain, parameters });
+    layer.useChain({ ...this.chain, ...this.ancestry, parameters });
     return proven;
   }
 
@@ -82,8 +98,15 @@ export class Verifier {
   async identify() {
     const status = await this.layer.get('status').catch(rethrow);
     ensure(status?.genesisHash, 'The node’s status names no chain.', 'node.bad_response');
-    ensureChain(status.genesisHash, this.chain.genesisHash);
+    await this.#ensureChain(status.genesisHash);
     return status;
+  }
+
+  /** @param {unknown} found a genesis hash */
+  async #ensureChain(found) {
+    const { genesisHash } = this.chain;
+    if (found !== genesisHash)
+      throw await chainMismatch(this.layer, { genesisHash, height: this.height });
   }
 
   /**
@@ -143,7 +166,7 @@ export class Verifier {
   async #verifyBlock(proof, at, heightMin) {
     const { layer, chain } = this;
     const claimed = layer.decode(layer.fromHex(proof.header), layer.readHeader);
-    ensureChain(claimed.genesisHash, chain.genesisHash);
+    await this.#ensureChain(claimed.genesisHash);
     if (at === undefined) this.#ensureFresh(claimed, heightMin);
     else ensure(BigInt(claimed.height) === at, 'The proof is for another height.', INVALID);
     const { header, known } = await (at === undefined ? layer.blockOf : layer.finalBlock)(proof);
@@ -155,7 +178,7 @@ export class Verifier {
     if (at === undefined && header.height >= this.height) {
       this.height = header.height;
       const { epoch, base } = layer.persistable(known, header.epoch).next;
-      if (epoch > 0) this.checkpoint = `${epoch - 1}:${base}`;
+      if (epoch > this.ancestry.firstEpoch) this.checkpoint = `${epoch - 1}:${base}`;
     }
     return header;
   }

@@ -33,8 +33,8 @@ const needs = { castBallot: 'vote', signPetition: 'vote', claimStream: 'claim',
   castRanking: 'vote', castAllocation: 'vote', comment: 'vote' };
 
 export const bytesOf = (transaction) => encoded(wire.transaction, transaction);
-export const messageOf = (transaction) =>
-  digest('alt.tx.v1', fromHex(chain.genesisHash), bytesOf(transaction));
+export const messageOf = (transaction, genesisHash = chain.genesisHash) =>
+  digest('alt.tx.v1', fromHex(genesisHash), bytesOf(transaction));
 export const simulate = (transaction) => post('txs/simulate', concat(bytesOf(transaction), [0]));
 
 /** All who have to sign, in the order in which a transaction has them. */
