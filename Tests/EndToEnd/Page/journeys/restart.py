@@ -85,7 +85,6 @@ class Member:
         self.pay_batch(1)
         self.browser.open(f"{self.page}/#/wallet")
         self.browser.wait("Verified against block", "footer")
-        self.browser.leave()
 
     def restart_the_chain(self):
         self.old_hash = self.node.status()["genesisHash"]
@@ -101,6 +100,7 @@ class Member:
         self.hash = self.node.status()["genesisHash"]
 
     def confirm_the_restart(self):
+        self.browser.wait(RESTARTED)  # The tab has stayed open.
         audit = Audit(self.browser)
         self.browser.open(f"{self.page}/#/network", RESTARTED)
         for text in f"Block {self.height},", "At least", "“v2”", "90.9%", "Proposal 2 is cancelled":

@@ -93,12 +93,12 @@ test('the screen describes a restart without its hash', async () => {
     /2 restarts.*Block 500.*At least 30/,
     /“v3”, with 25% .*retained 75%/,
     new RegExp(`${address(3)} is retired.*${address(3)} gets a new consensus key`),
-    /transfers module is paused for 7 days.*Proposal 5 is cancelled/,
+    /pauses native token transfers for 7 days.*Proposal 5 is cancelled/,
   ])
     assert.match(text, part);
   assert.ok(!text.includes(chain.genesisHash.slice(0, 8)));
   const data = describeRestart(genesis(1), { genesisHash: B });
-  assert.match(mainText(screen.view({ data, state: {} })), /Jailed: .*retained Unknown/);
+  assert.match(mainText(screen.view({ data, state: {} })), /jailed\s*alth1.*retained Unknown/);
 });
 
 test('a restart is followed only with its hash, even on a devnet', async () => {

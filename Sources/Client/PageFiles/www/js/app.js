@@ -242,9 +242,10 @@ const switcher = () => html`<summary><span class="hear">Active account: </span>$
 function showFrame() {
   draw(places.brand, siteName());
   places.switcher.hidden = !me || showsRestart();
+  places.pulse.hidden = showsRestart();
   // Any text from the node could suggest a genesis hash.
   if (showsRestart()) {
-    for (const name of ['pulse', 'foot', 'notice']) draw(places[name], null);
+    for (const name of ['foot', 'notice']) draw(places[name], null);
     return;
   }
   draw(places.switcher, me && switcher());

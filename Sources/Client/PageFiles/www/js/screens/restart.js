@@ -7,7 +7,7 @@ import { describeRestart, readIdentity } from '../client/light/genesis.js';
 import { confirmRestart, trustedAncestor } from '../client/light/seal.js';
 import { Problem, getBytes, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
-import { exactDuration, grouped, percent } from '../client/text/format.js';
+import { grouped, percent } from '../client/text/format.js';
 import {
   caution,
   column,
@@ -20,6 +20,7 @@ import {
   time,
   userText,
 } from '../components/parts.js';
+import { fill } from '../components/say.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -58,25 +59,24 @@ const AMENDMENTS = {
   retire: ({ operator }) => ['The validator ', mono(operator), ' is retired permanently.'],
   replaceKey: ({ operator }) => ['The validator ', mono(operator), ' gets a new consensus key.'],
   pause: ({ module, durationMs }) =>
-    `The ${module} module is paused for ${exactDuration(durationMs)}.`,
+    fill('The chain pauses {module} for {duration}.', { module, duration: durationMs }),
   cancel: ({ proposal }) => `Proposal ${proposal} is cancelled.`,
 };
 
 /** @param {Fields} restart */
-function removedValidators({ lostSeats, excluded, totalPower }) {
-  const lines = [
-    ...(lostSeats ?? []).map((/** @type {Fields} */ { moniker, power }) => [
-      userText(moniker),
-      `, with ${percent(power, totalPower)} of the voting power`,
-    ]),
-    ...excluded.map((/** @type {string} */ operator) => ['Jailed: ', mono(operator)]),
-  ];
+function removedValidators({ lostSeats, totalPower }) {
+  if (!lostSeats) return 'Unknown';
+  const lines = lostSeats.map((/** @type {Fields} */ { moniker, power }) => [
+    userText(moniker),
+    `, with ${percent(power, totalPower)} of the voting power`,
+  ]);
   return lines.length ? paragraphs(lines) : 'None';
 }
 
 /** @param {Fields} page */
 export function view(page) {
-  const { height, timeMs, count, droppedBlocksMin, retainedPower, totalPower } = page.data;
+  const { height, timeMs, count, droppedBlocksMin, excluded, retainedPower, totalPower } =
+    page.data;
   /** @type {Fields[]} */
   const amendments = page.data.amendments;
   return column(
@@ -94,6 +94,7 @@ export function view(page) {
         'Payments and votes in dropped blocks are undone.',
       ],
       ['Validators removed', removedValidators(page.data)],
+      excluded.length > 0 && ['Operators jailed', paragraphs(excluded.map(mono))],
       ['Voting power retained', totalPower ? percent(retainedPower, totalPower) : 'Unknown'],
       [
         'Amendments',
