@@ -42,6 +42,10 @@ func openFile(_ path: String, _ flags: Int32, mode: mode_t = 0o600) throws(FileE
 }
 
 func parent(of path: String) -> String {
-    let directory = NSString(string: path).deletingLastPathComponent
-    return directory.isEmpty ? "." : directory
+    // Foundation's `deletingLastPathComponent` traps on a one-character name.
+    var bytes = Array(path.utf8)[...]
+    let slash = UInt8(ascii: "/")
+    while bytes.count > 1, bytes.last == slash { bytes.removeLast() }
+    guard let end = bytes.lastIndex(of: slash) else { return "." }
+    return String(decoding: bytes[..<max(end, 1)], as: UTF8.self)
 }

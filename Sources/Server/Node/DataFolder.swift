@@ -44,6 +44,7 @@ enum DataFolder {
         let database: Database
         do throws(StorageError) {
             try Database.checkSpace(at: home.data)
+            try home.checkNotSwitching(from: genesis)
             if genesis.kind != .development { DiskReserve(in: home.data).create() }
             try home.takeFetchedSnapshot(of: genesis, settings, through: halt)
             database = try Migration.open(

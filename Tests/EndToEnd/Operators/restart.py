@@ -5,8 +5,9 @@ import io
 import json
 import shutil
 
-from harness.api import items
+from harness.api import items, request
 from harness.expect import equal
+from harness.proxy import serve
 from trials import trial
 
 ALT = 1_000_000
@@ -58,7 +59,8 @@ def restart(cluster, nodes, flags=""):
     (cluster.directory / "new.json").replace(cluster.genesis)
     cluster.hashes.clear()
     for node in nodes:
-        node.output("snapshot restore last.snapshot --genesis genesis.json --yes")
+        for _ in range(2):  # Repeating it changes nothing.
+            node.output("snapshot restore last.snapshot --genesis genesis.json --yes")
     cluster.start(*nodes)
     return made
 
@@ -110,6 +112,10 @@ def go_back_with_amendments(cluster):
     assert "genesis follow" in refused[0].stderr and "dropped" in refused[1].stderr, refused
     assert all(each.returncode and made["hash"][:8] not in each.stderr for each in refused)
     cluster.expect_error(f"genesis follow --genesis-hash {'0' * 64}", "genesis.other_chain")
+    with request(f"{node.api}/v1/genesis") as response:
+        forged = response.read().replace(b"\x04alth", b"\x04ALTH")
+    with serve(lambda asked: asked.reply(200, forged)) as dishonest:
+        cluster.expect_error(f"genesis follow --node {dishonest}", "genesis.invalid")
     cluster.output(f"genesis follow --genesis-hash {made['hash']}")
 
     # These use the undone batches' sequences, so only the restart's state shows what was paid.
@@ -169,6 +175,35 @@ def all_keys_lost(cluster):
     for node in nodes:
         node.wait_voting()
     cluster.assert_safe()
+
+
+@trial
+def server_lost(cluster):
+    """A backup has the old key, but no signing record."""
+    node, *_ = cluster.found(SOLE, kind="rehearsal")
+    cluster.start(node)
+    node.output("backup create backup")
+    node.kill()
+    shutil.rmtree(node.home)
+    node.output("backup restore backup")
+    node.output("snapshot create s")
+    (cluster.directory / "s").replace(cluster.directory / "last.snapshot")
+    restart(cluster, [node], replace_key(node))
+    node.wait_blocks(20)
+
+
+@trial
+def go_back_before_a_lost_record(cluster):
+    node, *_ = cluster.found((100_000,), kind="dev", settings={"disk.keep": "archive"})
+    cluster.start(node)
+    node.wait_height(40)
+    node.stop()
+    (node.home / "signer/signed-votes").unlink()
+    node.start("--i-lost-state").wait_blocks(2)
+    node.stop()
+    export(node, "--height 5")
+    restart(cluster, [node])
+    node.wait_blocks(20)
 
 
 @trial

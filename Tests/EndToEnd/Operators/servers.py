@@ -67,7 +67,7 @@ def full_disk(cluster):
     assert output.count("exit 74") == output.count("db prune --keep small") == 5, output
 
 
-@trial(gate=True)
+@trial
 def container(cluster):
     node = sole_validator(cluster)
     other = cluster.follower("other")
@@ -125,7 +125,7 @@ def volumes(cluster):
     node.output("db check")
 
 
-@trial(gate=True)
+@trial
 def unwritable_tree(cluster):
     node = sole_validator(cluster)
     node.stop()
@@ -141,7 +141,7 @@ def unwritable_tree(cluster):
     assert "tree_unwritable" not in node.problems()
 
 
-@trial(gate=True)
+@trial
 def lost_blocks(cluster):
     node = sole_validator(cluster)
     partial, complete = cluster.follower("partial"), cluster.follower("complete")
@@ -164,7 +164,7 @@ def lost_blocks(cluster):
     node.wait("the report to end", lambda: node.status()["halt"] is None)
 
 
-@trial(gate=True)
+@trial
 def relay_refusal(cluster):
     def refuse(self):
         self.request.recv(99)
@@ -229,7 +229,7 @@ def mail(cluster):
         equal(cluster.attempt(f"{login} {everyone}").returncode, 64)
 
 
-@trial(gate=True)
+@trial
 def notifier_restart(cluster):
     node, lost = cluster.found((300_000, 100_000), kind="dev", parameters=PARAMETERS)
     cluster.start(node)

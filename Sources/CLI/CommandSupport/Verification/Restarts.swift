@@ -49,6 +49,12 @@ extension ClientOptions {
 
     /// Shows a restart, and pins its genesis if the user supplies the same hash.
     package func follow(_ genesis: Genesis, confirmedBy hash: String?) throws {
+        if let problem = genesis.check().first {
+            throw CommandError(
+                "genesis.invalid",
+                "the node's genesis is invalid: \(printable(problem.description))",
+                hint: "use another node", exit: .refused)
+        }
         let home = Home.path(home)
         let known = try FollowedChain.pinned(genesis.chainID, home: home)
         let ancestor = genesis.lineage.first { $0.genesisHash == known?.genesisHash }
@@ -74,11 +80,7 @@ extension ClientOptions {
                     ? "at least \(dropped) blocks that you have verified" : "any later blocks"))
         (lines + genesis.restartSummary).forEach(Console.note)
         try Self.confirm(genesis.hash, given: hash)
-        guard !isFollowed else { return }
-        guard let client = try? LightClient(genesis) else {
-            throw CommandError("genesis.invalid", "the genesis has no valid validator set")
-        }
-        try FollowedChain.pin(client, home: home)
+        if !isFollowed { try FollowedChain.pin(LightClient(genesis), home: home) }
     }
 
     private static func confirm(_ hash: Digest, given: String?) throws {

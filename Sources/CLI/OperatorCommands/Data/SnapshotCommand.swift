@@ -220,9 +220,10 @@ package struct SnapshotCommand: ParsableCommand {
             guard !isOther || chain.continuation?.genesisHash == home.genesis.hash else {
                 throw CommandError(
                     "genesis.other_chain", "\(genesis ?? "") does not continue this node's chain",
-                    hint: "switch to each intermediate genesis first. To undo a switch, move the "
-                        + "contents of data/chain-… back to data, and rename genesis-….json to "
-                        + "genesis.json", exit: .refused)
+                    hint:
+                        "switch to each intermediate genesis first. To undo a switch, move db, log "
+                        + "and snapshots out of data, move those in data/chain-… back, and copy "
+                        + "genesis-….json to genesis.json", exit: .refused)
             }
             try home.files.makeFolders()
             try home.files.whileStopped {
@@ -230,6 +231,10 @@ package struct SnapshotCommand: ParsableCommand {
                     if isOther { return try restart(home, as: chain, from: snapshot) }
                     try checkGain(of: snapshot.manifest, for: home, goesOver: false)
                     let isFirst = chain.continuation?.follows(snapshot.manifest.header) == true
+                    // Repeating a switch must not replace the records that it has copied.
+                    if isFirst, try storedGenesis(of: home) == chain.hash {
+                        return options.output.note(["The node has already switched to this chain."])
+                    }
                     if isFirst { try Rehearse.run(snapshot, in: home.files) }
                     try home.folder.replaceDatabase {
                         try snapshot.install(
@@ -254,6 +259,11 @@ package struct SnapshotCommand: ParsableCommand {
                 return
             }
             guard !goesOver else {
+                if height < manifest.height {
+                    Console.note(
+                        "warning: the node lacks the blocks after \(height), so its members' "
+                            + "statements start at the restart")
+                }
                 guard height > manifest.height else { return }
                 return try confirmLoss(
                     "The node has finalized blocks up to \(height), and the new chain discards "
@@ -274,6 +284,35 @@ package struct SnapshotCommand: ParsableCommand {
             try confirmLoss("Delete the node's blocks up to \(height)?", isConfirmed: yes)
         }
 
+        /// Nil if the database is missing, empty or damaged.
+        private func storedGenesis(of home: StoredHome) throws -> Digest? {
+            try Database.checkSpace(at: home.files.data)
+            return (try? Database(path: home.folder.database, createIfMissing: false))
+                .flatMap { BlockStore(NodeTables(database: $0)).genesisHash }
+        }
+
+        /// The marks of an incomplete signing record name no chain, so one from a dropped part of
+        /// the old chain would also stop the votes in the new chain's first epochs.
+        private func hasSilencingMark(_ home: NodeHome, in chain: Genesis) -> Bool {
+            guard home.exists(home.signedVotes),
+                let record = try? SignedVoteFile(
+                    path: home.signedVotes, on: SystemFiles(), createIfMissing: false)
+            else { return false }
+            return record.loss.map { $0.time >= chain.time } == true
+                || record.resumed.map { $0.epoch >= chain.firstEpoch } == true
+        }
+
+        private func endSilence(_ home: NodeHome, in chain: Genesis, keepingCopyIn kept: String)
+            throws
+        {
+            let files = SystemFiles()
+            try files.store(files.read(home.signedVotes) ?? [], at: kept + "/signed-votes")
+            var record = try SignedVoteFile(
+                path: home.signedVotes, on: files, createIfMissing: false)
+            let last = chain.firstEpoch.lowered(by: 1)
+            record.resume(ResumeMark(epoch: last, first: View(.max), last: View(.max)))
+        }
+
         private func keepState(of snapshot: SnapshotFile, in home: StoredHome) throws {
             try snapshot.copy(
                 to: home.folder.restartState(of: snapshot.manifest.header.genesisHash))
@@ -284,10 +323,15 @@ package struct SnapshotCommand: ParsableCommand {
             throws
         {
             let name = home.genesis.hash.hex.prefix(8)
-            let kept = "\(home.files.data)/chain-\(name)"
-            try Database.checkSpace(at: home.files.data)
-            let stored = (try? Database(path: home.folder.database, createIfMissing: false))
-                .flatMap { BlockStore(NodeTables(database: $0)).genesisHash }
+            let kept = home.folder.keptData(of: home.genesis)
+            let stored = try storedGenesis(of: home)
+            let isSilenced = hasSilencingMark(home.files, in: chain)
+            if isSilenced {
+                try confirmLoss(
+                    "The signing record was lost or resumed after the restart's block, so this key "
+                        + "would not vote. Let it vote? Never do so if it has already voted on the "
+                        + "new chain.", isConfirmed: yes)
+            }
             if stored != chain.hash {
                 if stored != nil { try checkGain(of: snapshot.manifest, for: home, goesOver: true) }
                 let hasRecords = try home.folder.restartDatabase(as: chain, keeping: kept) {
@@ -308,6 +352,7 @@ package struct SnapshotCommand: ParsableCommand {
                         "warning: the old database is damaged, so its records were not copied")
                 }
             }
+            if isSilenced { try endSilence(home.files, in: chain, keepingCopyIn: kept) }
             try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
             // The new chain may end the epoch of the old one's checkpoint with another block.
             if home.settings.checkpoint != nil {

@@ -113,11 +113,25 @@ struct ContinueCommand: ParsableCommand {
     }
 
     private func replacement(in file: String, _ old: RestartState) throws -> Amendment {
-        let shared = try SharedTransaction(file: file)
-        try shared.checkIsWhole(file)
-        guard shared.genesisHash == old.genesis.hash, let signed = old.signed(shared) else {
+        let shared: SharedTransaction
+        do {
+            shared = try SharedTransaction(file: file)
+            try shared.checkIsWhole(file)
+        } catch let error as CommandError where error.code == "tx.malformed" {
             throw CommandError(
-                "tx.wrong_signers", "\(file) lacks the operator's signatures for this chain",
+                error.code, "\(file) is not an intact file from `genesis replace-key`",
+                hint: "ask the operator for the file again", exit: error.exit)
+        }
+        let memo = String(decoding: shared.transaction.memo, as: UTF8.self)
+        guard shared.genesisHash == old.genesis.hash, memo.hasSuffix(old.header.hash.hex) else {
+            throw CommandError(
+                "tx.wrong_chain", "\(file) is not a key replacement for block \(old.header.height)",
+                hint: "the operator must run `genesis replace-key` with this snapshot",
+                exit: .refused)
+        }
+        guard let signed = old.signed(shared) else {
+            throw CommandError(
+                "tx.wrong_signers", "\(file) lacks the operator's signatures",
                 hint: "each missing signer runs "
                     + Shell.command(["tx", "sign", file, "--key", "NAME", "--offline"]),
                 exit: .refused)

@@ -87,6 +87,11 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
             (key, profile.networkKey) = (proof.key, proof.profile.networkKey)
         } else {
             let files = NodeHome(node.nodeHome ?? Home.path(home))
+            // A restored backup has no signing record. Only a new key can safely start an empty one.
+            if !files.usesRemoteSigner, !files.exists(files.signedVotes) {
+                try files.checkPresent()
+                for old in files.consensusKeys { try files.archive(old) }
+            }
             let present = try files.provenKey(for: account, on: chainID, rotates: false)
             // A home that still has the old key, such as a stolen one, gets a second key.
             let isKnown = Queries.validator(key: present.key, over: old.state) != nil

@@ -68,6 +68,21 @@ extension HomeFolder {
         return isCopied
     }
 
+    /// Where a restart keeps the data of the chain that it continues.
+    public func keptData(of genesis: Genesis) -> String {
+        "\(data)/chain-\(genesis.hash.hex.prefix(8))"
+    }
+
+    /// A new, empty database would hide the old one, whose records the switch has yet to copy.
+    func checkNotSwitching(from genesis: Genesis) throws(StorageError) {
+        guard !FileSystem.exists(database), FileSystem.exists(keptData(of: genesis) + "/db") else {
+            return
+        }
+        throw .io(
+            path: data,
+            detail: "a switch to a restarted chain was interrupted; repeat `snapshot restore`")
+    }
+
     /// Preserves the governance archive and the books, which no snapshot contains.
     ///
     /// - Returns: false if the database is damaged.

@@ -60,7 +60,7 @@ extension BulkSender {
         let doubtful = doubtfulRows.count
         if doubtful > 0 {
             let problem: CommandError =
-                unknownMotions.isEmpty
+                unknownMotions.isEmpty || earlier.contains(where: \.isInherited)
                 ? .unknownAfterRestart(doubtfulRows) : .unknownMotion(rows: doubtful)
             guard repeated.count < rows.count else { throw problem }
             Console.note("warning: \(problem.message), so they are skipped; \(problem.hint ?? "")")
@@ -188,8 +188,9 @@ extension CommandError {
             "bulk.unknown",
             "\(rows.count) rows, from \(rows.first?.label ?? "") on, may have been paid before the "
                 + "chain was restarted",
-            hint: "check the sender's statement with `account history --csv -`, and pay any "
-                + "missing rows as a new list with another --memo", exit: .refused)
+            hint: "check the statement with `account history ACCOUNT --csv -`, and a committee's "
+                + "open motions with `committee queue`. Then pay any missing rows as a new list "
+                + "with another --memo", exit: .refused)
     }
 
     fileprivate static let unfinishedList = CommandError(
