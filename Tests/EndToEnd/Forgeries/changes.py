@@ -141,7 +141,7 @@ def fields(value: Any, path: Path = (), field: Path = ()) -> Iterator[tuple[Path
 def form(item: Any) -> str:
     if not isinstance(item, dict):
         return "[]"
-    record_kind = "proof" in item and item["key"][:6]
+    record_kind = "proof" in item and item.get("key", "")[:6]
     types = sorted((name, type(each).__name__) for name, each in item.items())
     return str([record_kind, item.get("type"), types])
 

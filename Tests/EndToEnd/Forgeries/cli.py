@@ -155,6 +155,8 @@ class CLI:
         path = f"/v1/{change.request.url.partition('?')[0]}"
         if {change.route, path} & set(re.findall(r"/v1/[\w/{}-]+", marks)):
             return True
+        if self.command == "monitor" and "anything on the dashboard" in marks:
+            return True
         if change.route.startswith("/v1/txs") and "the result of" in marks:
             return True
         if change.kind == "height":

@@ -269,5 +269,6 @@ class Fixtures:
 
     @property
     def refunded_operator(self) -> str:
-        self.passed(f"return-stake {self.escrow}")
+        self.queued(f"return-stake {self.escrow}")
+        self.world.play("devnet warp 22h\ndevnet warp 10s")  # The people track votes for a day.
         return self.absent_operator

@@ -41,6 +41,7 @@ class MockNode(proxy.Server):
         self.is_recording, self.executed = True, self.submitted
         self.responses: dict[Request, Response] = {}
         self.receipts: dict[int, Response] = {}
+        self.probes: dict[str, Response] = {}
         self.recorded_requests = 0
         self.heights = {0: self.world.height()}  # By stage.
 
@@ -66,8 +67,9 @@ class MockNode(proxy.Server):
             return Response(response.status, response.read())
 
     def serve(self, http: proxy.Request) -> None:
-        if not http.path.startswith("/v1/"):  # A webhook.
-            return http.reply(200)
+        if not http.path.startswith("/v1/"):
+            is_webhook = http.command == "POST"
+            return http.reply(200) if is_webhook else http.reply(*self.probe(http.path))
         self.requests += 1
         self.recorded_requests += self.is_recording
         url = http.path.removeprefix("/v1/")
@@ -85,6 +87,13 @@ class MockNode(proxy.Server):
             body = body.replace(transaction_hash(original), transaction_hash(own))
         kind = "json" if body.startswith(b"{") else "octet-stream"
         http.reply(status, body, {"Content-Type": f"application/{kind}"})
+
+    def probe(self, path: str) -> Response:
+        """Health and metrics have no proofs, so they are replayed unchanged."""
+        if path not in self.probes:
+            with api.request(self.world.node + path) as response:
+                self.probes[path] = Response(response.status, response.read())
+        return self.probes[path]
 
     def stage(self) -> int:
         return min(len(set(map(slot, self.submitted))), len(set(map(slot, self.executed))))

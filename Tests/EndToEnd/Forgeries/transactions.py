@@ -28,5 +28,6 @@ def content(signed: bytes, keys: set[str]) -> Content:
     rest = signed[1 + signed[0] + HEAD.size :]
     while rest[-SIGNATURE_BYTES:][:32].hex() in keys:
         rest = rest[:-SIGNATURE_BYTES]
+    rest = rest[:-1]  # The number of signatures. The ledger checks the signers.
     times = [int.from_bytes(each, "little") for each in TIME.findall(rest)]
     return Content(slot(signed)[0] + TIME.sub(b"", rest), times)

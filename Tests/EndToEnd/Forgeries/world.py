@@ -70,6 +70,7 @@ DEV_PARAMETERS = [
     *(f"gov.{track}Period=3h" for track in ("spendMedium", "fast", "constitution")),
     *(f"gov.{track}Period=1d" for track in ("text", "people")),
     "gov.paramDelay=1h",
+    "gov.executionWindow=14d",  # A failed execution must stay open to retries.
     "consensus.epochLength=24",  # A validator is jailed at the end of an epoch.
 ]
 
