@@ -146,6 +146,9 @@ class CLI:
         ]
         if all(each.kind == "error" for each in group):  # A lost column moves the others.
             lines = [each for each in lines if f" {each} " not in f" {' '.join(honest.shown)} "]
+        if self.command == "committee queue":  # Without a dry run, it shows no amount.
+            blanked = [re.sub(r"[\d.]+ ALT", "-", each) for each in honest.shown]
+            lines = [each for each in lines if each not in blanked]
         if not lines or all(self.admits(forged, each) for each in group):
             return None
         return f"shows without a mark: {lines[0]}"

@@ -106,9 +106,9 @@ package struct CommitteeCommand: ParsableCommand {
             ) {
                 let facts = outlooks[$0.id]?.first
                 let deadline = WhenText.time(facts?.deadline?.time ?? $0.expires)
+                let pays = (facts?.totals).map { chain.texts($0).joined(separator: ", ") }
                 return [
-                    "\($0.id)", printable($0.title),
-                    chain.texts(facts?.totals ?? []).joined(separator: ", "),
+                    "\($0.id)", printable($0.title), pays ?? "-",
                     $0.value.statusText(outlooks[$0.id]), $0.value.approvalsText,
                     $0.status == .open ? String(deadline.prefix(10)) : "-",
                     names.short($0.author.text),
