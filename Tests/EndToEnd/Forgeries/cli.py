@@ -20,6 +20,7 @@ MARK = re.compile("unverified|not verified", re.IGNORECASE)
 MISSING_KEYS = re.compile("warning.*session key", re.IGNORECASE)
 RECEIPT = re.compile(r"^(hash|final) .*\n", re.MULTILINE)
 COUNTDOWN = re.compile(r"(?<=\bin )(\d+d)?[\dhms]*\b|\b(\d+d)?[\dhms]*(?= ago)")
+REPORTED_STAKE = re.compile(r"(?<=reported stake) [\d.]+")  # A commenter's, which has no proof.
 RANDOM_BYTES = {"invite create": 32, "account grant": 2}  # A new key, and a session's lane.
 EXTRA_REQUESTS_MAX = 30  # A forgery can make a command poll forever.
 
@@ -88,6 +89,7 @@ class CLI:
             self.node.submitted.append(bytes.fromhex(signed.decode()))
         if self.node.executed:  # Hashes differ from run to run, so no result has a proof.
             output = RECEIPT.sub("", output)
+        output = REPORTED_STAKE.sub("", output)
         output = COUNTDOWN.sub(r"\1\2", output)  # Keeps only whole days.
         return Outcome(
             shown=[" ".join(line.split()) for line in output.splitlines()],
@@ -162,6 +164,10 @@ class CLI:
             return True
         if change.route.startswith("/v1/txs") and "the result of" in marks:
             return True
+        if change.route == "/v1/labels" and change.kind in ("error", "omission", "type"):
+            return True  # Without labels, it shows addresses and its own names.
+        if change.route.endswith("/comments") and change.kind == "gap":
+            return any("comments available; try another" in each for each in forged.shown)
         if change.kind == "height":
             return bool(re.search(rf"block {change.detail}\b", forged.notes))
         return change.hides_records and "omitted entries" in forged.notes
