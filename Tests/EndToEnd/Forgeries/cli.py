@@ -168,6 +168,8 @@ class CLI:
             return True  # Without labels, it shows addresses and its own names.
         if change.route.endswith("/comments") and change.kind == "gap":
             return any("comments available; try another" in each for each in forged.shown)
+        if change.route.endswith("/dryrun") and "no current dry run" in forged.notes:
+            return True
         if change.kind == "height":
             return bool(re.search(rf"block {change.detail}\b", forged.notes))
         return change.hides_records and "omitted entries" in forged.notes

@@ -221,7 +221,10 @@ extension ProposalView {
         var runs: [JSON] = []
         for query in queries {
             guard let run = try? await client.get(Routes.dryRun, id, query: [("now", "1")] + query)
-            else { return proposal }
+            else {
+                Console.note("warning: no current dry run is available; effects may be out of date")
+                return proposal
+            }
             runs.append(run.json)
         }
         let (name, now) =
