@@ -22,11 +22,13 @@ struct OpenedData: ~Copyable {
 enum DataFolder {
     /// Opens the data of a home, or makes it from the genesis.
     static func open(
-        _ home: HomeFolder, _ settings: DiskSettings = DiskSettings(), genesis: Genesis,
-        _ software: SoftwareVersions = SoftwareVersions(), _ progress: ProgressReport = .silent,
-        haltHeight: Height? = nil
+        _ home: HomeFolder, _ configuration: NodeConfiguration = NodeConfiguration(),
+        genesis: Genesis,
+        _ software: SoftwareVersions = SoftwareVersions(), _ progress: ProgressReport = .silent
     ) throws(NodeError) -> OpenedData {
-        let halt = haltHeight ?? Height(.max)
+        let (settings, halt) = (
+            configuration.disk, configuration.operations.haltHeight ?? Height(.max)
+        )
         let problems = genesis.check()
         guard problems.isEmpty else { throw .invalidGenesis(problems) }
         let lock: FileLock

@@ -67,9 +67,7 @@ public final class Node: Service {
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let report = ProgressReport { logger.notice("\($0)") }
-        let data = try DataFolder.open(
-            home, configuration.disk, genesis: genesis, software, report,
-            haltHeight: configuration.operations.haltHeight)
+        let data = try DataFolder.open(home, configuration, genesis: genesis, software, report)
         var signer: VoteSigner<SystemFiles>?
         signerLock = try OpenedSigning.lock(mode, in: home)
         let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)

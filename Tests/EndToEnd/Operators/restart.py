@@ -202,7 +202,14 @@ def go_back_before_a_lost_record(cluster):
     node.start("--i-lost-state").wait_blocks(2)
     node.stop()
     export(node, "--height 5")
-    restart(cluster, [node])
+    cluster.output("genesis continue last.snapshot --write-to new.json")
+    switch = "snapshot restore last.snapshot --genesis new.json --yes"
+    record = node.home / "signer/signed-votes"
+    before = record.read_bytes()
+    assert "--never-voted-on-new-chain" in node.attempt(switch, check=True).stderr
+    equal(record.read_bytes(), before)
+    node.output(f"{switch} --never-voted-on-new-chain")
+    node.start()
     node.wait_blocks(20)
 
 

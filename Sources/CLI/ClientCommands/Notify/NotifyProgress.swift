@@ -62,8 +62,10 @@ struct NotifyProgress {
         }
         if let followed, let parent = lineage.last {
             state = try Self.read(Self.file(for: destination, on: followed.genesisHash, home: home))
+            // An earlier restart may not have been announced yet.
             state.restart = Restart(
-                height: parent.height, kept: followed.height, reached: state.cursor.height)
+                height: parent.height, kept: state.restart?.kept ?? followed.height,
+                reached: state.restart?.reached ?? state.cursor.height)
             // The genesis takes the next height, and the new chain serves only later blocks.
             state.cursor = Cursor(endOf: parent.height.advanced(by: 1))
             state.reminded = state.reminded.map { id in

@@ -89,7 +89,7 @@ package struct SnapshotCommand: ParsableCommand {
                     ? "the node has no finalized block yet"
                     : "the node has no finalization certificate for block \(wanted)",
                 hint: wanted < blocks.lowest.lowered(by: 1)
-                    ? "its oldest block is \(blocks.lowest); use an archive node or an older backup as --home"
+                    ? "its oldest block is \(blocks.lowest); use an archive node or older backup"
                     : nearest.map {
                         "the nearest earlier block with one is --height \($0.header.height)"
                     },
@@ -210,6 +210,13 @@ package struct SnapshotCommand: ParsableCommand {
         @Flag(name: .shortAndLong, help: "Skip the confirmation for deleting the node's blocks.")
         var yes = false
 
+        @Flag(
+            help: """
+                Let a key vote although its signing record was lost after the restart's block. If \
+                the key has voted on the new chain, this risks double-signing and slashing.
+                """)
+        var neverVotedOnNewChain = false
+
         @OptionGroup var options: HomeOptions
 
         func run() throws {
@@ -223,7 +230,9 @@ package struct SnapshotCommand: ParsableCommand {
                     hint:
                         "switch to each intermediate genesis first. To undo a switch, move db, log "
                         + "and snapshots out of data, move those in data/chain-… back, and copy "
-                        + "genesis-….json to genesis.json", exit: .refused)
+                        + "genesis-….json to genesis.json. If you passed "
+                        + "--never-voted-on-new-chain, run `validator resume` before you start",
+                    exit: .refused)
             }
             try home.files.makeFolders()
             try home.files.whileStopped {
@@ -242,6 +251,9 @@ package struct SnapshotCommand: ParsableCommand {
                         if isFirst { try keepState(of: snapshot, in: home) }
                         return true
                     }
+                }
+                if chain.continuation?.follows(snapshot.manifest.header) == true {
+                    try home.mapped { try settleSilence(home.files, in: chain) }
                 }
             }
             let new = chain.continuation.map { _ in ["chain    \(chain.hash)"] } ?? []
@@ -293,22 +305,19 @@ package struct SnapshotCommand: ParsableCommand {
 
         /// The marks of an incomplete signing record name no chain, so one from a dropped part of
         /// the old chain would also stop the votes in the new chain's first epochs.
-        private func hasSilencingMark(_ home: NodeHome, in chain: Genesis) -> Bool {
-            guard home.exists(home.signedVotes),
-                let record = try? SignedVoteFile(
-                    path: home.signedVotes, on: SystemFiles(), createIfMissing: false)
-            else { return false }
-            return record.loss.map { $0.time >= chain.time } == true
-                || record.resumed.map { $0.epoch >= chain.firstEpoch } == true
-        }
-
-        private func endSilence(_ home: NodeHome, in chain: Genesis, keepingCopyIn kept: String)
-            throws
-        {
-            let files = SystemFiles()
-            try files.store(files.read(home.signedVotes) ?? [], at: kept + "/signed-votes")
+        private func settleSilence(_ home: NodeHome, in chain: Genesis) throws {
+            guard !home.usesRemoteSigner, home.exists(home.signedVotes) else { return }
             var record = try SignedVoteFile(
-                path: home.signedVotes, on: files, createIfMissing: false)
+                path: home.signedVotes, on: SystemFiles(), createIfMissing: false)
+            let isLost = record.loss.map { $0.time >= chain.time } == true
+            let isResumed = record.resumed.map { $0.epoch >= chain.firstEpoch } == true
+            guard isLost || isResumed else { return }
+            guard neverVotedOnNewChain else {
+                return Console.note(
+                    "warning: the signing record was lost after the restart's block, so this key "
+                        + "will not vote at first. If it has never voted on the new chain, on any "
+                        + "host, repeat this command with --never-voted-on-new-chain")
+            }
             let last = chain.firstEpoch.lowered(by: 1)
             record.resume(ResumeMark(epoch: last, first: View(.max), last: View(.max)))
         }
@@ -323,15 +332,8 @@ package struct SnapshotCommand: ParsableCommand {
             throws
         {
             let name = home.genesis.hash.hex.prefix(8)
-            let kept = home.folder.keptData(of: home.genesis)
+            let kept = home.folder.keptData(of: home.genesis.hash)
             let stored = try storedGenesis(of: home)
-            let isSilenced = hasSilencingMark(home.files, in: chain)
-            if isSilenced {
-                try confirmLoss(
-                    "The signing record was lost or resumed after the restart's block, so this key "
-                        + "would not vote. Let it vote? Never do so if it has already voted on the "
-                        + "new chain.", isConfirmed: yes)
-            }
             if stored != chain.hash {
                 if stored != nil { try checkGain(of: snapshot.manifest, for: home, goesOver: true) }
                 let hasRecords = try home.folder.restartDatabase(as: chain, keeping: kept) {
@@ -352,7 +354,6 @@ package struct SnapshotCommand: ParsableCommand {
                         "warning: the old database is damaged, so its records were not copied")
                 }
             }
-            if isSilenced { try endSilence(home.files, in: chain, keepingCopyIn: kept) }
             try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
             // The new chain may end the epoch of the old one's checkpoint with another block.
             if home.settings.checkpoint != nil {

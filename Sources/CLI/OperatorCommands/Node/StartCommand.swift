@@ -93,6 +93,12 @@ enum StartCommandError {
                 exit: .refused)
         case .developmentOnly:
             CommandError("node.development_only", error.description, exit: .refused)
+        case .genesisMismatch(_, let expected, _)
+        where home.exists(HomeFolder(path: home.path).keptData(of: expected) + "/db"):
+            CommandError(
+                "node.genesis_mismatch", error.description,
+                hint: "a switch to a restarted chain was interrupted; repeat `snapshot restore`",
+                exit: .refused)
         case .genesisMismatch(_, _, let found):
             CommandError(
                 "node.genesis_mismatch", error.description,

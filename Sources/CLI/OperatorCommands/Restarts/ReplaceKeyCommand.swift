@@ -77,6 +77,23 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
                     + Shell.command(["tx", "sign", writeTo, "--key", "NAME", "--offline"]))
     }
 
+    private func prepareKeys(in home: NodeHome) throws {
+        try home.checkPresent()
+        guard !home.exists(home.signedVotes) else {
+            guard home.exists(home.file(of: .nextConsensus)) else { return }
+            return Console.note(
+                "warning: this uses the existing key in \(home.file(of: .nextConsensus)). If it "
+                    + "may be stolen, move it aside and repeat this command")
+        }
+        // A restored backup has no signing record. Only a new key can safely start an empty one.
+        for key in home.consensusKeys {
+            try home.whileStopped { try home.archive(key) }
+            Console.note(
+                "warning: \(home.file(of: key)) had no signing record, and is now in "
+                    + "signer/old-….json. If you move it back, run `validator resume` first")
+        }
+    }
+
     private func replacement(for record: ValidatorRecord, _ old: RestartState) throws -> Transaction
     {
         let (account, chainID) = (record.operatorAddress, old.genesis.chainID)
@@ -87,11 +104,7 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
             (key, profile.networkKey) = (proof.key, proof.profile.networkKey)
         } else {
             let files = NodeHome(node.nodeHome ?? Home.path(home))
-            // A restored backup has no signing record. Only a new key can safely start an empty one.
-            if !files.usesRemoteSigner, !files.exists(files.signedVotes) {
-                try files.checkPresent()
-                for old in files.consensusKeys { try files.archive(old) }
-            }
+            if !files.usesRemoteSigner { try prepareKeys(in: files) }
             let present = try files.provenKey(for: account, on: chainID, rotates: false)
             // A home that still has the old key, such as a stolen one, gets a second key.
             let isKnown = Queries.validator(key: present.key, over: old.state) != nil

@@ -34,8 +34,8 @@ extension HomeFolder {
     }
 
     /// Switches the data to a chain that continues the home's, and moves the old chain's files to
-    /// the directory `kept`. Nothing leaves `data`, which may be a volume of its own. After a crash,
-    /// the same call completes the switch.
+    /// the directory `kept`. Nothing leaves `data`, which may be a volume of its own. After a
+    /// crash, the same call completes the switch.
     ///
     /// - Returns: false if the old database is damaged, so that its records were not copied.
     public func restartDatabase(
@@ -56,8 +56,9 @@ extension HomeFolder {
             }
         }
         try FileSystem.makeDirectory(kept)
+        // The database goes first: without it, the old chain refuses to start.
         for entry: HomeEntry in [
-            .snapshots, .starts, .divergence, .unverified, .voteLog, .database,
+            .database, .snapshots, .starts, .divergence, .unverified, .voteLog,
         ]
         where FileSystem.exists(entry.path(in: path)) {
             var target = kept + entry.name.dropFirst(HomeEntry.data.name.count)
@@ -69,13 +70,14 @@ extension HomeFolder {
     }
 
     /// Where a restart keeps the data of the chain that it continues.
-    public func keptData(of genesis: Genesis) -> String {
-        "\(data)/chain-\(genesis.hash.hex.prefix(8))"
+    public func keptData(of genesisHash: Digest) -> String {
+        "\(data)/chain-\(genesisHash.hex.prefix(8))"
     }
 
     /// A new, empty database would hide the old one, whose records the switch has yet to copy.
     func checkNotSwitching(from genesis: Genesis) throws(StorageError) {
-        guard !FileSystem.exists(database), FileSystem.exists(keptData(of: genesis) + "/db") else {
+        guard !FileSystem.exists(database), FileSystem.exists(keptData(of: genesis.hash) + "/db")
+        else {
             return
         }
         throw .io(

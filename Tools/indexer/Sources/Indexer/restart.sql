@@ -24,7 +24,7 @@ BEGIN
 
     -- The next sweep reads these again, because the node's state still has them in full.
     DELETE FROM proposals WHERE archive IS NULL;
-    DELETE FROM ballots WHERE proposal NOT IN (SELECT id FROM proposals);
+    DELETE FROM ballots WHERE height > kept OR proposal NOT IN (SELECT id FROM proposals);
     DELETE FROM candidates WHERE proposal NOT IN (SELECT id FROM proposals);
     DELETE FROM indexer_queue;
 

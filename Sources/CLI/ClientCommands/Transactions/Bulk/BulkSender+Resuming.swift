@@ -20,11 +20,9 @@ extension BulkSender {
                 journal.batches.remove(at: index)
             }
         }
-        let unknownMotions = try await reconcileMotions(in: &journal)
+        var unknown = try await reconcileMotions(in: &journal)
         let earlier = overlap(in: journal).map { journal.batches[$0] }
-        let unconfirmed = Set(earlier.filter(\.isUnknown).flatMap(\.actions))
-            .subtracting(earlier.filter { !$0.isUnknown }.flatMap(\.actions))
-        let unknown = unknownMotions.union(unconfirmed)
+        unknown.formUnion(earlier.unconfirmedActions)
         let wanted = Set(rows.map(\.action))
         guard earlier.allSatisfy({ $0.stage != .signed || wanted.isSuperset(of: $0.actions) })
         else { throw CommandError.unfinishedList }
@@ -56,12 +54,11 @@ extension BulkSender {
                     + "send only the difference. Pass a different --memo only if every row is a "
                     + "new payment, as in the next month's payroll")
         }
-        let doubtfulRows = rows.filter { unknown.contains($0.action) }
-        let doubtful = doubtfulRows.count
-        if doubtful > 0 {
+        let doubtful = rows.filter { unknown.contains($0.action) }
+        if !doubtful.isEmpty {
             let problem: CommandError =
-                unknownMotions.isEmpty || earlier.contains(where: \.isInherited)
-                ? .unknownAfterRestart(doubtfulRows) : .unknownMotion(rows: doubtful)
+                earlier.contains(where: \.isInherited)
+                ? .unknownAfterRestart(doubtful) : .unknownMotion(rows: doubtful.count)
             guard repeated.count < rows.count else { throw problem }
             Console.note("warning: \(problem.message), so they are skipped; \(problem.hint ?? "")")
         }
@@ -77,9 +74,9 @@ extension BulkSender {
         if !again.isEmpty {
             Console.note("warning: this pays accounts again under the same memo:" + again)
         }
-        if repeated.count > doubtful {
-            Console.note(
-                "resuming: skipping \(repeated.count - doubtful) rows that were already \(settled)")
+        let skipped = repeated.count - doubtful.count
+        if skipped > 0 {
+            Console.note("resuming: skipping \(skipped) rows that were already \(settled)")
         }
         return earlier
     }
@@ -275,6 +272,14 @@ extension TransactionBuilder {
             }
         }
         return nil
+    }
+}
+
+extension [BulkJournal.Batch] {
+    /// Those that only a batch from before a restart may have paid.
+    fileprivate var unconfirmedActions: Set<Action> {
+        Set(filter(\.isUnknown).flatMap(\.actions))
+            .subtracting(filter { !$0.isUnknown }.flatMap(\.actions))
     }
 }
 
