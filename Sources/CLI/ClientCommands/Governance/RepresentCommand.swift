@@ -145,6 +145,12 @@ struct RepresentDesk {
             }
         }
         self.lists = lists
+        guard builder.client.isChecked else { return }
+        // No proof shows that a list is the latest, and the transaction replaces it whole.
+        builder.warn([
+            "not verified: that the node shows all your current representatives; check the new "
+                + "list before you sign"
+        ])
     }
 
     /// Shows how it is now.
