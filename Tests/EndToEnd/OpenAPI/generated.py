@@ -24,7 +24,11 @@ MANUAL = Path(__file__).resolve().parents[3] / "Sources/Client/API/API.docc/HTTP
 COMMITTEE = httpx.get(f"{NODE}/v1/committees").json()["items"][0]["address"]
 OWNERS = {"contracts": CONTRACT, "committees": COMMITTEE}
 # The chain has no such records, so these exercise the typed errors.
-NOT_FOUND = {"/v1/accounts/{address}/invitations/{key}", "/v1/staking/escrows/{id}"}
+ERRORS = {
+    "/v1/accounts/{address}/invitations/{key}": 404,
+    "/v1/staking/escrows/{id}": 404,
+    "/v1/restarts/{genesis}/accounts/{address}": 410,
+}
 
 
 def generate() -> None:
@@ -105,7 +109,7 @@ def read(route: str, operation: dict, samples: dict[str, object]) -> None:
     path = [samples[name] for name in re.findall(r"{(\w+)}", route)]
     parameters = {parameter["name"] for parameter in operation.get("parameters", [])}
     name, options = module_name(operation), {"q": "1"} if "q" in parameters else {}
-    options["expected"] = 404 if route in NOT_FOUND else 200
+    options["expected"] = ERRORS.get(route, 200)
     page = call(name, *path, **options)
     if "proof" in parameters:
         proof = getattr(models, name.title().replace("_", "") + "Proof")("1")
@@ -136,6 +140,7 @@ called: set[str] = set()
 values = {
     "asset": "alt",
     "code": call("contracts_address", CONTRACT).code,
+    "genesis": "00" * 32,
     "hash": write(attachment),
     "id": 1,
     "key": call("accounts_address", ACCOUNT).authority.public_key,

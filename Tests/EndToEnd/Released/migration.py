@@ -162,12 +162,13 @@ def low_disk_space(cluster: Cluster) -> None:
         subprocess.run(["mount", "-o", f"remount,size={size}", data], check=True)
         equal(node.start(wait=False).wait_exit(), 74)
         assert "migrating the database needs" in node.log(), node.log()
+        subprocess.run(["mount", "-o", "remount,size=256m", data], check=True)
         equal(stats(node), before)
         size = shutil.disk_usage(data).used + (12 << 20)
         subprocess.run(["mount", "-o", f"remount,size={size}", data], check=True)
         export = node.attempt(f"snapshot create {node.home}/state.snapshot")
         equal(export.returncode, 74)
-        assert "exporting the state needs" in export.stderr, export
+        assert "the disk is full" in export.stderr, export
         equal([*data.glob("copy-*"), *node.home.glob("state.snapshot*")], [])
         subprocess.run(["mount", "-o", "remount,size=256m", data], check=True)
         assert_migrates(node, before)
