@@ -50,10 +50,11 @@ import Testing
                 ).status < 300
             }
         }
-        // It has neither peers nor document files.
+        // It has no peers, no document files and no restart.
         #expect(
-            unreached.map(\.path) == [
+            Set(unreached.map(\.path)) == [
                 "/readyz", "/v1/documents/:root/:length", "/v1/documents/:root/:length/:index",
+                "/v1/restarts/:genesis/accounts/:address",
             ])
         for seed in 0..<UInt64(10) { try FuzzTarget.api.run(Self.input(for: .api, seed: seed)) }
     }

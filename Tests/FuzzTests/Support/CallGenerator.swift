@@ -80,7 +80,7 @@ struct CallGenerator {
             return "\(dice.below(Int(GovernanceQueries.lastProposal(over: chain.state).value)) + 1)"
         case "id" where path.hasPrefix("/v1/epochs"):
             return "\(dice.pick([block.header.epoch, chain.instance.epoch]))"
-        case "hash", "root": return (block.body.transactions.first?.id ?? .zero).hex
+        case "hash", "root", "genesis": return (block.body.transactions.first?.id ?? .zero).hex
         case "code":
             return
                 (Queries.contract(generator.contract().address, over: chain.state)?.record.code
