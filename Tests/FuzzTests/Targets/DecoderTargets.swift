@@ -165,8 +165,21 @@ extension FuzzTarget {
         "wire", "the reader, messages of every channel, packets, log records, rows",
         bytesMax: 8_192
     ) {
-        channels + messages + rows + [.primitives] + discovery + stateStorage
+        channels + messages + rows + [.primitives] + discovery + stateStorage + restarts
     }
+
+    /// One byte selects the decoder, and the `chain` target has no room for these.
+    private static let restarts: [Decoder] = [
+        Decoder(Continuation.Ancestor.self),
+        Decoder(Continuation.Terms.self, [Continuation.Terms(amendments: amendments)]),
+        Decoder(Amendment.self, amendments) { _ = $0.precedes($0) },
+        Decoder(InheritedBooks.self),
+    ]
+
+    private static let amendments: [Amendment] = [
+        .retire(ModuleAccounts.treasury), .pause(ModulePause(module: .assets, duration: 1)),
+        .cancel(ProposalID(1)),
+    ]
 
     /// Through the same entrance as a frame from a peer.
     private static let channels: [Decoder] = PeerMessage.Channel.allCases.map { channel in

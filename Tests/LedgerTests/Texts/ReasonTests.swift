@@ -9,7 +9,7 @@ import Texts
 /// The state keeps reasons; people read sentences, which are made of them elsewhere.
 @Suite struct ReasonTests {
     private static let steps: [Reason] = [
-        .quorumMissed, .depositMissed, .noPlace, .depositRose, .byProposer, .byPetition,
+        .quorumMissed, .depositMissed, .noPlace, .depositRose, .byProposer, .byPetition, .byRestart,
         .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)), .secondCall,
         .tooFewCandidates, .noMandate,
     ]
