@@ -458,7 +458,7 @@ export interface Wallet extends FeePayer, MotionMethods {
 export interface Restart {
   /** The last block that the latest restart keeps. */
   height: number;
-  /** When it starts the chain again. */
+  /** The new genesis time, just after that block. It is not when the chain resumed. */
   timeMs: number;
   /** How many restarts there were since your genesis. Only the latest is described. */
   count: number;

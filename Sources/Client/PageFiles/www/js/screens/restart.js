@@ -87,7 +87,7 @@ export function view(page) {
     count > 1 &&
       caution('care', `There were ${count} restarts.`, 'Ask what the earlier ones changed.'),
     terms([
-      ['Continues from', [`Block ${grouped(height)}, restarted on `, time(timeMs)]],
+      ['Continues from', [`Block ${grouped(height)}, dated `, time(timeMs)]],
       [
         'Blocks dropped',
         droppedBlocksMin ? `At least ${grouped(droppedBlocksMin)}` : 'None that this browser saw',
