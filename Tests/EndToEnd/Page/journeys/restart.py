@@ -35,6 +35,10 @@ class Member:
         script = ["--no-warnings", "--input-type=module", "-e", ADDRESSES]
         command = ["node", *script, WWW / "js/client/address.js", str(ROWS)]
         self.payees = subprocess.check_output(command, text=True).split()
+        self.payrolls = 0  # Finished ones; the drill pays several.
+        browser.look(360, "light")
+        downloads = {"behavior": "allow", "downloadPath": str(net.directory)}
+        browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", downloads)
 
     def click(self, label):
         wait_for(self.browser.text, lambda: self.browser.run(CLICK, [label]))
@@ -47,7 +51,7 @@ class Member:
         path.write_text("address,amount\n" + "".join(f"{each},1\n" for each in self.payees))
         self.browser.open(f"{self.page}/#/payroll", "Review payments")
         self.browser.driver.find_element("id", "list").send_keys(str(path))
-        self.put("memo", "March")
+        self.put("memo", f"Month {self.payrolls + 1}")
         self.click("Review payments")
         self.browser.wait(result)
 
@@ -64,13 +68,15 @@ class Member:
         self.put("hash", self.hash)
         self.click("Follow this restart")
 
-    def use_the_old_chain(self):
+    def restore_the_wallet(self):
         self.browser.open(f"{self.page}/#/wallet?new")
         self.click("Restore a wallet")
         self.put("phrase", self.net.output("keys export alice -q"))
         self.put("name", "alice")
         self.click("Restore")
         self.browser.wait("Your wallet is ready")
+
+    def invite(self):
         self.browser.open(f"{self.page}/#/invitations", "Invite members")
         self.put("amount", "3000")
         self.click("Review invitations")
@@ -79,6 +85,9 @@ class Member:
         self.browser.wait("All invitations are funded")
         (file,) = self.net.directory.glob("invitations-*.csv")
         self.link = list(csv.reader(file.read_text().splitlines()))[1][-1]
+        file.unlink()
+
+    def start_the_payroll(self):
         self.choose_payroll("Signing account")
         self.pay_batch(0)
         self.height = self.node.height()
@@ -112,7 +121,10 @@ class Member:
 
     def vote(self):
         self.browser.open(f"{self.page}/#/proposals/2", "Cancelled by a chain restart")
-        self.browser.open(f"{self.page}/#/proposals/1", "Lunch?")
+        self.vote_yes(1, "Lunch?")
+
+    def vote_yes(self, proposal, title):
+        self.browser.open(f"{self.page}/#/proposals/{proposal}", title)
         self.browser.wait("Verified against block", "footer")
         assert "Could not verify" not in self.browser.text("footer")
         self.browser.fill("Yes", " ")
@@ -120,13 +132,16 @@ class Member:
         self.click("Sign and send")
         self.browser.wait("Vote recorded")
 
-    def finish_the_payroll(self):
-        self.choose_payroll(f"64 of {ROWS} rows")
-        self.browser.wait("Undone by the chain restart")
+    def finish_the_payroll(self, is_undone=True):
+        self.choose_payroll(f"{64 if is_undone else 128} of {ROWS} rows")
+        if is_undone:
+            self.browser.wait("Undone by the chain restart")
         self.click("Sign and send")
         self.browser.wait(PAID)
+        self.payrolls += 1
         for payee in self.payees:
-            equal(self.node.get(f"accounts/{payee}")["balances"][0]["amount"], "1000000")
+            (balance,) = self.node.get(f"accounts/{payee}")["balances"]
+            equal(int(balance["amount"]), self.payrolls * 1_000_000)
 
     def redeem_the_invitation(self):
         self.browser.open(f"{self.page}/#/invitations", "Link 1")
@@ -154,11 +169,9 @@ def tell():
         for title in "Lunch?", "Dinner?":
             net.send(f"gov propose text {title}", "v1")
         with Proxy(node.api) as page, Browser() as browser:
-            browser.look(360, "light")
-            downloads = {"behavior": "allow", "downloadPath": str(net.directory)}
-            browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", downloads)
             user = Member(net, page.address, browser)
-            play((user.use_the_old_chain, user.restart_the_chain, user.confirm_the_restart))
+            play((user.restore_the_wallet, user.invite, user.start_the_payroll))
+            play((user.restart_the_chain, user.confirm_the_restart))
             play((user.vote, user.finish_the_payroll, user.redeem_the_invitation))
     step("done")
 
