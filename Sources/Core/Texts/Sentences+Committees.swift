@@ -89,7 +89,7 @@ extension Sentences {
             An election cannot lower a funded committee's threshold, which is {threshold}.
             - Keep the threshold, or lower it with an appointment first.
         election.became_restructuring
-            The committee {committee} changed during the vote, so the election would restructure it.
+            An earlier vote changes the committee {committee}, so the election would restructure it.
             - Propose the election again.
         election.not_alone
             An election must be its proposal's only action, and cannot be a ranked option.

@@ -72,6 +72,43 @@ import Testing
         #expect(try net.proposal(hostile).steps.last?.told?.code == "election.became_restructuring")
     }
 
+    @Test func `a vacancy that overtook the first election does not let a second cut the term`()
+        throws
+    {
+        let (net, people) = (try CommitteeWorld(term: 10 * day).net, Community.members)
+        let honest = try propose(.electing(term: 365 * day), on: net)
+        try pass(honest, on: net)
+        let roster = Roster([people[0], people[1], people[3]], threshold: 2)
+        let vacancy = try net.approve(.appointing(roster, term: day))
+        try net.wait(for: honest, toLeave: .voting)
+        let signature = PetitionSignature(proposal: honest, kind: .reopen)
+        for signer in Community.operators {
+            _ = try net.attempt(.signPetition(signature), from: signer)
+        }
+        #expect(try net.outcome(of: vacancy) == .executed)
+        let hostile = try propose(.electing(term: 1), on: net)
+        try pass(hostile, on: net)
+        #expect(try net.proposal(hostile).track == .people)
+        #expect(try net.outcome(of: honest) == .executed)
+        #expect(try net.outcome(of: hostile) == .expired)
+    }
+
+    @Test func `a reopened appointment that has lost its support does not stop an election`() throws
+    {
+        let net = try CommitteeWorld(term: 0).net
+        let appointment = try net.approve(.appointing())
+        let election = try propose(.electing(), on: net)
+        try pass(election, on: net)
+        try net.wait(for: appointment, toLeave: .voting)
+        let signature = PetitionSignature(proposal: appointment, kind: .reopen)
+        for signer in Community.operators {
+            _ = try net.attempt(.signPetition(signature), from: signer)
+        }
+        try net.vote(BallotWeights(no: 10_000), on: appointment, by: Community.operators)
+        #expect(try net.outcome(of: election) == .executed)
+        #expect(try net.proposal(appointment).status == .voting)
+    }
+
     @Test func `a restructuring needs the constitution track's deposit`() throws {
         let net = try CommitteeWorld(term: 0).net
         for (threshold, code) in [(UInt8(2), "ok"), (3, "gov.deposit_too_low")] {

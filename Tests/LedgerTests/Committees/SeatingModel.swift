@@ -11,6 +11,7 @@ struct SeatingModel {
         let term: UInt64
         var fillsVacancy = false
         var seatingsBefore = 0
+        var seatingsAtOpening = 0
         /// The height, and the proposal's number.
         var opening: (UInt64, UInt64)?
         var restructures = false
@@ -20,6 +21,8 @@ struct SeatingModel {
 
     var members: [Address]
     var threshold: Int
+    /// The unfinished votes that have enough ballots.
+    var passing: Set<UInt64> = []
     private var termEnd = UInt64.max
     private(set) var votes: [UInt64: Vote] = [:]
     /// Oldest first, with the number of members that each seated.
@@ -50,6 +53,7 @@ struct SeatingModel {
     mutating func open(_ id: UInt64, height: UInt64, now: UInt64) {
         guard var vote = votes[id], vote.opening == nil else { return }
         (vote.opening, vote.restructures) = ((height, id), restructures(vote, at: now))
+        vote.seatingsAtOpening = seatings.count
         votes[id] = vote
     }
 
@@ -65,12 +69,19 @@ struct SeatingModel {
         if newer.contains(where: { vote.appointees != nil || !$0.fillsVacancy }) {
             return vote.appointees == nil ? "older election" : "older appointment"
         }
-        if !vote.restructures, let last = lastFull?.vote.opening {
-            let mayBeExtended = seatings.contains {
-                $0.vote.fillsVacancy && $0.vote.opening ?? (0, 0) > last
-            }
-            if mayBeExtended ? changesSeats(vote, at: now) : restructures(vote, at: now) {
+        if vote.appointees == nil, !vote.restructures {
+            if seatings[vote.seatingsAtOpening...].contains(where: { !$0.vote.fillsVacancy }),
+                restructures(vote, at: now)
+            {
                 return "became a restructuring"
+            }
+            for other in passing {
+                var undelayed = self
+                guard let earlier = votes[other], earlier.appointees != nil, !earlier.fillsVacancy,
+                    earlier.opening ?? opening < opening,
+                    undelayed.execute(other, winners: [], now: now) == nil
+                else { continue }
+                if undelayed.restructures(vote, at: now) { return "overtook an appointment" }
             }
         }
         (members, threshold) = (vote.appointees ?? winners, vote.threshold)

@@ -21,6 +21,7 @@ import Testing
             "restructuring", "ordinary election", "election after an appointment", "empty seats",
             "vacancy", "appointment", "election after a newer vacancy", "reopened", "stale vacancy",
             "older election", "older appointment", "became a restructuring",
+            "overtook an appointment",
         ]
         #expect(wanted.subtracting(reached) == [])
     }
@@ -81,6 +82,7 @@ private struct SeatingRun {
     private mutating func voteAndCompare() throws {
         for view in unfinished(.voting) where view.proposal.vote?.ballots == 0 {
             try append(Community.accounts.map { ($0, view.approval) })
+            model.passing.insert(view.proposal.id.value)
         }
         let view = try #require(CommitteeQueries.committee(world.address, over: net.chain.state))
         let roster = Roster(model.members, threshold: UInt8(model.threshold))
@@ -140,6 +142,7 @@ private struct SeatingRun {
         for case .governance(.statusChanged(let id, let status)) in events {
             let proposal = try net.proposal(id)
             if status == .voting { try open(proposal) }
+            if status.isFinal { model.passing.remove(id.value) }
             guard status.isFinal, proposal.vote?.isPassing == true else { continue }
             let (vote, wasAppointed) = (try #require(model.votes[id.value]), model.isAppointed)
             let winners = candidates[id.value] ?? []

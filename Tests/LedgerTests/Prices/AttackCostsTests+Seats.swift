@@ -76,6 +76,40 @@ extension AttackCostsTests {
     }
 
     @Test(arguments: committeeVersions)
+    func `delaying a renewal until an election overtakes it`(revision: Revision) throws {
+        let board = try ContestedBoard(stake: 100_000, revision: revision)
+        let (net, day) = (board.net, Milliseconds.day)
+        try board.appointMembers(term: 92 * day)
+        let renewal = try net.approve(
+            .appointing(Roster(board.members, threshold: 3), term: 730 * day))
+        try net.wait(days: 2)
+        let election = try board.holdElection(favourites: 2)
+        try #require(try net.proposal(election).track == .people)
+        try net.send(board.ballot(in: election, for: board.slate))
+        try net.wait(for: renewal, toLeave: .voting)
+        try net.petition(.reopen, renewal, signers: 1)
+        try net.outcome(of: election)
+        try #require(try !net.proposal(renewal).status.isFinal)
+        let seats = board.members.count(where: board.slate.contains)
+        #expect(try seats == result(of: "Delay a renewal", revision))
+        #expect(try net.outcome(of: renewal) == .executed)
+    }
+
+    @Test(arguments: budgets)
+    func `streaming to a committee during its first election`(budget: UInt64) throws {
+        let stake = try AttackPrices.figures("Make a new committee's")[0] * budget / 100
+        var board = try ContestedBoard(stake: stake)
+        board.plan = ElectionPlan(name: "council", seats: 5, threshold: 3)
+        let plan = VestingPlan(
+            recipient: Committee.address(electedAs: "council"), amount: .whole(1), cliff: 0,
+            over: Milliseconds.day)
+        let stream = try board.net.propose([.community(.vesting(plan))])
+        try board.net.send(board.net.ballot(on: stream))
+        let election = try board.holdElection(favourites: 5)
+        #expect(try board.net.outcome(of: election) == (budget > 100 ? .expired : .executed))
+    }
+
+    @Test(arguments: committeeVersions)
     func `filling a vacancy during an election`(revision: Revision) throws {
         let board = try ContestedBoard(stake: 1_000, revision: revision)
         let (net, winners) = (board.net, Array(Community.members.suffix(5)))

@@ -53,16 +53,50 @@ enum Tenures {
         if let newest = rivals.compactMap(\.self).max(), newest > own {
             return .superseded(address, by: newest.proposal)
         }
-        guard case .elect(let plan) = decision, terms?.isRestructuring == false, let tenure else {
-            return nil
+        guard case .elect(let plan) = decision, terms?.isRestructuring == false else { return nil }
+        let now = context.block.now
+        // A filled vacancy leaves the tenure alone, so the term that it sets undoes no election.
+        if let tenure, let seating: Proposal = state.read(.proposal(tenure.vote.proposal)),
+            seating.steps.last?.height ?? .genesis >= own.openedHeight,
+            restructures(plan, at: now, in: state)
+        {
+            return .becameRestructuring(address)
         }
-        // A filled vacancy never undoes an election, although it can extend the term.
-        let vacancy: VoteOrder? = state.read(.committees(.filledVacancy(address)))
-        let checked =
-            vacancy.map { $0 > tenure.vote } == true
-            ? ElectionPlan(name: plan.name, seats: plan.seats, threshold: plan.threshold) : plan
-        return restructures(checked, at: context.block.now, in: state)
-            ? .becameRestructuring(address) : nil
+        // Otherwise a petition could delay a renewal until a cheaper election has overtaken it.
+        let overtakes = passingAppointments(of: address, before: own, context, in: state).contains {
+            CommitteeStructure(
+                $0.roster, termEnd: $0.term == 0 ? nil : now.advanced(by: $0.term),
+                seats: UInt8(clamping: $0.roster.members.count), isAppointed: true
+            ).isRestructured(by: plan, at: now)
+        }
+        return overtakes ? .becameRestructuring(address) : nil
+    }
+
+    /// The appointments of earlier votes that are passing or queued, and would start a tenure.
+    private static func passingAppointments(
+        of address: Address, before own: VoteOrder, _ context: DecisionContext, in state: State
+    ) -> [Appointment] {
+        var found: [Appointment] = []
+        // Voting slots bound this range: each entry holds one, or has passed its vote.
+        state.forEach(in: .snapshots) { _, value in
+            let id: ProposalID = State.decode(value)
+            guard let proposal: Proposal = state.read(.proposal(id)), proposal.group == .people,
+                proposal.failure == nil, let vote = proposal.vote, vote.isPassing,
+                VoteOrder(openedHeight: vote.openedHeight, proposal: id) < own
+            else { return }
+            let leading = Governance.content(of: id, in: state).alternatives
+                .dropFirst(Int(vote.ranked?.leader ?? 0)).first
+            let earlier = DecisionContext(
+                proposal: id, block: context.block, parameters: context.parameters)
+            for case .committee(.appoint(let appointment)) in leading?.decisions ?? []
+            where appointment.committee == address
+                && terms(of: id, in: state)?.vacancy(filledBy: appointment) == nil
+                && obstacle(to: .appoint(appointment), earlier, in: state) == nil
+            {
+                found.append(appointment)
+            }
+        }
+        return found
     }
 
     /// Call this after a decision has seated `roster`.
