@@ -92,6 +92,17 @@ def report_an_election_and_its_term(net: DAO) -> None:
         equal((news(net, hook), news(net, hook)), (["termEnding"], []))
         assert "Term ends: committee board" in feed(net)
 
+        net.propose("successor", "election board --term 46d --nominations 1h")
+        number = net.proposals["successor"]
+        net.run(f"gov stand {number} --from carol")
+        net.skip(0.05)
+        net.wait_for_vote("successor")
+        net.run(f"gov vote {number} --for carol --from validator1")
+        net.skip(0.05)
+        wait_for("the seating", lambda: net.proposal("successor")["status"] == "executed")
+        passed = news(net, hook).index("proposalPassed")
+        assert f"New members: {net.address('carol')}." in hook.posts[passed]["text"], hook.posts
+
 
 def resume_with_an_older_node_and_progress_file(net: DAO) -> None:
     def respond(request: Request) -> None:

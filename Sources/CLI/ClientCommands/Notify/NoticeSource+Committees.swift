@@ -36,6 +36,19 @@ extension NoticeSource {
         return try await membershipChange(in: event, &known)
     }
 
+    /// Nil for a first election, or if the node no longer knows who sat when the vote passed.
+    func newMembers(electedBy proposal: ProposalJSON, at height: Height) async -> String? {
+        let query = proposal.status == .queued ? [] : [("at", "\(height)")]
+        guard let election = proposal.election, let committee = election.committee,
+            proposal.status != .voting, !election.winners.isEmpty,
+            let sitting = try? await client.get(Routes.committee, committee.text, query: query)
+        else { return nil }
+        let new = election.winners.filter { !sitting.members.map(\.account).contains($0) }
+        return new.isEmpty
+            ? "All winners are sitting members."
+            : "New members: " + new.map(\.text).joined(separator: ", ") + "."
+    }
+
     func termReminders(at now: Timestamp) async throws -> [ChainNotice] {
         do {
             return try await client.list(Routes.committees, query: [("elected", "1")], limit: 1_000)

@@ -124,9 +124,11 @@ struct NoticeSource {
         }
         let moment = proposal.moment(of: status, at: place.height)
         guard moment.isAnnounced else { return nil }
-        return notice(
-            for: moment, of: proposal, key: place.cursor.text,
-            remark: try await openingRemark(on: proposal, at: moment))
+        let remark =
+            try await moment.kind == .proposalPassed
+            ? newMembers(electedBy: proposal, at: place.height)
+            : openingRemark(on: proposal, at: moment)
+        return notice(for: moment, of: proposal, key: place.cursor.text, remark: remark)
     }
 
     /// Whether a new chain delays a draft's vote, or opens a vote before its members can take part.

@@ -149,7 +149,8 @@ extension ProposeCommand {
                 name: seating.name, roster: roster, term: try rest ?? seating.termMilliseconds())
             try await proposer.submit(
                 [.committee(.appoint(appointment))], title: "Appoint the committee \(seating.name)",
-                effects: rest == nil ? [] : ["the term ends at about the same time as now"])
+                effects: rest == nil
+                    ? [] : ["this fills a vacancy, so the term ends at about the same time as now"])
         }
 
         /// What is left of the present term at the seating; nil unless this fills a vacancy.
