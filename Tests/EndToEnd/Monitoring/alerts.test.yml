@@ -60,6 +60,7 @@ tests:
       - {series: 'althing_health_problem{cause="jailed"}', values: '1x30'}
       - {series: 'althing_health_problem{cause="jail_risk"}', values: '1x30'}
       - {series: 'althing_health_problem{cause="key_in_use"}', values: '1x30'}
+      - {series: 'althing_health_problem{cause="tree_unwritable"}', values: '1x30'}
       - {series: 'althing_consensus_validator_missed_blocks{validator_address="ab"}', values: '0+30x30'}
       - {series: 'althing_health_should_vote', values: '1x30'}
       - {series: 'althing_health_voting', values: '0x30'}
@@ -79,6 +80,7 @@ tests:
           - {labels: '{alertname="AlthingJailed"}', value: 1}
           - {labels: '{alertname="AlthingJailNear"}', value: 1}
           - {labels: '{alertname="AlthingKeyInUse"}', value: 1}
+          - {labels: '{alertname="AlthingTreeUnwritable"}', value: 1}
           - {labels: '{alertname="AlthingMissedVotes"}', value: 1}
           - {labels: '{alertname="AlthingNotVoting"}', value: 1}
           - {labels: '{alertname="AlthingSignerRefuses"}', value: 1}

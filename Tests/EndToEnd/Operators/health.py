@@ -32,7 +32,7 @@ CAUSES = {
     "jailed": ("critical", "AlthingJailed"),
     "jail_risk": ("critical", "AlthingJailNear"),
     "key_in_use": ("critical", "AlthingKeyInUse"),
-    "tree_unwritable": ("critical", None),
+    "tree_unwritable": ("critical", "AlthingTreeUnwritable"),
     "endpoint_stale": ("warning", None),
     "not_elected": ("warning", "AlthingNotElected"),
     "clock": ("critical", "AlthingClockWrong"),

@@ -140,6 +140,13 @@ enum AlertRules {
                   description: >-
                     It is missing votes or leader turns. Run `althing doctor`, and check the
                     signer's latency.
+              - alert: AlthingTreeUnwritable
+                expr: althing_health_problem{cause="tree_unwritable"} == 1
+                labels: {severity: critical}
+                annotations:
+                  summary: >-
+                    {{ $labels.instance }} cannot write its tree files, so its memory use grows.
+                  description: Free disk space, or fix the owner of data/db/tree.
               - alert: AlthingKeyInUse
                 expr: >-
                   althing_health_problem{cause="key_in_use"} == 1 or
