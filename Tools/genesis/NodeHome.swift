@@ -58,8 +58,7 @@ public struct NodeHome: Sendable {
                 try DurableFile.createDirectory(folder)
             } catch {
                 throw CommandError(
-                    "file.write", "cannot create the directory \(folder): \(error)",
-                    exit: error.code == ENOSPC ? .storage : .failed)
+                    "file.write", "cannot create the directory \(folder): \(error)")
             }
             try adopt(folder)
         }

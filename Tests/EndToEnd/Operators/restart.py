@@ -65,6 +65,10 @@ def restart(cluster, nodes, flags=""):
     return made
 
 
+def follow(cluster, made):
+    cluster.output(f"genesis follow --genesis-hash {made['hash']}")
+
+
 def replace_key(node):
     """Returns the flag for `genesis continue`."""
     file = f"{node.name}-key.json"
@@ -116,7 +120,8 @@ def go_back_with_amendments(cluster):
         forged = response.read().replace(b"\x04alth", b"\x04ALTH")
     with serve(lambda asked: asked.reply(200, forged)) as dishonest:
         cluster.expect_error(f"genesis follow --node {dishonest}", "genesis.invalid")
-    cluster.output(f"genesis follow --genesis-hash {made['hash']}")
+    cluster.expect_error(payroll.command, "light.restarted")
+    follow(cluster, made)
 
     # These use the undone batches' sequences, so only the restart's state shows what was paid.
     for _ in range(3):
@@ -133,13 +138,32 @@ def go_back_with_amendments(cluster):
 
     node.stop()
     export(node)
-    restart(cluster, [node])
+    follow(cluster, restart(cluster, [node]))
     cluster.expect_error(payroll.command, "bulk.already_paid")
     shutil.rmtree(volume / "restarts")
     cluster.expect_error(payroll.command, "bulk.unknown")
     payroll.assert_paid_once(node)
     equal([row["kind"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
     statement(cluster, "treasury")
+
+
+@trial
+def withdrawn_motion_reopens(cluster):
+    node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
+    cluster.start(node)
+    cluster.output("committee create crew --members alice,v1 --threshold 2 --from alice --yes")
+    cluster.send("send crew 50alt", "alice")
+    (cluster.directory / "list.csv").write_text(f"address,amount\n{address(1)},7\n")
+    pay = "send --csv list.csv --memo March --as crew --from alice --yes"
+    cluster.output(pay)
+    opened = node.status()["height"]
+    cluster.send("committee withdraw 1", "alice")
+    cluster.output(pay)
+    node.stop()
+    export(node, f"--height {opened}")
+    follow(cluster, restart(cluster, [node]))
+    equal(node.get("motions/1")["status"], "open")
+    cluster.expect_error(pay, "bulk.unknown")
 
 
 @trial
@@ -231,7 +255,7 @@ def exploit_noticed_late(cluster):
     for flags in ("--from old.snapshot", ""):
         equal(export(node, f"--height {first} {flags}")["stateRoot"], root)
 
-    restart(cluster, [node], "--pause assets=7d")
+    follow(cluster, restart(cluster, [node], "--pause assets=7d"))
     later, _ = payroll.pay()
     payroll.assert_paid_once(node)
     root = node.get(f"blocks/{later}")["stateRoot"]

@@ -260,6 +260,8 @@ def notifier_restart(cluster):
         equal([post["type"] for post in posts], ["chainChanged"])
         assert node.status()["genesisHash"][:16] not in json.dumps(posts)
         assert "genesis follow" in (cluster.directory / "background.log").read_text()
+        cluster.expect_error(f"{command} --once", "light.restarted")
+        cluster.output(f"genesis follow --genesis-hash {node.status()['genesisHash']}")
         for _ in range(2):
             cluster.output(f"{command} --once")
     types = [post["type"] for post in posts if post["type"] != "validatorJailed"]

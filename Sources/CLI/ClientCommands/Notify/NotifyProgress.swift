@@ -61,6 +61,7 @@ struct NotifyProgress {
             Self.exists(for: destination, on: $0.genesisHash, home: home)
         }
         if let followed, let parent = lineage.last {
+            try chain.checkRestartIsConfirmed(home: home)
             state = try Self.read(Self.file(for: destination, on: followed.genesisHash, home: home))
             // An earlier restart may not have been announced yet.
             state.restart = Restart(

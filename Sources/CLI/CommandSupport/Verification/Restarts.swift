@@ -104,6 +104,23 @@ extension ClientOptions {
     }
 }
 
+extension ChainInfo {
+    /// Call this before records of an earlier chain are carried over, even without verification.
+    package func checkRestartIsConfirmed(home: String?) throws {
+        let known = try FollowedChain.pinned(chainID, home: Home.path(home))
+        guard known?.genesisHash == genesisHash else { throw CommandError.unconfirmedRestart }
+    }
+}
+
+extension CommandError {
+    static var unconfirmedRestart: CommandError {
+        CommandError(
+            "light.restarted", "the node says that the chain was restarted",
+            hint: "review the restart and confirm its genesis hash: "
+                + NextCommand.text(["genesis", "follow"]), exit: .refused)
+    }
+}
+
 extension Genesis {
     func continues(_ earlier: Digest) -> Bool { lineage.contains { $0.genesisHash == earlier } }
 }

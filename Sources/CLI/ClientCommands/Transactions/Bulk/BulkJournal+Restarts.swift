@@ -21,9 +21,14 @@ extension BulkJournal {
         var (inherited, paths) = ([Batch](), [String]())
         for ancestor in try await builder.client.lineage(of: builder.chain) {
             let old = try loaded(for: ancestor)
+            // Going back can reopen a discarded motion.
+            let all = old.discarded + old.batches
+            if !all.isEmpty {
+                try builder.chain.checkRestartIsConfirmed(home: builder.options.client.home)
+            }
             var restart = RestartEvidence(ancestor: ancestor, builder: builder)
             var kept: [Batch] = []
-            for var batch in old.batches {
+            for var batch in all {
                 let outcome = try await restart.outcome(of: batch.attempts)
                 guard outcome != .undone else { continue }
                 batch.isInherited = true
@@ -32,7 +37,7 @@ extension BulkJournal {
                 kept.append(batch)
             }
             // A list is no longer finished once a part of it is undone.
-            if kept.count < old.batches.count {
+            if kept.count < all.count {
                 for index in kept.indices { kept[index].stage = .paid }
             }
             inherited += kept
@@ -82,7 +87,7 @@ private struct RestartEvidence {
             return isUndone ? .undone : .kept
         }
         // The sequence of lane 0 never falls, so one that is unused now was unused at the restart.
-        guard attempt.lane == 0 else { return .unproven }
+        guard attempt.lane == 0, client.isChecked else { return .unproven }
         let next = try await client.get(Routes.account, sender).sequence.value
         return next <= attempt.sequence ? .undone : .unproven
     }

@@ -52,15 +52,17 @@ struct BulkJournal {
     /// Damage that still parses would make a paid row look unpaid.
     private struct File: Codable {
         let batches: [Batch]
+        let discarded: [Batch]?
         let checksum: Digest
 
-        init(_ batches: [Batch]) {
+        init(_ batches: [Batch], discarded: [Batch]) {
             var writer = ByteWriter()
-            for batch in batches {
+            for batch in batches + discarded {
                 writer.writeString(batch.stage.rawValue)
                 writer.writeList(batch.attempts)
             }
             (self.batches, checksum) = (batches, Digest(.message, writer.bytes))
+            self.discarded = discarded.isEmpty ? nil : discarded
         }
     }
 
@@ -69,6 +71,8 @@ struct BulkJournal {
     private let memo: String
     private var genesisHash: Digest
     var batches: [Batch] = []
+    /// Their motions ended without executing. They matter only after a chain restart.
+    var discarded: [Batch] = []
 
     var path: String {
         let scope = Digest(.message, genesisHash.bytes + Array(memo.utf8))
@@ -84,7 +88,7 @@ struct BulkJournal {
     /// The same account's journal for the same memo on an earlier chain.
     func loaded(for ancestor: Continuation.Ancestor) throws -> BulkJournal {
         var old = self
-        (old.genesisHash, old.batches) = (ancestor.genesisHash, [])
+        (old.genesisHash, old.batches, old.discarded) = (ancestor.genesisHash, [], [])
         try old.load()
         return old
     }
@@ -93,14 +97,14 @@ struct BulkJournal {
         guard FileManager.default.fileExists(atPath: path) else { return }
         let bytes = try GivenText.bytes(file: path, atMost: GivenText.largeBytesMax)
         guard let stored = try? JSONDecoder().decode(File.self, from: Data(bytes)),
-            stored.checksum == File(stored.batches).checksum
+            stored.checksum == File(stored.batches, discarded: stored.discarded ?? []).checksum
         else {
             throw CommandError(
                 "bulk.journal", "\(path) is corrupt",
                 hint: "check the account's history, remove the paid rows from the list, and "
                     + "delete this file", exit: .storage)
         }
-        batches = stored.batches
+        (batches, discarded) = (stored.batches, stored.discarded ?? [])
     }
 
     /// Changes the batch with these actions, adding it if necessary, and syncs the journal to disk.
@@ -113,7 +117,8 @@ struct BulkJournal {
 
     func save() throws {
         do {
-            try DurableFile.replace(path, with: json(File(batches.filter { !$0.isInherited })))
+            let file = File(batches.filter { !$0.isInherited }, discarded: discarded)
+            try DurableFile.replace(path, with: json(file))
         } catch {
             throw CommandError("file.write", "cannot write \(path): \(error)", exit: .storage)
         }

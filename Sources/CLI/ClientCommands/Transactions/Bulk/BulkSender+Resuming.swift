@@ -100,7 +100,7 @@ extension BulkSender {
                 if batch.stage != .signed { unknown.formUnion(batch.actions) }
                 continue
             }
-            if motion.wasDiscarded { journal.batches.remove(at: index) }
+            if motion.wasDiscarded { journal.discarded.append(journal.batches.remove(at: index)) }
             guard motion.status == .open else { continue }
             let (verb, signer) =
                 motion.executable ? ("execute", try builder.options.from()) : ("approve", "MEMBER")
