@@ -143,7 +143,7 @@ package final class Client: Sendable {
         -> Unverified<Answered<SimulationJSON>>
     {
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        let json = try await call(request(Routes.simulate, carrying: unsigned))
+        let json = try await call(connection.request(Routes.simulate, carrying: unsigned))
         return wrap(try Answered(json), from: Routes.simulate)
     }
 
@@ -160,7 +160,7 @@ package final class Client: Sendable {
     package func status(of signed: SignedTransaction) async throws
         -> Unverified<Answered<TransactionStatusJSON>>
     {
-        let json = try await call(request(Routes.statusOfCopies, carrying: signed))
+        let json = try await call(connection.request(Routes.statusOfCopies, carrying: signed))
         return wrap(try Answered(json), from: Routes.statusOfCopies)
     }
 
@@ -185,7 +185,7 @@ package final class Client: Sendable {
     /// Sends a transaction and does not wait for what becomes of it.
     package func send(_ transaction: SignedTransaction) async throws {
         do {
-            _ = try await call(request(Routes.submit, carrying: transaction))
+            _ = try await call(connection.request(Routes.submit, carrying: transaction))
         } catch let error as CommandError where error.isOutage {
             throw CommandError(
                 error.code, error.message,
@@ -205,7 +205,7 @@ package final class Client: Sendable {
         let wait = [("wait", "final"), ("timeout", String(max(1, milliseconds)))]
         do {
             return try Answered(
-                try await exchange(request(Routes.submit, [], wait, carrying: transaction)))
+                try await exchange(connection.request(Routes.submit, carrying: transaction, wait)))
         } catch let error as CommandError where error.code == "tx.too_many_waiting" {
             try await send(transaction)
             return nil
@@ -226,13 +226,12 @@ package final class Client: Sendable {
 
     private func request<Answer>(
         _ route: Route<Answer>, _ names: [any CustomStringConvertible] = [],
-        _ query: [(String, String)] = [], carrying transaction: SignedTransaction? = nil
+        _ query: [(String, String)] = []
     ) throws -> URLRequest {
-        guard var request = try? connection.request(route, names, query) else {
+        guard let request = try? connection.request(route, names, query) else {
             throw CommandError(
                 "node.address", "`\(base.withoutPassword)` is not an address", exit: .usage)
         }
-        if let transaction { request.post(transaction.encoded(), as: "application/octet-stream") }
         return request
     }
 

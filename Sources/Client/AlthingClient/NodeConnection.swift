@@ -1,4 +1,6 @@
 import API
+import Chain
+import Codec
 import Foundation
 import FoundationNetworking
 
@@ -39,6 +41,16 @@ public struct NodeConnection: Sendable {
         guard let url = components.url else { throw URLError(.badURL) }
         var request = URLRequest(url: url)
         request.setValue("application/json", forHTTPHeaderField: "Accept")
+        return request
+    }
+
+    /// A request that submits, simulates or looks up a transaction.
+    package func request<Answer>(
+        _ route: Route<Answer>, carrying transaction: SignedTransaction,
+        _ query: [(String, String)] = []
+    ) throws(URLError) -> URLRequest {
+        var request = try request(route, [], query)
+        request.post(transaction.encoded(), as: "application/octet-stream")
         return request
     }
 

@@ -5,7 +5,7 @@ from typing import Any, Protocol
 
 from changes import Change
 from replay import MockNode
-from transactions import content, slot
+from transactions import content, only_approves, slot
 from uses import Use
 
 CLOCK_TOLERANCE_MS = 6 * 3_600_000
@@ -54,7 +54,11 @@ def signing_fault(node: MockNode, outcome: Outcome, group: list[Change]) -> str 
     if outcome.may_omit and group and all(each.hides_records for each in group):
         return None
     may_move_clock = outcome.uses_node_clock and any(each.route == "/v1/status" for each in group)
+    forges_dry_run = any(each.route.endswith(("/dryrun", "/simulate")) for each in group)
     for pair in node.originals().items():
+        # A client leaves out an execution that would fail, which only postpones it.
+        if forges_dry_run and only_approves(*pair, node.world.keys):
+            continue
         signed, wanted = (content(each, node.world.keys) for each in pair)
         if difference_span(signed.timeless, wanted.timeless) > outcome.random_bytes:
             return "signed other content"

@@ -134,23 +134,8 @@ struct RepresentDesk {
     init(_ options: WriteOptions) async throws {
         builder = try await TransactionBuilder(options)
         let sender = try builder.onlySender(orElse: "gov.one_account")
-        let chain = builder.chain
-        let answer = try await builder.client.get(
-            Routes.representatives, try builder.address(of: sender))
-        var lists: [TopicGroup: [Representative]] = [:]
-        for topic in answer.topics {
-            guard let group = topic.topic.value else { continue }
-            lists[group] = try topic.representatives.map {
-                Representative(account: try chain.address($0.account), weight: $0.weight)
-            }
-        }
-        self.lists = lists
-        guard builder.client.isChecked else { return }
-        // No proof shows that a list is the latest, and the transaction replaces it whole.
-        builder.warn([
-            "not verified: that the node shows all your current representatives; check the new "
-                + "list before you sign"
-        ])
+        lists = try await builder.client.representatives(
+            of: builder.account(of: sender), builder.chain)
     }
 
     /// Shows how it is now.

@@ -58,7 +58,6 @@ struct TransactionSender {
             let shared = try await keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             try builder.willRelease(transaction)
-            announce(signed.id)
             open.append(signed)
             let start = ContinuousClock.now
             do {
@@ -143,6 +142,7 @@ struct TransactionSender {
         _ signed: SignedTransaction, waitingFor milliseconds: UInt64?, onceAccepted: () -> Void
     ) async throws -> Answered<TransactionJSON>? {
         try await UnconfirmedTransaction.keeping(signed, builder) {
+            announce(signed.id)
             guard let milliseconds else {
                 try await client.send(signed)
                 return nil

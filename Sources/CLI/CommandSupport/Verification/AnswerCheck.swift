@@ -20,6 +20,7 @@ package actor AnswerCheck {
     private var chain: FollowedChain?
     private let signs: Bool
     private let said = Mutex<Set<String>>([])
+    private var lastState: ProvenState?
     private var reportedHeight: Height?
     /// The highest block that this command has verified.
     private(set) var newest: Header?
@@ -69,6 +70,7 @@ package actor AnswerCheck {
         }
         let derived = await request.derive(from: state, after: block.header, given)
         guard let derived else { throw Self.missing("its proof for \(target) is incomplete") }
+        lastState = state
         report(block, for: request.route.description.path, at: target)
         if derived.hasLists, isDemanded {
             say("each list entry is verified, but the node could have omitted entries")
@@ -77,6 +79,14 @@ package actor AnswerCheck {
             say("not verified: the timeline, effects and ballots of archived proposals")
         }
         return derived.outcome
+    }
+
+    /// A record from the proof of the last response; nil if its absence is proven.
+    func lastProven(_ key: StateKey) throws -> [UInt8]? {
+        guard let entry = lastState?.entry(for: key.bytes) else {
+            throw Self.missing("its proof is incomplete")
+        }
+        return entry.value
     }
 
     /// - Throws: `DecodeError` for an unknown format, and otherwise `CommandError`.
@@ -102,10 +112,7 @@ package actor AnswerCheck {
             if case .otherChain = error, let known = chain?.client.genesisHash,
                 (try? await node.offeredGenesis())?.continues(known) == true
             {
-                throw CommandError(
-                    "light.restarted", "the node says that the chain was restarted",
-                    hint: "review the restart and confirm its genesis hash: "
-                        + NextCommand.text(["genesis", "follow"]), exit: .refused)
+                throw CommandError.unconfirmedRestart
             }
             throw CommandError(
                 "proof.refused", "invalid proof from \(node.displayedBase): \(error.sentence)",

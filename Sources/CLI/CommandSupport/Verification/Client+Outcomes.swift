@@ -21,6 +21,18 @@ extension Client {
         }
     }
 
+    /// Nil unless a proven block has this hash, with the expected content if that is known.
+    package func provenStatus(of hash: Digest?, as expected: Transaction?) async throws
+        -> Answered<TransactionStatusJSON>?
+    {
+        guard let hash, let proven = try await verifiedReceipt(of: hash),
+            expected == nil || expected == proven.signed.transaction
+        else { return nil }
+        let status = TransactionStatusJSON(
+            proven.receipt.status.isOK ? .succeeded : .failed, hash: hash)
+        return try Answered(JSON(sent: status))
+    }
+
     package func result(_ proven: VerifiedReceipt, _ chain: ChainInfo) async throws
         -> TransactionJSON
     {

@@ -114,31 +114,27 @@ extension NodeClient {
     /// What the node says that a transaction would do now. It needs no signatures.
     public func simulate(_ transaction: Transaction) async throws -> SimulationJSON {
         try await answer(
-            to: post(Routes.simulate, SignedTransaction(transaction: transaction, signatures: [])))
+            to: connection.request(
+                Routes.simulate,
+                carrying: SignedTransaction(transaction: transaction, signatures: [])))
     }
 
     /// Sends a transaction without waiting. A node can execute it despite returning an error.
     public func broadcast(_ transaction: SignedTransaction) async throws {
-        _ = try await Self.body(of: post(Routes.submit, transaction), connection)
+        _ = try await Self.body(
+            of: connection.request(Routes.submit, carrying: transaction), connection)
     }
 
     /// Sends a transaction and waits until it is final. The same one happens once however often it
     /// is sent, so that after any error it can be sent again.
     public func submit(_ transaction: SignedTransaction) async throws -> TransactionJSON {
-        try await answer(to: post(Routes.submit, transaction, [("wait", "final")]))
+        try await answer(
+            to: connection.request(Routes.submit, carrying: transaction, [("wait", "final")]))
     }
 
     /// What became of a transaction, whichever keys signed it. Ask before you repeat a payment.
     public func status(of transaction: Transaction) async throws -> TransactionStatusJSON {
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        return try await answer(to: post(Routes.statusOfCopies, unsigned))
-    }
-
-    private func post<Answer>(
-        _ route: Route<Answer>, _ transaction: SignedTransaction, _ query: [(String, String)] = []
-    ) throws -> URLRequest {
-        var request = try connection.request(route, [], query)
-        request.post(transaction.encoded(), as: "application/octet-stream")
-        return request
+        return try await answer(to: connection.request(Routes.statusOfCopies, carrying: unsigned))
     }
 }

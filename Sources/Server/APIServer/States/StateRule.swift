@@ -52,10 +52,17 @@ struct StateRule: Sendable {
             for id in ids { recorder.motions.withLock { $0[id] = node.archive.motion(id, false) } }
             return ids
         }
-        let answer = try await StateRoutes(source).answer(route, path, query)
+        let routes = StateRoutes(source)
+        let answer = try await routes.answer(route, path, query)
         if hasProof, Rules(over: state.reader).revision >= .four {
             // A CLI that does not know the version in force reads the earlier ones instead.
             _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
+        }
+        if route.path == Routes.representatives.description.path,
+            let account = try? routes.address(in: path)
+        {
+            // The response comes from a history, whose latest entry no proof can identify.
+            _ = recorder.value(for: StateKey.representation(.representatives(account)).bytes)
         }
         let records = hasProof ? try await recorder.records() : []
         // Release 0.3 crashes on a record that it cannot decode, but handles a missing proof.

@@ -33,14 +33,18 @@ extension TransactionCommand {
                 ? TransactionCommand.saved(in: transaction, client, chain)
                 : UnconfirmedTransaction(TransactionCommand.digest(transaction), home: options.home)
                     .signed(on: client)
-            let answer =
-                if let signed {
-                    try await client.status(of: signed).marked
-                } else {
-                    try await client.unverified(
-                        Routes.transactionStatus, TransactionCommand.digest(transaction)
-                    ).marked
-                }
+            let answer: Answered<TransactionStatusJSON>
+            if let signed {
+                let claimed = try await client.status(of: signed)
+                let hash = claimed.unmarked(.checkedLocally).hash
+                answer =
+                    try await client.provenStatus(of: hash, as: signed.transaction)
+                    ?? claimed.marked
+            } else {
+                let hash = try TransactionCommand.digest(transaction)
+                let claimed = try await client.unverified(Routes.transactionStatus, hash)
+                answer = try await client.provenStatus(of: hash, as: nil) ?? claimed.marked
+            }
             let value = answer.value
             options.output.show(answer, id: value.status.rawValue) {
                 [
