@@ -8,10 +8,11 @@ import { address, sender } from '../support/payer.mjs';
 import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 
 const { addressText, createdAccount, electedAddress } = await module('client/address');
+const { openInvitations } = await module('client/bulk/guests');
 const { attemptOf, savedRun, saveRuns } = await module('client/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
   await module('client/bulk/sender');
-const { concat, digest, toHex } = await module('client/bytes');
+const { Reader, concat, digest, toHex } = await module('client/bytes');
 const { address: addressType, blob, encoded, text, u64 } = await module('client/codec');
 const { loadLabels } = await module('client/text/labels');
 const { ProvenState } = await module('client/light/blocks');
@@ -19,7 +20,7 @@ const { checkCommittee, motionWithActions, motionsOf } = await module('client/li
 const { Lie, resultOf } = await module('client/light/result');
 const session = await module('client/session');
 const { executeAtOnce, plan } = await module('client/transactions/transaction');
-const { motionContent, motionHash } = await module('client/wire');
+const { motionContent, motionHash, transaction: transactionType } = await module('client/wire');
 const { motionsIn, reviewMotion } = await module('components/motions');
 const { receipt } = await module('components/outcome');
 const { terms } = await module('components/parts');
@@ -248,18 +249,18 @@ test('a motion without a proof is marked, and can be neither open nor signed', a
   await assert.rejects(show({ id: 8 }), { status: 404 });
 });
 
+/** Serves a proof that a signed transaction opened the motion `id`. */
+async function finalizeMotion(bytes, id) {
+  const [action] = transactionType.read(new Reader(bytes, 'alth')).actions;
+  const fields = concat(encoded(u64, id), encoded(addressType, crew), encoded(addressType, sender));
+  return finalize(bytes, { events: [`3402${toHex(fields)}${await motionHash(action)}`] });
+}
+
 /** Loses the response to a list's motion. The node says that it has ID 7, and proves `id`. */
 async function interruptedList(id) {
   const batch = await reviewedList();
-  const [action] = batch[2].transaction.actions;
   responses.txs = async (_, bytes) => {
-    const fields = [
-      encoded(u64, id ?? 0),
-      encoded(addressType, crew),
-      encoded(addressType, sender),
-    ];
-    const events = [`3402${toHex(concat(...fields))}${await motionHash(action)}`];
-    const hash = id ? await finalize(bytes, { events }) : 'aa';
+    const hash = id ? await finalizeMotion(bytes, id) : 'aa';
     responses['txs/status'] = { status: 'succeeded', hash };
     responses[`txs/${hash}`] = opened;
   };
@@ -299,6 +300,34 @@ test('a motion’s state proves nothing after the trusting period', async (conte
   context.after(() => trustChain());
   assert.deepEqual(await statusOfList(list), unknown(true));
 });
+
+const listOf = (length) => {
+  const rows = Array.from({ length }, (_, at) => ({ label: `Line ${at}`, action: pay(at) }));
+  return openRun({ sender: crew, memo: 'March', notes: [], rows });
+};
+const guests = [{ cells: ['Ann'], amount: '5' }];
+const invite = () => openInvitations({ sender: crew, titles: [], guests, expires: 9 }, String);
+
+for (const [open, code] of [
+  [listOf, 'page.already_paid'],
+  [invite, 'page.already_invited'],
+]) {
+  test(`a replaced motion that a restart revives gives ${code}`, async (context) => {
+    const send = async (id) =>
+      sendBatch(id, 0, await planBatch(savedRun(id), savedRun(id).batches[0]));
+    await clearSiteData();
+    responses.txs = async (_, bytes) => ({ ...opened, hash: await finalizeMotion(bytes, 7) });
+    await send(await open(65));
+    responses['motions/7'] = await provenMotion(context, 'rejected');
+    const corrected = await open(2);
+    await send(corrected);
+    // The restart undoes the rejection and the second motion. restart.test.mjs covers the proofs.
+    const run = savedRun(corrected);
+    await saveRuns({ ...run, batches: [{ rows: run.batches[0].rows, restart: 'undone' }] });
+    responses['motions/7'] = await provenMotion(context, 'executed');
+    await assert.rejects(send(corrected), { code });
+  });
+}
 
 test('a discarded motion that release 0.4 recorded is opened again only by choice', async (context) => {
   const [id] = await reviewedList();

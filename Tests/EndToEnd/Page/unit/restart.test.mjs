@@ -9,7 +9,8 @@ import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 
 const { Writer, digest, fromHex, toHex } = await module('client/bytes');
 const { parseInvitation } = await module('client/accounts/invitations');
-const { isUnfinished, savedRun, savedRuns } = await module('client/bulk/journal');
+const { openInvitations } = await module('client/bulk/guests');
+const { isUnfinished, newRun, rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
   await module('client/bulk/sender');
 const { settleAllRuns } = await module('client/bulk/status');
@@ -190,7 +191,7 @@ async function pay(id, indices, isConfirmed = true) {
   };
   for (const index of indices) {
     const reviewed = await planBatch(savedRun(id), savedRun(id).batches[index]);
-    await sendBatch(id, index, reviewed).catch((error) => assert.ok(!isConfirmed, error));
+    await sendBatch(id, index, reviewed).catch((error) => isConfirmed && Promise.reject(error));
   }
   return count;
 }
@@ -290,10 +291,72 @@ test('a list that a corrected one has taken over does not return from the old jo
   );
 });
 
+for (const paidBy of [undefined, 'aa']) {
+  test(`a list that release 0.4 ${paidBy ? 'began' : 'saved'} again hides no payment`, async () => {
+    const id = await open();
+    await pay(id, [0, 1]);
+    await restart(B, { sequence: 2 });
+    const again = await newRun({ sender, memo: 'March', notes: [], rows });
+    again.batches[2].paidBy = paidBy;
+    await updateRecord(`runs.${B}`, () => [again]);
+    assert.equal(await open(), id);
+    assert.equal(await pay(id, [0, 1]), 0);
+    await assert.rejects(pay(savedRuns()[1].id, [0]), { code: 'page.already_paid' });
+    if (paidBy) await assert.rejects(pay(id, [2]), { code: 'page.already_paid' });
+    else assert.equal(await pay(id, [2]), 1);
+  });
+}
+
+test('an undone batch that release 0.4 paid again is unknown after the next restart', async () => {
+  const id = await open(rows.slice(0, 1));
+  await pay(id, [0]);
+  await restart(B, { sequence: 0 });
+  await settleAllRuns();
+  await updateRecord(`runs.${B}`, ([run]) => [
+    { ...run, batches: [{ ...run.batches[0], paidBy: 'aa' }] },
+  ]);
+  await restart(C, { sequence: 0 });
+  assert.deepEqual(await stagesOf(id), ['blocked']);
+});
+
+test('a payment that release 0.4 signed again does not hide the first', async () => {
+  const intent = { sender, actions: [rows[0].action] };
+  const signed = { ...(await plan(sender, intent.actions)), signatures: [] };
+  const first = await recordAttempt(intent, signed);
+  await restart(B, { sequence: 1 });
+  const second = { ...first, file: first.file.replace(A, B), signed: '00' };
+  await updateRecord(`payments.${B}`, () => [second]);
+  responses['txs/status'] = { status: 'expired' };
+  const { state, previous } = await earlierAttempt(intent);
+  assert.deepEqual([state, previous[0]?.state], ['expired', 'unsettled']);
+});
+
+test('an invitation is not replaced again if the restart has undone its refund', async () => {
+  const invite = (names, trusted) => {
+    const guests = names.map((name) => ({ cells: [name], amount: '5' }));
+    return openInvitations({ sender, notes: [], titles: [], guests, expires: 9, trusted }, String);
+  };
+  const first = await invite(['Ann']);
+  await pay(first, [0]);
+  const { key } = rowsOf(savedRun(first).batches)[0].action;
+  const history = { items: [{ events: [{ type: 'invitationReturned', funder: sender, key }] }] };
+  responses[`accounts/${sender}/history`] = history;
+  const second = await invite(['Ann', 'Ben'], [key]);
+  await pay(second, [0]);
+  const [, ben] = rowsOf(savedRun(second).batches);
+  await restart(B, { sequence: 1 });
+  history.items = [];
+  await assert.rejects(pay(second, [0]), { code: 'page.already_invited' });
+  const rest = await invite(['Ann', 'Ben']);
+  assert.deepEqual(rowsOf(savedRun(rest).batches), [ben]);
+  assert.equal(await pay(rest, [0]), 1);
+});
+
 for (const [validUntil, lane, expected] of [
   [HEIGHT, { next: 3, validUntil: HEIGHT }, 'used'],
   [HEIGHT, { next: 2, validUntil: HEIGHT }, 'unused'],
   [HEIGHT, { next: 3, validUntil: HEIGHT - 1 }, 'unused'],
+  [HEIGHT + 9, { next: 3, validUntil: HEIGHT + 8 }, 'unused'],
   [HEIGHT, undefined, 'unused'],
   [HEIGHT - 1, undefined, undefined],
 ]) {

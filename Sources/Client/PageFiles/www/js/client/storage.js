@@ -153,7 +153,9 @@ export async function migrateRecords() {
 /**
  * A journal is a list of entries with IDs. After a chain restart, it continues the journals of
  * `ancestors`, oldest first. Those never change: the first write copies their entries.
- * @typedef {string | {key: string, ancestors: string[]}} RecordKey
+ * Releases 0.3 and 0.4 ignore the ancestors, so they can reuse an ID. `merge` keeps both entries.
+ * @typedef {{key: string, ancestors: string[], merge?: (older: any, own: any) => Fields[]}} Journal
+ * @typedef {string | Journal} RecordKey
  * @typedef {{id: string, value: unknown, hasInherited?: boolean}} Stored
  */
 
@@ -181,20 +183,25 @@ async function load() {
 /** Reads what other tabs have committed. */
 export const loadRecords = () => inOrder(load);
 
-/** @param {RecordKey} name */
+/** @type {(name: RecordKey) => Journal} */
 const keysOf = (name) => (typeof name === 'string' ? { key: name, ancestors: [] } : name);
 
 /** @type {(name: RecordKey, stored?: Stored) => any} */
 function contentOf(name, stored) {
-  const { key, ancestors } = keysOf(name);
+  const { key, ancestors, merge } = keysOf(name);
   /** @type {Fields[] | undefined} */
   const own = withLegacy(key, structuredClone(stored?.value));
   const parent = ancestors.at(-1);
   if (!parent || stored?.hasInherited) return own;
   /** @type {Fields[]} */
-  const older = readRecord({ key: parent, ancestors: ancestors.slice(0, -1) }) ?? [];
-  const inherited = older.filter(({ id }) => !own?.some((entry) => entry.id === id));
-  return [...inherited.map((entry) => ({ ...entry, isInherited: true })), ...(own ?? [])];
+  const older = readRecord({ key: parent, ancestors: ancestors.slice(0, -1), merge }) ?? [];
+  const inherited = new Map(older.map((entry) => [entry.id, { ...entry, isInherited: true }]));
+  const merged = (own ?? []).flatMap((entry) => {
+    const original = inherited.get(entry.id);
+    inherited.delete(entry.id);
+    return original && merge && !entry.isInherited ? merge(original, entry) : entry;
+  });
+  return [...inherited.values(), ...merged];
 }
 
 /**

@@ -6,7 +6,15 @@ import { isCancelledBy } from '../light/receipts.js';
 import { list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
-import { isInviting, isUnfinished, newRun, rowsOf, saveRuns, savedRuns } from './journal.js';
+import {
+  isInviting,
+  isStarted,
+  isUnfinished,
+  newRun,
+  rowsOf,
+  saveRuns,
+  savedRuns,
+} from './journal.js';
 import { matchRows } from './overlap.js';
 
 /** @import { BulkRow } from './journal.js' */
@@ -71,6 +79,7 @@ const rowOf = ({ cells, amount, person, label }, at, expires) => ({
 
 /**
  * The unfinished run that has exactly these people, amounts and lifetime, and still has its links.
+ * A restart can change who is invited, so a new run then takes over the unfunded links.
  * @param {Map<BulkRow, Match[]>} matches
  */
 function resumableRun(matches) {
@@ -80,6 +89,7 @@ function resumableRun(matches) {
     .find(
       (run) =>
         isUnfinished(run) &&
+        !run.isInherited &&
         rowsOf(run.batches).length === matches.size &&
         [...matches].every(([{ action }, found]) =>
           found.some(
@@ -100,7 +110,8 @@ function resumableRun(matches) {
  * @param {(secret: string) => string} linkTo
  */
 async function addLinks(rows, matches, linkTo) {
-  const used = new Set();
+  const funded = [...matches.values()].flat().filter(({ isSigned }) => isSigned);
+  const used = new Set(funded.map(({ row }) => row.action.key));
   for (const row of rows) {
     const earlier = matches
       .get(row)
@@ -150,6 +161,9 @@ export const openInvitations = ({ sender, notes, titles, guests, expires, truste
     await addLinks(rows, matches, linkTo);
     const header = [...titles, 'amount', 'link'];
     const run = await newRun({ sender, memo: '', notes, titles: header, skipped, rows });
+    // Reused links can repeat the ID of a run whose attempts must stay on record.
+    if (savedRuns().some(({ id, batches }) => id === run.id && batches.some(isStarted)))
+      run.id = toHex(random(32));
     await saveRuns(run);
     return run.id;
   });

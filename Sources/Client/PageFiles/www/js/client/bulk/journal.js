@@ -55,7 +55,13 @@ const BATCH_ROWS = 64;
 /** Keeps the dry runs of all batches within the node's rate limit. */
 export const BULK_ROWS_MAX = 1_024;
 
-const storageKey = () => journalKeys('runs');
+/**
+ * Under separate IDs, each run refuses the rows that the other has paid.
+ * @type {(older: Run, own: Run) => Run[]}
+ */
+const merge = (older, own) => [older, { ...own, id: `${own.id}${own.createdAtMs ?? 0}` }];
+
+const storageKey = () => ({ ...journalKeys('runs'), merge });
 
 /** @returns {Run[]} */
 export const savedRuns = () => readRecord(storageKey()) ?? [];
@@ -75,7 +81,7 @@ export function slotOf(file) {
 
 /** @type {(run: Run, batch: Batch) => Slot[]} */
 export function slotsOf({ isInherited }, { slots, file, paidBy }) {
-  if (slots) return slots;
+  if (slots?.length) return slots;
   if (file) return [slotOf(file)];
   // Releases 0.3 and 0.4 kept no sequence of a paid batch.
   return paidBy ? [isInherited ? {} : { genesisHash: chain.genesisHash }] : [];

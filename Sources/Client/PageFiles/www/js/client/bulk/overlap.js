@@ -3,7 +3,7 @@
 
 import { pageProblem } from '../node.js';
 import { short } from '../session.js';
-import { isInviting, isStarted, isUnfinished, rowsOf, savedRuns } from './journal.js';
+import { isInviting, isStarted, isUnfinished, rowsOf, savedRuns, slotsOf } from './journal.js';
 import { statusOf } from './status.js';
 
 /** @import { Batch, BulkRow, Run } from './journal.js' */
@@ -90,26 +90,35 @@ const relatedRuns = ({ id, sender, memo }) =>
  * @param {BulkRow[]} rows its unsigned rows
  */
 export async function refuseRepeats(run, rows) {
-  if (isInviting(run)) return;
   // Release 0.3 let a run repeat a finished one with other amounts, and that run must still resume.
-  const isResumed = run.batches.some(isStarted);
+  const isResumed = !run.createdAtMs && run.batches.some(isStarted);
   const earlier = relatedRuns(run).filter(
     (each) => !isResumed || each.createdAtMs || isUnfinished(each),
   );
   const repeats = [...(await matchRows(rows, earlier))].flatMap(([row, matches]) => {
-    const match = matches.find(({ isSigned }) => isSigned);
-    return match ? { ...match, name: `${row.label} (${short(row.action.to)})` } : [];
+    const { to, key } = row.action;
+    // A new invitation link may follow a refund, unless a restart may have undone that refund.
+    const match = matches.find(
+      (each) => each.isSigned && (to || run.isInherited || each.row.action.key === key),
+    );
+    return match ? { ...match, name: to ? `${row.label} (${short(to)})` : row.label } : [];
   });
   if (!repeats.length) return;
-  const problem = pageProblem(
-    'already_paid',
-    `An earlier list with the same note has already paid or signed for ${repeats.length} of these
+  const problem = isInviting(run)
+    ? pageProblem(
+        'already_invited',
+        `Another list has already invited ${repeats.length} of these people.`,
+        'Choose your file again to invite only the others.',
+      )
+    : pageProblem(
+        'already_paid',
+        `An earlier list with the same note has already paid or signed for ${repeats.length} of these
     recipients.`,
-    repeats.some((each) => isUnfinished(each.run))
-      ? 'That list is unfinished. Open it to finish it, or remove these rows from your file.'
-      : `Remove these rows from your file. Only if this is a new payment to the same people, such as
+        repeats.some((each) => isUnfinished(each.run))
+          ? 'That list is unfinished. Open it to finish it, or remove these rows from your file.'
+          : `Remove these rows from your file. Only if this is a new payment to the same people, such as
         next month’s, give it its own note.`,
-  );
+      );
   throw Object.assign(problem, {
     rows: repeats.map(({ name }) => name),
     runs: [...new Set(repeats.map((each) => each.run.id))],
@@ -126,7 +135,9 @@ export async function takeOver(run) {
   const matches = await matchRows(rowsOf(run.batches), relatedRuns(run).filter(isUnfinished));
   const unsigned = [...matches.values()].flat().filter(({ isSigned }) => !isSigned);
   for (const { run: other, batch, row } of unsigned) {
-    if (!batch.rows.includes(row)) continue;
+    // A restart can reopen a discarded motion, so `refuseRepeats` must still find its rows.
+    const isMotion = slotsOf(other, batch).some(({ sender }) => sender !== other.sender);
+    if (isMotion || !batch.rows.includes(row)) continue;
     batch.rows = batch.rows.filter((each) => each !== row);
     other.batches = other.batches.filter(({ rows }) => rows.length);
     other.movedRows = (other.movedRows ?? 0) + 1;

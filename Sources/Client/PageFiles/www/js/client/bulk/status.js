@@ -63,7 +63,11 @@ export async function proveBatch(run, batch, hash) {
   // An abandoned attempt can take the sequence of the next one, and pay the same rows.
   if (outcome?.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
     const motion = await motionOpenedBy(outcome.receipt);
-    await recordOutcome(run, batch, { paidBy: String(hash), motion, isProven: true });
+    const slots = slotsOf(run, batch);
+    // A restart is judged by the transaction that paid, which may expire at another height.
+    const { validUntil } = outcome.receipt.transaction;
+    slots.push({ ...slots.pop(), validUntil });
+    await recordOutcome(run, batch, { paidBy: String(hash), motion, isProven: true, slots });
   }
   return outcome;
 }
@@ -75,16 +79,17 @@ export async function proveBatch(run, batch, hash) {
 async function settleRestart(run, batch) {
   const slots = slotsOf(run, batch);
   const isCurrent = !slots.length || slots.at(-1)?.genesisHash === chain.genesisHash;
-  if (isCurrent || batch.restart) return true;
+  if (isCurrent || batch.restart === 'kept') return true;
   const sequences = [];
   for (const slot of slots) sequences.push(await sequenceAtRestart(slot.genesisHash, slot));
   if (sequences.every((each) => each === 'unused')) {
     const unpaid = { file: undefined, paidBy: undefined, motion: undefined, isProven: undefined };
     await recordOutcome(run, batch, { ...unpaid, slots: [], restart: 'undone' });
-  } else if (batch.isProven && sequences.at(-1) === 'used') {
-    await recordOutcome(run, batch, { restart: 'kept' });
+    return true;
   }
-  return Boolean(batch.restart);
+  if (!batch.isProven || sequences.at(-1) !== 'used') return false;
+  await recordOutcome(run, batch, { restart: 'kept' });
+  return true;
 }
 
 /** Checks every list, so that one that a restart has undone shows as unfinished. */

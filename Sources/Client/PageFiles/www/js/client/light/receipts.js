@@ -111,7 +111,8 @@ async function provenAccount(sender, at) {
 }
 
 /**
- * A lane other than 0 counts only if it lasts until `height`.
+ * A lane other than 0 lasts at least as long as its transactions are valid. One that ends before
+ * `height`, the transaction's `validUntil`, is an earlier use of the same lane number.
  * @type {(state: ProvenState, slot: Fields, height: number) => Promise<bigint>}
  */
 async function nextSequence(state, { sender, lane }, height) {
@@ -150,7 +151,7 @@ export async function sequenceAtRestart(genesisHash, slot) {
   if (!ancestor || (lane && validUntil < ancestor.height)) return undefined;
   const next = await get(`restarts/${genesisHash}/accounts/${sender}`)
     .then(({ records }) =>
-      nextSequence(new ProvenState(ancestor.stateRoot, records), slot, ancestor.height),
+      nextSequence(new ProvenState(ancestor.stateRoot, records), slot, validUntil),
     )
     .catch(unproven);
   if (next !== undefined) return next > BigInt(sequence) ? 'used' : 'unused';

@@ -40,8 +40,14 @@ const PAID_MEMORY_MS = 86_400_000;
 const ATTEMPTS_MAX = 200;
 const PREVIOUS_MAX = 4;
 
+/** @type {(older: Attempt, own: Attempt) => Attempt[]} */
+function merge(older, own) {
+  const all = [...previousOf(own), older, ...previousOf(older)];
+  return [{ ...own, previous: [...new Map(all.map((each) => [each.signed, each])).values()] }];
+}
+
 /** Release 0.4 journaled only payments, under this key. */
-const storageKey = () => journalKeys('payments');
+const storageKey = () => ({ ...journalKeys('payments'), merge });
 
 /**
  * Whether a duplicate costs no more than its fee. The journal never refuses these, so that a full
