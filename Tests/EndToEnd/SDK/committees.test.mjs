@@ -80,3 +80,17 @@ test('an election lists its verified candidates, and a ballot must name them', a
   assert.equal((await client.election(id)).restructures, false);
   await fails('input.invalid', () => client.election(1));
 });
+
+test('a node cannot name an older identical motion, even by withholding the proof', async () => {
+  const mock = await mockNode(main);
+  const author = await (await open(mock)).wallet(wallet.secret);
+  const draft = { committee, title: 'May rent', actions: [payment('1')] };
+  const motion = await author.openMotion(draft);
+  for (const withholds of [false, true]) {
+    mock.edits.txs = ({ events, hash }) => {
+      for (const each of events) each.motion = motion;
+      mock.replies[`txs/${hash}/proof`] = (response) => withholds && response.end('{}');
+    };
+    await fails('proof.invalid', () => author.openMotion(draft));
+  }
+});

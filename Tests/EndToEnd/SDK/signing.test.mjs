@@ -121,7 +121,7 @@ test('propose submits a ranked vote, and a node cannot raise the deposit', async
   assert.deepEqual(mock.sent, []);
 });
 
-test('a node cannot name an older proposal with the same text and other actions', async () => {
+test('a node cannot name an older proposal, even with the same content', async () => {
   const draft = (amount) => ({
     title: 'Roof',
     actions: [{ type: 'spend', payments: [{ recipient: v1.address, asset: 0, amount }] }],
@@ -132,6 +132,7 @@ test('a node cannot name an older proposal with the same text and other actions'
   const proposal = await wallet.propose(draft(10_000n));
   mock.edits.txs = ({ events }) => events.map((each) => Object.assign(each, { proposal }));
   await fails('proof.invalid', () => wallet.propose(draft(20_000n)));
+  await fails('proof.invalid', () => wallet.propose(draft(10_000n)));
 });
 
 test('propose returns the ID although the chain adds the replaced values', async () => {

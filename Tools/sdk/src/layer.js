@@ -37,6 +37,7 @@ import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/k
 import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
 import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
 import {
+  hasCreated,
   provenOutcome,
   sequenceAtRestart,
 } from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
@@ -162,6 +163,7 @@ export const createLayer = (_storage) => ({
   checkAccount,
   blockOf,
   finalBlock,
+  hasCreated,
   provenOutcome,
   sequenceAtRestart,
   known: () => known,

@@ -406,7 +406,7 @@ export interface MotionDraft {
 
 /** Votes and executions commit to the motion's verified content, which never changes. */
 export interface MotionMethods {
-  /** Opens and approves a motion, and returns its **unverified** ID. Never executes it. */
+  /** Opens and approves a motion, and returns its ID. Never executes it. */
   openMotion(draft: MotionDraft, options?: SubmitOptions): Promise<number>;
   /** The last approval also executes if the dry run succeeds, unless `execute` is false. */
   approveMotion(id: Integer, options?: SubmitOptions & { execute?: boolean }): Promise<Receipt>;

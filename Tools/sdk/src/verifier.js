@@ -41,6 +41,7 @@ async function chainMismatch(layer, trusted, genesis) {
 
 export class Verifier {
   height = 0;
+  protocolVersion = 0;
   /** @type {string | undefined} */
   checkpoint;
 
@@ -177,6 +178,7 @@ export class Verifier {
     );
     if (at === undefined && header.height >= this.height) {
       this.height = header.height;
+      this.protocolVersion = new layer.Reader(header.bytes).u16();
       const { epoch, base } = layer.persistable(known, header.epoch).next;
       if (epoch > this.ancestry.firstEpoch) this.checkpoint = `${epoch - 1}:${base}`;
     }

@@ -21,12 +21,14 @@ import { build, sign, sponsor } from './transactions.js';
 const BUILD_OPTIONS = ['memo', 'feePayer', 'sequence', 'validUntil'];
 const SUBMIT_OPTIONS = [...BUILD_OPTIONS, 'maxFee', 'timeoutMs', 'onSigned'];
 const MOTION_LIFETIME_MS = 14 * 86_400_000;
+/** Every node that runs this protocol version serves receipt proofs. */
+const RECEIPT_PROOFS_VERSION = 5;
 
 /**
  * @type {(context: Context, account: Account, actions: unknown, options?: SDK.SubmitOptions) =>
- *   Promise<any>}
+ *   Promise<{signed: string, receipt: any}>}
  */
-async function submit(context, account, given, options = {}) {
+async function signAndSend(context, account, given, options = {}) {
   const { verifier, queues } = context;
   checkOptions(options, SUBMIT_OPTIONS);
   const { onSigned, timeoutMs, ...rest } = options;
@@ -38,7 +40,7 @@ async function submit(context, account, given, options = {}) {
     const { transaction } = await build(account, actions, rest).catch(rethrow);
     const signed = await sign(account, transaction, rest);
     await onSigned?.(signed);
-    return broadcast(context, signed, limit, !onSigned);
+    return { signed, receipt: await broadcast(context, signed, limit, !onSigned) };
   }
   // Concurrent transactions of one account would get the same sequence.
   const result = Promise.resolve(queues.get(account.address)).then(run, run);
@@ -47,6 +49,9 @@ async function submit(context, account, given, options = {}) {
     if (queues.get(account.address) === result) queues.delete(account.address);
   });
 }
+
+/** @param {Parameters<typeof signAndSend>} request */
+const submit = async (...request) => (await signAndSend(...request)).receipt;
 
 /**
  * Adds the guards that the chain sets when it stores a proposal.
@@ -63,7 +68,7 @@ const completed = (signed, stored) => ({
 
 /**
  * Submits a proposal or a motion. Others will vote on the returned ID, so its record must prove to
- * have this author and content.
+ * have this author and content. Only the receipt's proof rules out an older, identical one.
  * @type {(context: Context, account: Account, action: object, options?: SDK.SubmitOptions) =>
  *   Promise<number>}
  */
@@ -71,7 +76,7 @@ async function create(context, account, given, options) {
   const { verifier } = context;
   const { layer } = verifier;
   const [action] = checkedActions(verifier, [given]);
-  const receipt = await submit(context, account, [given], options);
+  const { signed, receipt } = await signAndSend(context, account, [given], options);
   const isMotion = action.type === 'openMotion';
   const [event, noun] = isMotion ? ['motionOpened', 'motion'] : ['proposalSubmitted', 'proposal'];
   try {
@@ -84,6 +89,12 @@ async function create(context, account, given, options) {
       : found.contentHash ===
         (await layer.contentHash({ ...completed(action, found), id, proposer: account.address }));
     ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
+    const reader = new layer.Reader(layer.fromHex(signed), verifier.chain.prefix);
+    const proven = await layer.provenOutcome(layer.wire.transaction.read(reader), receipt.hash);
+    const isNew = proven?.receipt
+      ? proven.state === 'succeeded' && (await layer.hasCreated(proven.receipt, id))
+      : verifier.protocolVersion < RECEIPT_PROOFS_VERSION;
+    ensure(isNew, `No proof shows that the transaction created ${noun} ${id}.`, 'proof.invalid');
     return id;
   } catch (error) {
     throw Object.assign(fromNode(error), { hash: receipt.hash, receipt });

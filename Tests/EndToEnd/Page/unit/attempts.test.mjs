@@ -5,6 +5,7 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, mainText, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
+import { finalize } from '../support/prover.mjs';
 
 const { earlierAttempt, recordAttempt, rethrowAsRepetition, sendAttempt } = await module(
   'client/transactions/attempts',
@@ -12,6 +13,8 @@ const { earlierAttempt, recordAttempt, rethrowAsRepetition, sendAttempt } = awai
 const { plan, signWith } = await module('client/transactions/transaction');
 const { readRecord, updateRecord } = await module('client/storage');
 const { prepareReview, signingControls } = await module('screens/review');
+const { attemptNotice, receipt } = await module('components/outcome');
+const sent = await module('screens/sent');
 const { keyring } = await module('client/session');
 
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
@@ -52,6 +55,31 @@ test('a dry run that fails after another tab has signed reports the repetition',
   await assert.rejects(rethrowAsRepetition(problem, payment), { code: 'page.repeated' });
   await assert.rejects(rethrowAsRepetition(problem, payment, attempt), problem);
 });
+
+for (const [status, proof, expected] of [
+  ['ok', 'success', /^Transfer complete.*block 1\b.*fee was 0 ALT(?!.*unverified)/],
+  ['failed', 'success', /^Transfer complete(?!.*unverified)/],
+  ['ok', 'failure', /^Failed(?!.*unverified)/],
+  ['ok', 'another payment', /unverified/],
+  ['ok', 'nothing', /unverified/],
+  ['failed', 'nothing', /unverified/],
+]) {
+  test(`the result “${status}” with a proof of ${proof}, also after a reload`, async () => {
+    const attempt = await record();
+    const other = await record(undefined, { ...payment, memo: 'rent' });
+    const bytes = Buffer.from((proof === 'another payment' ? other : attempt).signed, 'hex');
+    const hash = proof === 'nothing' ? 'aa' : await finalize(bytes, { isOK: proof !== 'failure' });
+    const claim = { status, hash, height: 9, fee: '9', isVerified: true };
+    Object.assign(responses, { txs: claim, [`txs/${hash}`]: claim });
+    responses['txs/status'] = { status: status === 'ok' ? 'succeeded' : status, hash };
+    const shown = (result) =>
+      mainText(receipt(result, { done: 'Transfer complete', next: ['', ''] })).trim();
+    assert.match(shown(await sendAttempt(attempt)), expected);
+    const { result, earlier } = await sent.load(attempt);
+    assert.match(shown(result), expected);
+    assert.equal(/unverified/.test(mainText(attemptNotice(earlier))), !result.isVerified);
+  });
+}
 
 test('a confirmed payment is remembered for a day', async (context) => {
   responses.txs = { status: 'ok', hash: 'aa' };

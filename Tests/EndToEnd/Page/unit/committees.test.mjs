@@ -19,7 +19,7 @@ const { ProvenState } = await module('client/light/blocks');
 const { checkCommittee, motionWithActions, motionsOf } = await module('client/light/committees');
 const { Lie, resultOf } = await module('client/light/result');
 const session = await module('client/session');
-const { executeAtOnce, plan } = await module('client/transactions/transaction');
+const { executeAtOnce, plan, send, signed } = await module('client/transactions/transaction');
 const { motionContent, motionHash, transaction: transactionType } = await module('client/wire');
 const { motionsIn, reviewMotion } = await module('components/motions');
 const { receipt } = await module('components/outcome');
@@ -268,6 +268,27 @@ async function interruptedList(id) {
   return batch[0];
 }
 
+for (const id of [8, undefined]) {
+  test(`a threshold of 1 executes ${id ? 'the proven' : 'no unproven'} motion`, async () => {
+    responses[`committees/${crew}`] = { threshold: 1 };
+    const executed = [];
+    responses.txs = async (_, bytes) => {
+      const [{ motion }] = transactionType.read(new Reader(bytes, 'alth')).actions;
+      if (motion) executed.push(motion);
+      const hash = id && !motion ? await finalizeMotion(bytes, id) : 'aa';
+      return { ...opened, hash, provenMotion: 7 };
+    };
+    await sendBatch(...(await reviewedList()));
+    assert.deepEqual(executed, id ? [id] : []);
+    const result = await send(await signed(await plan(crew, [pay(1)])));
+    assert.equal(result.provenMotion, id);
+    assert.match(
+      markup(receipt({ ...result, height: 1, fee: 0 }, {})),
+      id ? /motions\/8/ : /unverified/,
+    );
+  });
+}
+
 const statusOfList = async (id) => (await runStatus(id)).statuses[0];
 const unknown = (canAbandon) => ({ stage: 'blocked', canAbandon });
 
@@ -313,19 +334,19 @@ for (const [open, code] of [
   [invite, 'page.already_invited'],
 ]) {
   test(`a replaced motion that a restart revives gives ${code}`, async (context) => {
-    const send = async (id) =>
+    const sendFirst = async (id) =>
       sendBatch(id, 0, await planBatch(savedRun(id), savedRun(id).batches[0]));
     await clearSiteData();
     responses.txs = async (_, bytes) => ({ ...opened, hash: await finalizeMotion(bytes, 7) });
-    await send(await open(65));
+    await sendFirst(await open(65));
     responses['motions/7'] = await provenMotion(context, 'rejected');
     const corrected = await open(2);
-    await send(corrected);
+    await sendFirst(corrected);
     // The restart undoes the rejection and the second motion. restart.test.mjs covers the proofs.
     const run = savedRun(corrected);
     await saveRuns({ ...run, batches: [{ rows: run.batches[0].rows, restart: 'undone' }] });
     responses['motions/7'] = await provenMotion(context, 'executed');
-    await assert.rejects(send(corrected), { code });
+    await assert.rejects(sendFirst(corrected), { code });
   });
 }
 

@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { module } from '../support/app.mjs';
+import { sender } from '../support/payer.mjs';
 
 const { contact, get, post } = await module('client/node');
 const { REFRESH_INTERVAL_MS, RefreshSchedule } = await module('client/refresh');
-const { send } = await module('client/transactions/transaction');
+const { plan, send, signed } = await module('client/transactions/transaction');
 
 /**
  * Refuses requests as a proxy does, and collects the client's waits.
@@ -57,9 +58,10 @@ test('only read-only POST requests are repeated', async (context) => {
 });
 
 test('a submission honours Retry-After and tells its caller each time', async (context) => {
+  const bytes = await signed(await plan(sender, [{ type: 'claimStake' }]));
   const waits = refuse(context, 2, '4');
   const onSilence = context.mock.fn();
-  await send(new Uint8Array(1), onSilence);
+  await send(bytes, onSilence);
   assert.deepEqual([waits, onSilence.mock.callCount()], [[6_000, 6_000], 2]);
 });
 

@@ -377,7 +377,7 @@ for (const [isConfirmed, sequence, state, text] of [
     const intent = { sender, actions: [rows[0].action] };
     const signed = { ...(await plan(sender, intent.actions)), signatures: [] };
     const attempt = await recordAttempt(intent, signed);
-    responses.txs = { status: 'ok', hash: 'aa' };
+    responses.txs = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
     if (isConfirmed) await sendAttempt(attempt);
     await restart(B, { sequence });
     const earlier = await earlierAttempt(intent);

@@ -100,3 +100,11 @@ test('no form uses keys or decimals that have no proof', async () => {
   assert.match(text, /Stop this change/);
   assert.doesNotMatch(text, /Accept these keys/);
 });
+
+test('a review says that it replaces the representatives that a node hides', async () => {
+  responses[`accounts/${address}/representatives`] = { topics: [] };
+  responses.staking = {};
+  const { represent } = await module('screens/deeds');
+  const deed = await represent({ topic: 'treasury', account: address, weight: '5000' });
+  assert.match(mainText(deed.lead), /replaces all your earlier representatives/);
+});

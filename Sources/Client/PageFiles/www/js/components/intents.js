@@ -74,7 +74,7 @@ const words = {
   claimDeposit: 'Claims its deposit for {proposal}',
   setRepresentatives: ({ topic, representatives: all }) => [['Delegates votes to', all.length
     ? paragraphs(all.map(({ account, weight }) => [`${weight / 100}%: `, inFull(account)]))
-    : 'nobody', `Topic: ${topics[topic]}`]],
+    : 'nobody', `Topic: ${topics[topic]}. Replaces all earlier representatives.`]],
   executeProposal: 'Retries the execution of {proposal}',
   signPetition: 'Petitions to {kind} {proposal}',
   claimStream: 'Claims the vested amount of {stream}',

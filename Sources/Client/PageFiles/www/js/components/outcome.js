@@ -72,7 +72,9 @@ export function outcomeNotice({ state, hash, detail, isVerified }) {
   const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
   return note(tone, icon, [
     paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]),
-    ['failed', 'expired', 'replaced'].includes(state) && !isVerified && small(UNVERIFIED),
+    ['succeeded', 'failed', 'expired', 'replaced'].includes(state) &&
+      !isVerified &&
+      small(UNVERIFIED),
   ]);
 }
 
@@ -98,7 +100,7 @@ export const attemptNotice = (earlier, noun = 'transaction') =>
 
 /** @type {(earlier: any, noun: string) => unknown} */
 function statusNotice(earlier, noun) {
-  const { attempt, state, hash } = earlier;
+  const { attempt, state, hash, isVerified } = earlier;
   const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
   if (state in RESTART_STATES) {
     const [verdict, advice] = RESTART_STATES[state];
@@ -108,6 +110,7 @@ function statusNotice(earlier, noun) {
   if (state === 'succeeded')
     return caution('care', `You have already made this ${noun}.`, [
       when,
+      !isVerified && `${UNVERIFIED} `,
       hash && link(`txs/${hash}`, 'Details'),
     ]);
   if (!isOpen(earlier)) return [outcomeNotice(earlier), small(when)];
@@ -131,7 +134,8 @@ export function resumeButton(earlier, step, resend) {
 }
 
 /** @type {(result: Fields, next: [string, string]) => unknown} */
-function nextLink({ events = [], created }, next) {
+function nextLink({ events = [], created, provenMotion }, next) {
+  if (provenMotion) return link(`motions/${provenMotion}`, 'See the motion');
   // The user will fund this address, so it must not come from the node's events.
   if (created) {
     return created.type === 'createCommittee'
@@ -151,7 +155,7 @@ export function receipt(result, deed) {
   const delay = result.seconds && `, after ${result.seconds}`;
   const place = html`<p>Finalized in ${numbered('block', result.height)}${delay}.
     The transaction fee was ${chain.exact(result.fee)}.
-    ${link(`txs/${result.hash}`, 'Details')}</p>`;
+    ${link(`txs/${result.hash}`, 'Details')}</p>${!result.isVerified && small(UNVERIFIED)}`;
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
       ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${nextLink(result, deed.next)}</p>`)
@@ -159,7 +163,7 @@ export function receipt(result, deed) {
           'bad',
           'cross',
           html`<h2>Failed</h2><p>${localized(result.error)} ${localized(result.hint)}</p>
-      ${place}${small(UNVERIFIED)}${small(result.code)}`,
+      ${place}${small(result.code)}`,
         )
   }</div>`;
 }

@@ -131,7 +131,7 @@ async function submit(page, { attempt, motion }) {
   }
   const result = await sendAttempt(attempt, () => page.set({ isSilent: true }));
   result.created = await createdAccount(readFile(attempt.file, chain).transaction, chain.prefix);
-  return await executeAtOnce(motion, openedMotion(result)) ?? result;
+  return await executeAtOnce(motion, result.provenMotion) ?? result;
 }
 
 async function act(page, typed, isRetry = false) {

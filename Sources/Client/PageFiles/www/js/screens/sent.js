@@ -3,6 +3,7 @@
 
 import { readJournalFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
+import { provenResult } from '../client/light/receipts.js';
 import { Problem, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { attemptStatus, sendAttempt } from '../client/transactions/attempts.js';
@@ -28,7 +29,8 @@ export async function load({ id, data }) {
   const isFinal = ['succeeded', 'failed'].includes(earlier.state) && earlier.hash;
   const found = isFinal && (await get(`txs/${earlier.hash}`).catch(() => null));
   const created = await createdAccount(transaction, chain.prefix);
-  return { earlier, transaction, result: found?.height && { ...found, created } };
+  const result = found?.height && (await provenResult(transaction, { ...found, created }));
+  return { earlier, transaction, result };
 }
 
 /** @param {Fields} page */

@@ -134,5 +134,5 @@ export const sendBatch = (id, index, reviewed) =>
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
     await recordOutcome(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
     await proveBatch(run, batch, result.hash);
-    await executeAtOnce(reviewed?.motion, batch.motion);
+    await executeAtOnce(reviewed?.motion, result.provenMotion);
   });

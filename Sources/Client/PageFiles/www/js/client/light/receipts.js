@@ -16,6 +16,7 @@ import { blockOf, finalBlock } from './seal.js';
  * @property {Fields} transaction
  * @property {boolean} isOK
  * @property {number} height
+ * @property {string} [fee] of a successful transaction
  * @property {string} hex its canonical encoding, which includes its events
  */
 /**
@@ -27,9 +28,10 @@ import { blockOf, finalBlock } from './seal.js';
  */
 
 const NODE = 'alt.rcroot.v1';
-/** The tags of two events, in hexadecimal. Both continue with an ID. */
-const [MOTION_OPENED, INVITATION_RETURNED] = ['3402', '3304'];
+/** The tags of events, in hexadecimal. Each continues with an ID. */
+const [MOTION_OPENED, INVITATION_RETURNED, PROPOSAL_SUBMITTED] = ['3402', '3304', '2000'];
 
+const receiptCosts = struct({ gasUsed: u64, fee: u64 });
 const laneTable = struct({
   dueAfter: u64,
   lanes: list(struct({ lane: u16, next: u64, validUntil: u64 })),
@@ -83,7 +85,9 @@ async function provenReceipt(hash) {
   );
   const transaction = wire.transaction.read(new Reader(signed, chain.prefix));
   const hex = toHex(fromHex(response.receipt));
-  return { transaction, isOK: receipt.u8() === 0, height: header.height, hex };
+  const isOK = receipt.u8() === 0;
+  const fee = isOK ? String(receiptCosts.read(receipt).fee) : undefined;
+  return { transaction, isOK, height: header.height, fee, hex };
 }
 
 /** @type {(one: Fields, other: Fields) => boolean} */
@@ -202,6 +206,30 @@ export async function motionOpenedBy(receipt) {
   if (actions.length !== 1 || action.type !== 'openMotion') return undefined;
   const fields = digits(action.committee) + digits(sender) + (await wire.motionHash(action));
   return eventID(receipt, MOTION_OPENED, fields);
+}
+
+/**
+ * Whether a transaction whose only action is a proposal or a motion created the one with `id`.
+ * @type {(receipt: Receipt, id: number) => Promise<boolean>}
+ */
+export async function hasCreated(receipt, id) {
+  const { sender, actions } = receipt.transaction;
+  if (actions[0].type === 'openMotion') return id === (await motionOpenedBy(receipt));
+  return receipt.hex.includes(PROPOSAL_SUBMITTED + toHex(integer(id, 8)) + digits(sender));
+}
+
+/**
+ * Replaces a node's result with what its receipt proves. The events stay unverified, as do the
+ * reason and fee of a failure. Never throws: an error would invite a second payment.
+ * @type {(transaction: Fields, result: Fields) => Promise<any>}
+ */
+export async function provenResult(transaction, result) {
+  const receipt = await provenReceipt(result.hash).catch(() => undefined);
+  if (!receipt || !isCopy(receipt.transaction, transaction))
+    return { ...result, isVerified: false, provenMotion: undefined };
+  const { isOK, height, fee = result.fee } = receipt;
+  const provenMotion = await motionOpenedBy(receipt);
+  return { ...result, status: isOK ? 'ok' : 'failed', height, fee, isVerified: true, provenMotion };
 }
 
 /**

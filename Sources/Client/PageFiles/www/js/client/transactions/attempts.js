@@ -4,7 +4,7 @@
 import { fileText, readJournalFile, withSignatures } from '../accounts/signers.js';
 import { concat, fromHex, isEqual, sha256, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
-import { sequenceAtRestart } from '../light/receipts.js';
+import { provenOutcome, sequenceAtRestart } from '../light/receipts.js';
 import { get, pageProblem } from '../node.js';
 import { FILE_LIFETIME_MS } from '../protocol.js';
 import { chain, journalKeys } from '../session.js';
@@ -24,7 +24,8 @@ import { bytesOf, send } from './transaction.js';
  * @property {string} file the transaction file
  * @property {string} signed its signed bytes in hexadecimal
  * @property {number} atMs when it was signed, by this computer's clock
- * @property {string} [paidBy] its hash, once it has succeeded
+ * @property {string} [paidBy] its hash, once the node has reported its success
+ * @property {boolean} [isProven] whether a receipt proved that success
  * @property {boolean} [isShared] whether it needs other people's signatures
  * @property {Fields} [labels] the texts and links of its result screen; release 0.4 stored none
  * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
@@ -32,7 +33,8 @@ import { bytesOf, send } from './transaction.js';
 /**
  * `state` is that of an outcome, or `unsent` if the node has not seen the transaction. One that was
  * signed before a chain restart is `kept`, `undone` or `unsettled`.
- * @typedef {{attempt: Attempt, state: string, hash?: string | null, previous?: Status[]}} Status
+ * @typedef {{attempt: Attempt, state: string, hash?: string | null, isVerified?: boolean,
+ *   previous?: Status[]}} Status
  */
 
 /** After this long, the same payment is more likely a recurring one than a mistake. */
@@ -113,11 +115,13 @@ async function statusOf(attempt) {
   if (genesisHash !== chain.genesisHash) {
     const sequence = await sequenceAtRestart(genesisHash, transaction);
     if (sequence === 'unused') return { attempt, state: 'undone' };
-    return { attempt, state: sequence && attempt.paidBy ? 'kept' : 'unsettled' };
+    return { attempt, state: sequence && attempt.isProven ? 'kept' : 'unsettled' };
   }
-  if (attempt.paidBy) return { attempt, state: 'succeeded', hash: attempt.paidBy };
-  const outcome = await outcomeOfFile(transaction, await get('status'));
-  return { attempt, state: 'unsent', ...outcome };
+  const paid = { state: 'succeeded', hash: attempt.paidBy };
+  if (attempt.isProven) return { attempt, ...paid, isVerified: true };
+  const outcome = attempt.paidBy ? paid : await outcomeOfFile(transaction, await get('status'));
+  const proven = outcome && (await provenOutcome(transaction, outcome.hash).catch(() => null));
+  return { attempt, state: 'unsent', ...(proven ?? outcome), isVerified: Boolean(proven) };
 }
 
 /** @type {(intent: Intent) => (error: unknown) => undefined} */
@@ -183,9 +187,10 @@ export async function recordAttempt(intent, signed, reviewed) {
 export async function sendAttempt({ signed }, onSilence) {
   const result = await send(fromHex(signed), onSilence);
   if (result.status !== 'ok') return result;
+  const paid = { paidBy: result.hash, isProven: result.isVerified };
   // If this write fails, the next review asks the node instead.
   await updateAttempts((all) =>
-    all.map((each) => (each.signed === signed ? { ...each, paidBy: result.hash } : each)),
+    all.map((each) => (each.signed === signed ? { ...each, ...paid } : each)),
   ).catch(() => {});
   return result;
 }

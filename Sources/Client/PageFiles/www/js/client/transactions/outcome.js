@@ -89,6 +89,6 @@ export const outcomeOfFile = (transaction, head) =>
     },
   );
 
-/** @param {{events?: Record<string, any>[]}} result */
-export const openedMotion = ({ events }) =>
-  events?.find(({ type }) => type === 'motionOpened')?.motion;
+/** @param {{events?: Record<string, any>[], provenMotion?: number}} result */
+export const openedMotion = ({ events, provenMotion }) =>
+  provenMotion ?? events?.find(({ type }) => type === 'motionOpened')?.motion;

@@ -1,9 +1,10 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
 import { keyOf, keysOf } from '../accounts/authority.js';
-import { concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
+import { Reader, concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { readIdentity } from '../light/genesis.js';
+import { provenResult } from '../light/receipts.js';
 import { atPrice, automaticFee } from './fees.js';
 import { capital, duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
@@ -180,7 +181,7 @@ export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
  * failure must not lead back to opening it. Its page shows why it is still open.
  * @param {Record<string, any> | undefined} motion of the plan
- * @param {number} [id] of the motion that the plan opened
+ * @param {number} [id] of the motion that the plan opened, only from a proof
  * @returns {Promise<Record<string, any> | undefined>} the result of a successful execution
  */
 export async function executeAtOnce(motion, id) {
@@ -245,15 +246,16 @@ export const signed = async ({ transaction, sets }, keys = keyring) => withSigna
  * often they arrive.
  *
  * @param {() => void} [onSilence] is told that it is not known yet whether the transaction arrived.
- * @returns the transaction with its receipt, and how many `seconds` it took.
+ * @returns the result of `provenResult`, and how many `seconds` it took.
  * @throws the node's problem, with an `outcome` unless the node never accepted the transaction.
  */
 export async function send(bytes, onSilence) {
   const start = Date.now();
+  const transaction = wire.transaction.read(new Reader(bytes, chain.prefix));
   for (let isRetry = false; ; isRetry = true) {
     try {
-      return { ...await post('txs', bytes, { wait: 'final', timeout: 10_000 }),
-        seconds: duration(Date.now() - start) };
+      const result = await post('txs', bytes, { wait: 'final', timeout: 10_000 });
+      return provenResult(transaction, { ...result, seconds: duration(Date.now() - start) });
     } catch (problem) {
       const isOpen = !problem.status || problem.status === 429 || problem.status >= 500;
       if (!isOpen) {
