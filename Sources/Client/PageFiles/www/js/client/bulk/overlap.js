@@ -112,12 +112,12 @@ export async function refuseRepeats(run, rows) {
       )
     : pageProblem(
         'already_paid',
-        `An earlier list with the same note has already paid or signed for ${repeats.length} of these
-    recipients.`,
+        `An earlier list with the same note has already paid or signed for ${repeats.length} of
+        these recipients.`,
         repeats.some((each) => isUnfinished(each.run))
           ? 'That list is unfinished. Open it to finish it, or remove these rows from your file.'
-          : `Remove these rows from your file. Only if this is a new payment to the same people, such as
-        next month’s, give it its own note.`,
+          : `Remove these rows from your file. Only if this is a new payment to the same people,
+            such as next month’s, give it its own note.`,
       );
   throw Object.assign(problem, {
     rows: repeats.map(({ name }) => name),
