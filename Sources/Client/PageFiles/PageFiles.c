@@ -89,6 +89,12 @@ static const struct PageFile files[] = {
     {"js/client/governance/ranking.js", (const unsigned char[]){
 #embed "www/js/client/governance/ranking.js" suffix(, 0)
     }},
+    {"js/client/governance/replies.js", (const unsigned char[]){
+#embed "www/js/client/governance/replies.js" suffix(, 0)
+    }},
+    {"js/client/governance/roles.js", (const unsigned char[]){
+#embed "www/js/client/governance/roles.js" suffix(, 0)
+    }},
     {"js/client/governance/tally.js", (const unsigned char[]){
 #embed "www/js/client/governance/tally.js" suffix(, 0)
     }},
@@ -302,6 +308,9 @@ static const struct PageFile files[] = {
     {"js/components/parts.js", (const unsigned char[]){
 #embed "www/js/components/parts.js" suffix(, 0)
     }},
+    {"js/components/people.js", (const unsigned char[]){
+#embed "www/js/components/people.js" suffix(, 0)
+    }},
     {"js/components/prefill.js", (const unsigned char[]){
 #embed "www/js/components/prefill.js" suffix(, 0)
     }},
@@ -439,6 +448,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/payroll.js", (const unsigned char[]){
 #embed "www/js/screens/payroll.js" suffix(, 0)
+    }},
+    {"js/screens/picker.js", (const unsigned char[]){
+#embed "www/js/screens/picker.js" suffix(, 0)
     }},
     {"js/screens/profile.js", (const unsigned char[]){
 #embed "www/js/screens/profile.js" suffix(, 0)

@@ -385,6 +385,9 @@ class Story:
         browser = self.browser
         self.cli("account describe --name Olga --statement Thrift. --from validator1 -y")
         browser.go("#/delegates", "I vote for open accounts.")
+        browser.run(
+            "for (const each of document.querySelectorAll('main details')) each.open = true"
+        )
         self.see("delegates", "Our budget")
         browser.press("Delegate votes")
         self.see("delegate", "Signing account")

@@ -27,6 +27,7 @@ from harness.browser import Browser
 from harness.expect import equal, wait_for
 from harness.steps import play, step
 from proxy import Proxy
+from selenium.webdriver.common.keys import Keys
 from story import short, sign
 
 # By module and ID.
@@ -54,6 +55,7 @@ const [tag, textContent, style = ''] = arguments;
 const element = Object.assign(document.createElement(tag), { textContent, style });
 return document.body.appendChild(element);
 """
+HOME_HEIGHT_MAX = 1_500  # On a phone, with five open votes.
 # The gate checks these on a desktop in dark mode too.
 MAIN_SCREENS = "", "wallet", "treasury", f"proposals/{SPEND}", f"proposals/{ELECTION}"
 
@@ -154,7 +156,7 @@ class Tour:
                 "streams": "Website",
                 "statements/treasury": "Closing balance",
                 "statements/consolidated": "March",
-                "": "Website",
+                "": "deposit refunds",
                 "accounts/<board>": "Payroll",
                 "txs/<hash>": "Budget: Payroll",
                 "devnet": "Faucet",
@@ -166,6 +168,7 @@ class Tour:
                 f"streams/{VESTING}": "Stake from this stream",
                 f"do/claim-stream?id={VESTING}": "Vesting: Harbour master",
                 f"do/claim-deposit?id={BUDGET}": "Claim your deposit",
+                f"do/refunds?ids={BUDGET},{GRANT}": "Website",
                 f"do/execute?id={TIMELOCKED}": "Retry execution",
                 f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
                 f"proposals/{COUNCIL}": "Vote for candidates",
@@ -194,6 +197,7 @@ class Tour:
                 "contracts": "Smart contracts",
                 "contracts/<pool>": "Call a method",
                 "search?q=<nora>": "Nora Nyberg",
+                "search?q=nyb": "Nora Nyberg",
                 "network": "Protocol\nVersion 5",
                 "devnet": "only on a devnet",
                 "nowhere": "Page not found",
@@ -281,6 +285,32 @@ class Tour:
         self.submit("Save", {"Address": nora, "Name": "Nora Nyberg"})
         self.audit.inspect("book", "Remove")
 
+    def pick_payee(self) -> None:
+        browser, paul = self.browser, self.net.accounts["paul"]
+        self.net.describe("board", "Paul Pereira")
+        browser.open(f"{self.page}/#/send")
+        browser.fill("Amount", "1")
+        browser.fill("To", "Paul Pereira")
+        self.audit.inspect("picker", "Unverified. Confirm", on_desktop=True)
+        equal(browser.text("#suggestions").count("similar name"), 2)
+        browser.type(Keys.ENTER)
+        browser.wait_for_mistake("Choose a name from the list")
+        browser.type(Keys.DOWN + Keys.ENTER)
+        browser.wait("Paid before", ".picker:not(:has(ul))")
+        browser.replace("To", "pere")
+        browser.tap(f"“Paul Pereira” {short(paul)}", "[role=option]")
+        wait_for("the address", lambda: browser.run("return document.activeElement.value") == paul)
+        self.audit.inspect("picker-chosen")
+
+    def measure_home(self) -> None:
+        for title in "Extend the opening hours?", "Hold the annual meeting in May?":
+            self.net.send(f"gov propose text '{title}'", "nora")
+        self.go("")
+        self.audit.inspect("home-five-votes", "votes to cast")
+        equal(self.browser.text("[aria-labelledby=open]").count(" left"), 5)
+        height = self.browser.run("return document.documentElement.scrollHeight")
+        assert height <= HOME_HEIGHT_MAX, f"Home is {height} px high"
+
 
 HISTORY = {"main": (Cooperative.open_votes, Cooperative.trade), "dev": (Cooperative.fund_work,)}
 CHAPTERS = {
@@ -294,6 +324,8 @@ CHAPTERS = {
         Tour.open_proposal_forms,
         Tour.review_links,
         Tour.review_forms,
+        Tour.pick_payee,
+        Tour.measure_home,
     ),
     "dev": (Tour.restore_wallet, Tour.read_books),
 }

@@ -92,6 +92,8 @@ def stake(browser, net):
         browser.wait("Tokens sent to your wallet")
     browser.go("#/wallet", "5,000 ALT")
     browser.wait("Verified against block", "footer")
+    browser.press("People")
+    browser.wait("Members", "h1")
     browser.press("Validators")
     browser.wait("Staking timeline")
     browser.wait(WARM_UP)

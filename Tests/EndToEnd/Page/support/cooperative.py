@@ -33,12 +33,12 @@ class Cooperative(Cluster):
         self.settings = {"signer.watchMilliseconds": 0, "p2p.connectionsPerHost": 16}
 
     def launch(self, kind: str, settings: Json) -> None:
-        stakes = (100_000,) * (4 if kind == "main" else 1)
+        stakes = (100_000,) * (1 if kind == "dev" else 4)
         self.node = self.found(stakes, kind=kind, parameters=PARAMETERS)[0]
         assert not any("name" in each for each in json.loads(self.genesis.read_text())["accounts"])
         self.node.configure(settings)
         self.start()
-        equal(self.node.get("chain")["kind"], kind)
+        equal(self.node.get("chain")["kind"], "main" if kind == "main" else "dev")
         self.admit_members()
 
     def invite(self, page: str) -> str:

@@ -18,6 +18,7 @@ const check = await module('client/light/proposals');
 const { Lie } = await module('client/light/result');
 const { accounts, chain, learnCommittees } = await module('client/session');
 const { verdict } = await module('client/governance/tally');
+const { claimsOf } = await module('client/transactions/pending');
 const { candidateList, electionResult } = await module('components/election');
 const { proposalWarnings, seatingNotices } = await module('components/proposals');
 const { loadTasks, taskList } = await module('components/tasks');
@@ -334,8 +335,10 @@ test('Home warns 45 days before a term ends, unless a membership vote is under w
   assert.equal(await warns(10, vote('deposit', 'board', '1')), true);
 });
 
-test('Home offers a candidate’s deposit without the account’s history', () => {
-  const agenda = { owner: { id: 'a', address: people[0] }, wallet: null, votes: [], motions: [] };
-  const ended = { ...election([0]), id: 7, status: 'executed' };
-  assert.match(mainText(taskList([agenda], [ended])), /Candidate deposit in election 7/);
+test('Home offers a candidate’s deposit without the account’s history', async () => {
+  const ended = { ...election([0]), id: 7, status: 'executed', deposit: { refund: 'none' } };
+  responses['gov/proposals/7'] = ended;
+  assert.deepEqual(await claimsOf(people[0], [], [], [ended]), [
+    { text: 'Deposit refund', path: 'do/refunds?ids=7', amount: '100' },
+  ]);
 });

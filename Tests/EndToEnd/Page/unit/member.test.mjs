@@ -92,7 +92,10 @@ test('an active multisig does not hide its signer’s vote, whose title stays ve
 
 test('the key changes of every account come first, then every kind of claim', () => {
   const items = [{ type: 'bucket', value: 2e6, free: { isFree: true } }];
-  const claims = [{ text: 'Stream 1', amount: 9e6 }, { text: 'Proposal 2' }];
+  const claims = [
+    { text: 'Stream 1', amount: 9e6 },
+    { text: 'Deposit refund', amount: 1e6 },
+  ];
   const wards = [{ address: 'ward', recovery: { votes: [{}] } }];
   assert.match(
     tasks(

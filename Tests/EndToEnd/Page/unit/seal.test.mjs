@@ -39,7 +39,7 @@ globalThis.fetch = async ({ pathname }) => {
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
 };
 
-const { addressNamed, begin, representativeNamed } =
+const { addressNamed, begin } =
   await import('../../../../Sources/Client/PageFiles/www/js/client/session.js');
 const seal = await import('../../../../Sources/Client/PageFiles/www/js/client/light/seal.js');
 const { seal: footer, sure } =
@@ -73,7 +73,6 @@ test('a verified result has the proven types, and no field that its reader omits
 });
 
 test('a validator cannot take an address as its name', () => {
-  assert.deepEqual(['olga', alice].map(representativeNamed), ['one', alice]);
   assert.deepEqual(['olga', alice].map(addressNamed), ['olga', alice]);
 });
 

@@ -6,8 +6,9 @@ import { date, duration, useReaderLocale } from './client/text/format.js';
 import { beginScreen, loadShown } from './client/text/labels.js';
 import { beginSeal, isRestartConfirmed, lie, trustedAncestor } from './client/light/seal.js';
 import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
+import { hasCommittees, hasCommunity } from './client/protocol.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
-import { accounts, actAs, ancestorWith, begin, chain, community, electedNames, me, nameOf,
+import { accounts, actAs, ancestorWith, begin, chain, community, me, nameOf,
   offeredMemberships, refreshActiveAccount, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
@@ -33,7 +34,7 @@ for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'con
   'delegates', 'restart']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher',
-  'committees'].map((id) => [id, document.getElementById(id)]));
+  'people', 'tabs'].map((id) => [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
 let status;
@@ -41,6 +42,8 @@ let status;
 let lag = 0;
 const schedule = new RefreshSchedule();
 let hasSession = false;
+/** The address picker's module, once a field has needed it. */
+let picker;
 
 function parse(hash) {
   const [path, query] = hash.replace('#sign=', 'sign?file=').replace(/^#\/?/, '').split('?');
@@ -120,9 +123,6 @@ async function open() {
   beginScreen();
   useReaderLocale();
   places.switcher.open = false;
-  for (const link of document.querySelectorAll('nav a')) {
-    link.ariaCurrent = parse(link.hash).section === own.section ? 'page' : null;
-  }
   // Nothing for half a second: an answer is there before, as a rule.
   const waiting = setTimeout(() => {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
@@ -145,7 +145,10 @@ async function open() {
   // The first page is read from its beginning.
   if (isFirst) return;
   scrollTo(0, 0);
-  const head = places.main.querySelector('h1');
+  const target = document.getElementById(`comment${own.query.get('comment')}`);
+  target?.closest('details')?.setAttribute('open', '');
+  target?.scrollIntoView();
+  const head = target ?? places.main.querySelector('h1');
   head?.setAttribute('tabindex', '-1');
   head?.focus({ preventScroll: true });
 }
@@ -171,6 +174,7 @@ function show(own) {
     own.isDrawn = true;
     draw(places.main, own.module.view(own));
     if (isFirstDraw && !showsRestart()) restoreDraft(own);
+    picker?.redraw();
     const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
     document.title = `${title} · ${siteName()}`;
     loadShown().then((hasLoaded) => hasLoaded && show(own));
@@ -217,12 +221,18 @@ function closeSwitcher() {
 /** @param {Record<string, any>} account or membership */
 const accountName = ({ name, member, elected }) => bdi(member && !elected ? `“${name}”` : name);
 
-/** Address fields suggest these. */
-function committeeOptions() {
-  const labels = new Map([
-    ...offeredMemberships().map(({ address, name }) => [address, `“${name}” (self-declared)`]),
-    ...[...electedNames].map(([address, name]) => [address, `${name} (elected committee)`])]);
-  return [...labels].map(([address, label]) => html`<option value="${address}">${label}</option>`);
+function showNavigation() {
+  const tabs = [chain && hasCommunity(chain) && ['delegates', 'Members'],
+    chain && hasCommittees(chain) && ['committees', 'Committees'],
+    ['validators', 'Validators']].filter(Boolean);
+  const isPeople = tabs.some(([section]) => section === visit.section);
+  places.people.hash = `#/${tabs[0][0]}`;
+  places.tabs.hidden = !isPeople || Boolean(visit.id);
+  draw(places.tabs, tabs.map((tab) => link(...tab)));
+  for (const each of document.querySelectorAll('nav a')) {
+    const isCurrent = each === places.people ? isPeople : parse(each.hash).section === visit.section;
+    each.ariaCurrent = isCurrent ? 'page' : null;
+  }
 }
 
 const switcherEntry = (account) => html`<li><button type="button"
@@ -249,7 +259,7 @@ function showFrame() {
     return;
   }
   draw(places.switcher, me && switcher());
-  draw(places.committees, committeeOptions());
+  showNavigation();
   const age = Date.now() - contact.at;
   const isOld = contact.isLost && age > 5_000;
   if (status) {
@@ -355,6 +365,15 @@ for (const type of ['click', 'submit']) {
 
 for (const type of ['input', 'click', 'submit']) {
   places.main.addEventListener(type, (event) => saveDraft(visit, event));
+}
+
+for (const type of ['input', 'click', 'keydown', 'focusout']) {
+  places.main.addEventListener(type, async (event) => {
+    if (!event.target.matches('[data-picker]')) return;
+    // The field still takes an address if the picker fails to load.
+    picker ??= await importScreen('picker').catch(() => null);
+    picker?.handle(event);
+  });
 }
 
 // Anybody can send a link, so its checkpoint only fills in the form.

@@ -256,10 +256,6 @@ function resolveName(text, names) {
  */
 export const addressNamed = (text) => resolveName(text, [...given, ...common, ...electedNames]);
 
-/** @param {string} text may also be a moniker, because a representative receives no funds */
-export const representativeNamed = (text) =>
-  resolveName(text, [...given, ...electedNames, ...monikers, ...common]);
-
 export const getMine = (path = '') => me && get(`accounts/${me.address}${path}`);
 
 export const lentFor = ({ topics }, topic) =>
@@ -337,6 +333,14 @@ function imitation(address, name) {
 /** @type {(address: string, text: string | undefined, kind?: string) => Identity} */
 export function declaredIdentity(address, text, kind = 'profile') {
   markShown(address);
+  return checkedIdentity(address, text, kind);
+}
+
+/**
+ * Like `declaredIdentity`, but requests no label.
+ * @type {(address: string, text: string | undefined, kind: string) => Identity}
+ */
+export function checkedIdentity(address, text, kind) {
   const name = tidyName(text);
   if (!nameKey(name)) return { address };
   return { address, name, kind, isDeclared: true, warning: imitation(address, name) };

@@ -18,7 +18,7 @@ const ROSTER_FIELDS = [
     type: 'list',
     min: 1,
     max: MEMBERS_MAX,
-    description: 'members: addresses or address book names. Clear a field to remove a member.',
+    description: 'members. Clear a field to remove a member.',
     fields: [{ name: 'account', description: 'member', type: 'account', mustSign: true }],
   },
   {

@@ -43,7 +43,7 @@ const types = {
     'This text is too long. Shorten it.'],
   account: [(text) => (addressBytes(addressNamed(text), chain.prefix)
     ? addressNamed(text).toLowerCase() : null),
-    'Enter a valid address on this chain, or a name from your address book.'],
+    'Choose a name from the list, or enter a valid address on this chain.'],
   asset: [(text) => Number(text || 0)],
   integer: [parseInteger],
   hash: [matching(/^[0-9a-f]{64}$/), 'Enter 64 hexadecimal digits.'],
@@ -168,7 +168,7 @@ function input(field, name, form) {
   }
   return options ? select(name, label(field), options, value)
     : line({ name, label: label(field), value, required, hint,
-      isAccount: type === 'account' && !field.mustSign,
+      isAccount: type === 'account', mustSign: field.mustSign,
       isProse: type === 'text' && field.name !== 'link',
       type: type === 'time' ? 'datetime-local' : 'text',
       mode: { amount: 'decimal', integer: 'numeric' }[type] });

@@ -156,15 +156,20 @@ export const intents = (actions) => actions.flatMap((action) => {
   return [[verb, fill(rest, action, inFull)]];
 });
 
-/** Thieves make addresses that look like one that somebody uses, and wait for a slip. */
-export async function likenesses(sender, recipients) {
+/** @type {(sender: string) => Promise<string[]>} newest first */
+export async function payeesOf(sender) {
   const past = await list(`accounts/${sender}/history`, { kind: 'transfers' }, 300).catch(() => []);
   // What came in does not count: that is how thieves get into a history.
-  const paid = past.flatMap((item) =>
+  return past.flatMap((item) =>
     (item.sender === sender || item.actions?.includes('executeMotion') ? item.events : []))
     .filter(({ type, from, manager }) =>
       ['streamPaid', 'transferred'].includes(type) && (manager ?? from) === sender)
     .map((each) => each.to ?? each.recipient);
+}
+
+/** Thieves make addresses that look like one that somebody uses, and wait for a slip. */
+export async function likenesses(sender, recipients) {
+  const paid = await payeesOf(sender);
   return recipients.map((recipient) => similarity(recipient.toLowerCase(), paid));
 }
 

@@ -241,15 +241,20 @@ export const times = (steps) => html`<ol class="times">${steps.map(([tone, at, n
  * @type {(options: Record<string, any>) => unknown}
  * `wrong` is what is the matter with what was written; without it `hint` says what can be.
  */
-export const field = ({ name, label, value = '', hint, wrong, unit, isProse, ...rest }) =>
-  html`<div class="field"><label for="${name}">${label}</label><span class="unit">
+export function field({ name, label, value = '', hint, wrong, unit, isProse, ...rest }) {
+  // See `screens/picker.js`.
+  const picker = rest.mustSign ? 'signer' : rest.isAccount && 'account';
+  return html`<div class="field"><label for="${name}">${label}</label><span class="unit">
     <input id="${name}" name="${name}" value="${value}" type="${rest.type ?? 'text'}"
       inputmode="${rest.mode}" maxlength="${rest.max}" pattern="${rest.pattern}"
       ?required="${rest.required}" ?disabled="${rest.disabled}" autocomplete="off"
-      list="${rest.isAccount && 'committees'}"
+      data-picker="${picker}" role="${picker && 'combobox'}" aria-expanded="${picker && 'false'}"
+      aria-controls="${picker && 'suggestions'}" placeholder="${rest.isAccount && 'Name or address'}"
       autocapitalize="${isProse ? null : 'none'}" spellcheck="${String(Boolean(isProse))}"
       aria-invalid="${Boolean(wrong)}" aria-describedby="${name}-more">${unit}</span>
+    ${picker && html`<div class="picker" id="${name}-picker"></div>`}
     <span id="${name}-more" class="${wrong ? 'wrong' : 'hint'}">${wrong ?? hint}</span></div>`;
+}
 
 /** A menu, whose `options` are `[value, text]` pairs. */
 export const select = (name, label, options, chosen, change) => html`<div class="field">

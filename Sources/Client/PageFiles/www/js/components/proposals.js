@@ -307,6 +307,22 @@ export const proposalList = (proposals) => listed('list', proposals, (proposal) 
     ${byline(proposal)}</div>
     ${standing(proposal)}`);
 
+/** @param {Fields} proposal */
+function briefFacts(proposal) {
+  const { status, endsAtMs, tally } = proposal;
+  if (status !== 'voting') return [phaseOf(proposal).name, remark(proposal)];
+  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
+  return [left(endsAtMs),
+    sure(proposal, isUnopposed ? bold('Passes unless opposed') : verdict(proposal).brief),
+    proposal.mine?.ballot ? mine(proposal)
+      : proposal.mine?.lent.some(({ votes }) => votes) && 'Your representative voted'];
+}
+
+/** @param {Fields[]} proposals shown with only their title, deadline and standing */
+export const briefList = (proposals) => listed('list brief', proposals, (proposal) =>
+  html`<h3>${titled(proposal, '')}</h3>${paragraph(briefFacts(proposal).map((fact) =>
+    fact && html`<span>${fact}</span> `), 'meta')}`);
+
 function amounts(from, to, asset, all) {
   // Another asset may take the number of one that is yet to be made.
   if (all.some((each) => !each.account && each.asset === asset && each.oldAmount === '0')) {

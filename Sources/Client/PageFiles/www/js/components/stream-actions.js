@@ -71,7 +71,6 @@ function paymentForm(stream, unit, page) {
           label: 'To',
           required: true,
           isAccount: true,
-          hint: 'An address, a name from your address book, or a committee',
         }),
       field({
         name: 'amount',

@@ -1,8 +1,10 @@
-// The home page's to-do list, for all accounts in this browser.
+// The home page's to-do list, for all accounts in this browser and their committees.
 
 import { rightsOf } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
+import { markRead, unreadReplies } from '../client/governance/replies.js';
+import { awaitingMotion, motionsFor, trustedMemberships } from '../client/governance/roles.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
@@ -16,22 +18,33 @@ import {
   membershipIn,
   memberships,
   nativeOf,
+  personalAddress,
 } from '../client/session.js';
 import { date, left } from '../client/text/format.js';
-import {
-  candidateClaims,
-  claimsOf,
-  dueMilestones,
-  wardsOf,
-} from '../client/transactions/pending.js';
+import { claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending.js';
 import { html } from './dom.js';
-import { act, button, icon, listed, prose, section, small, soft, userText, who } from './parts.js';
+import {
+  act,
+  bdi,
+  button,
+  icon,
+  listed,
+  prose,
+  section,
+  small,
+  soft,
+  userText,
+  who,
+} from './parts.js';
 import { titleOf } from './proposals.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {[subject: string, detail: unknown, button: string, path: string]} Task */
+/**
+ * @typedef {[subject: string, detail: unknown, button: string, path: string,
+ *   onOpen?: () => Promise<void>]} Task
+ */
 /**
  * @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null,
  *   motions?: Fields[] | null, terms?: Fields[] | null}} Agenda null: failed
@@ -40,18 +53,22 @@ import { sure } from './verification.js';
 /** An election with nominations, a vote and a timelock takes several weeks. */
 const TERM_NOTICE_MS = 45 * 86_400_000;
 
-/** A committee's own tasks, such as milestones, appear while it is the active account. */
-const owners = () => (me?.member ? [...accounts, me] : accounts);
+/** These screens find the right committee themselves, so the active account can stay. */
+const STREAM_PATHS = /^(streams\/|do\/claim-stream)/;
 
-/** @param {string} address */
-function loadWallet(address) {
+/** @type {(owner: Fields, newest?: Promise<{items: Fields[]}>) => Promise<Fields>} */
+async function loadWallet({ address, member }, newest) {
+  const proposals = (await newest)?.items;
   const recent = list(`accounts/${address}/history`, {}, 100);
   const streams = list('streams', { recipient: address });
   return gather({
     account: rightsOf(address),
     wards: wardsOf(recent),
-    claims: claimsOf(address, recent, streams),
-    milestones: streams.then((all) => dueMilestones(address, all)),
+    claims: claimsOf(address, recent, streams, proposals),
+    replies: unreadReplies(address, recent).catch(() => null),
+    milestones: streams
+      .then((all) => dueMilestones(address, all))
+      .then((due) => (member ? awaitingMotion(address, due) : due)),
     stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
   });
 }
@@ -85,9 +102,12 @@ async function endingTerms(member, contested) {
 /**
  * @param {(name: string, ask: () => Promise<any>, topic?: string) => Promise<any>} recall
  * @param {Promise<{items: Fields[]}>} voting the verified open votes, as the active account sees them
+ * @param {Promise<{items: Fields[]}>} [newest] the latest proposals
  * @returns {Promise<Agenda[]>}
  */
-export function loadTasks(recall, voting) {
+export async function loadTasks(recall, voting, newest) {
+  const trusted = await trustedMemberships(recall).catch(() => null);
+  const committees = [...new Set(trusted?.map(({ address }) => membershipIn(address)))];
   /** @param {string} voter */
   const votesOf = async (voter) => {
     const { items } = await voting;
@@ -101,17 +121,18 @@ export function loadTasks(recall, voting) {
     }));
   };
   return Promise.all(
-    owners().map((owner) =>
+    [...accounts, ...committees].map((owner) =>
       gather({
         owner,
         wallet: recall(`wallet.${owner.address}`, () =>
-          loadWallet(owner.address).catch(() => null),
+          loadWallet(owner, newest).catch(() => null),
         ),
         motions:
           hasCommittees(chain) && !owner.member
-            ? recall(
+            ? trusted &&
+              recall(
                 `motions.${owner.address}`,
-                () => list(`accounts/${owner.address}/motions`, {}, 100),
+                () => motionsFor(owner.address, trusted),
                 'gov',
               ).catch(() => null)
             : [],
@@ -173,7 +194,7 @@ const termTask = ({ address, name, appointed, termEnded, termEndMs }) => [
 /** @type {(claim: import('../client/transactions/pending.js').Claim) => Task} */
 const claimTask = ({ text, path, amount, asset }) => [
   text,
-  amount ? sure(null, amountOf(amount, asset)) : 'Deposit refund',
+  sure(null, amountOf(amount, asset)),
   'Claim',
   path,
 ];
@@ -192,6 +213,19 @@ const milestoneTask = ({ stream, label, unpaid }) => [
   `streams/${stream.id}`,
 ];
 
+/** @type {(address: string, replies: import('../client/governance/replies.js').Replies) => Task} */
+function replyTask(address, replies) {
+  const { proposal, numbers } = replies;
+  return [
+    numbers.length > 1 ? `${numbers.length} replies to you` : '1 reply to you',
+    ['On ', userText(titleOf(proposal))],
+    'Read',
+    `proposals/${proposal.id}?comment=${numbers.at(-1)}`,
+    // Reading must work with a full disk. The task then stays.
+    () => markRead(address, replies).catch(() => {}),
+  ];
+}
+
 /** @type {(stake: any) => Task[]} */
 function stakeClaims(stake) {
   const due = [
@@ -204,16 +238,29 @@ function stakeClaims(stake) {
     .map(([name, amount, from]) => [name, sure(from, chain.staked(amount)), 'Claim', 'do/collect']);
 }
 
+/** @param {Agenda[]} agendas */
+export const hasNothing = (agendas) =>
+  agendas.length > 0 &&
+  agendas.every(({ wallet }) => wallet?.stake.bonded === '0' && nativeOf(wallet.account) === '0');
+
+/** @type {Record<string, Task>} */
+const SETUP_TASKS = {
+  invite: ['Finish joining', 'You have not accepted your invitation yet.', 'Continue', 'invite'],
+  discover: ['Find your account', 'Another account lists your key.', 'Review', 'discover'],
+};
+
 /**
  * Only for a person with no stake in any account: a multisig that just pays bills needs none.
- * @type {(agenda: Agenda, all: Agenda[]) => Task[]}
+ * @type {(agenda: Agenda, agendas: Agenda[], setup: string) => Task[]}
  */
-function firstSteps(agenda, all) {
+function firstSteps(agenda, agendas, setup) {
+  const all = agendas.filter(({ owner }) => !owner.member);
   if (all.some(({ wallet }) => wallet?.stake.bonded !== '0' || stakeClaims(wallet.stake).length))
     return [];
   const funded = all.filter(({ wallet }) => nativeOf(wallet?.account) !== '0');
   const candidates = funded.length ? funded : all;
   if (agenda !== (candidates.find(({ owner }) => owner.id === me?.id) ?? candidates[0])) return [];
+  if (setup) return [SETUP_TASKS[setup]];
   return funded.length
     ? [['Stake to vote', `Stake earns rewards and ${stakeVotes(chain)}.`, 'Stake', 'validators']]
     : [['Get tokens', `You need ${chain.symbol} to stake and vote.`, 'Receive', 'wallet']];
@@ -221,7 +268,7 @@ function firstSteps(agenda, all) {
 
 /**
  * The most urgent kind comes first.
- * @type {((agenda: Agenda, all: Agenda[]) => Task[])[]}
+ * @type {((agenda: Agenda, all: Agenda[], setup: string) => Task[])[]}
  */
 const TASK_KINDS = [
   ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
@@ -229,22 +276,30 @@ const TASK_KINDS = [
   motionTasks,
   ({ terms }) => terms?.map(termTask) ?? [],
   ({ wallet }) => wallet?.milestones.map(milestoneTask) ?? [],
+  ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),
   ({ wallet }) => (wallet ? [...wallet.claims.map(claimTask), ...stakeClaims(wallet.stake)] : []),
   firstSteps,
 ];
 
 /** @param {{owner: Fields, task: Task}} entry */
-function row({ owner, task: [subject, detail, label, path] }) {
-  if (owners().length < 2)
-    return html`<b>${prose(subject)}</b><p>${detail}</p>${act(label, path, subject)}`;
+function row({ owner, task: [subject, detail, label, path, onOpen] }) {
+  const worksAsMember = owner.member && (onOpen || STREAM_PATHS.test(path));
+  const mustSwitch = me && owner.id !== me.id && !worksAsMember;
+  const isNamed = accounts.length > 1 || owner.member || mustSwitch;
+  const about = `${isNamed ? `as ${owner.name}: ` : ''}${subject}`;
+  const role = owner.member ? who(owner.address) : bdi(owner.name);
   // A button, because links can come from anyone and must not choose the signing account.
   const open = async () => {
-    if (owner.id !== me.id) await actAs(owner.id);
+    if (mustSwitch) await actAs(owner.id);
+    await onOpen?.();
     location.hash = `#/${path}`;
   };
-  return html`<b>${prose(subject)}</b><div><p>${detail}</p>
-    ${small(['As ', who(owner.address)])}</div>
-    ${button(html`${label}<span class="hear"> as ${owner.name}: ${subject}</span>`, open, 'plain slim')}`;
+  const control =
+    mustSwitch || onOpen
+      ? button(html`${label}<span class="hear"> ${about}</span>`, open, 'plain slim')
+      : act(label, path, about);
+  return html`<div><b>${prose(subject)}</b><p class="small">${detail}</p>
+    ${(mustSwitch || owner.member) && small(['As ', role])}</div> ${control}`;
 }
 
 /** @type {(election: Fields) => Task} */
@@ -255,39 +310,33 @@ const nominationTask = (election) => [
   `proposals/${election.id}`,
 ];
 
-/** @type {(agenda: Agenda, proposals: Fields[]) => Task[]} */
-function electionTasks({ owner, wallet }, proposals) {
-  // A pruning node has dropped the nomination from the history by the time the election ends.
-  const known = [...(wallet?.claims ?? [])].map(({ path }) => path);
-  const claims = candidateClaims(proposals, owner.address).filter(
-    ({ path }) => !known.includes(path),
-  );
-  // Standing is optional, so only the active account is invited.
-  const open =
-    owner.id !== me?.id || owner.member
-      ? []
-      : proposals.filter(
-          (each) => each.election && each.status === 'draft' && !candidacyOf(each, owner.address),
-        );
-  return [...claims.map(claimTask), ...open.map(nominationTask)];
+/** @type {(agenda: Agenda, drafts: Fields[]) => Task[]} */
+function electionTasks({ owner: { address } }, drafts) {
+  // Standing is optional, so only the active person is invited.
+  if (address !== personalAddress()) return [];
+  return drafts.filter((each) => each.election && !candidacyOf(each, address)).map(nominationTask);
 }
 
 /**
  * @param {Agenda[]} agendas from `loadTasks`
- * @param {Fields[]} [proposals] drafts and recent proposals
+ * @param {Fields[]} [drafts]
+ * @param {string} [setup] a key of `SETUP_TASKS`
  */
-export function taskList(agendas, proposals = []) {
+export function taskList(agendas, drafts = [], setup = '') {
   /** @type {typeof TASK_KINDS} */
-  const kinds = [...TASK_KINDS, (agenda) => electionTasks(agenda, proposals)];
+  const kinds = [...TASK_KINDS, (agenda) => electionTasks(agenda, drafts)];
   const entries = kinds.flatMap((tasksOf) =>
-    agendas.flatMap((each) => tasksOf(each, agendas).map((task) => ({ owner: each.owner, task }))),
+    agendas.flatMap((each) =>
+      tasksOf(each, agendas, setup).map((task) => ({ owner: each.owner, task })),
+    ),
   );
   const failed = agendas.filter(
-    ({ wallet, votes, motions, terms }) => !wallet || !votes || motions === null || terms === null,
+    ({ wallet, votes, motions, terms }) =>
+      !wallet || !votes || [motions, terms, wallet.replies].includes(null),
   );
   if (!entries.length && !failed.length) return null;
   return section('tasks', 'To do', [
-    listed('voices', entries, row),
+    listed('tasks', entries, row),
     failed.map(({ owner }) =>
       soft(['Could not check all tasks for ', who(owner.address), '. Reload to retry.']),
     ),

@@ -35,7 +35,7 @@ function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,
     ({ text, path, amount, asset }) => html`<span>${prose(text)}</span>
-      <p>${amount ? amountOf(amount, asset) : 'Deposit refund'}</p>${act('Claim', path, text)}`));
+      <p>${amountOf(amount, asset)}</p>${act('Claim', path, text)}`));
 }
 
 export function load({ id, query, recall, data }) {

@@ -54,7 +54,9 @@ function reviewCreation(roster, typed) {
       'Every member must approve.',
       'The loss of one member would freeze the committee’s funds permanently.',
     ],
-    after: [['Next step', 'Tell the members. They get no tasks until they first act on a motion.']],
+    after: [
+      ['Next step', 'Tell the members. They get tasks once they act in it or a vote funds it.'],
+    ],
     back: ['committees?new', 'Back to the form'],
     command: `committee create ${name} ${rosterFlags(roster)}`,
     done: 'Committee created',

@@ -8,10 +8,10 @@ import { learnKeys } from '../client/accounts/authority.js';
 import { toHex, utf8 } from '../client/bytes.js';
 import { asTyped, capital, date, decimal, inUnits, ratioPercent }
   from '../client/text/format.js';
-import { candidateRefund, commentCharge, eligibleVotes, withdrawalCost }
+import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, eligibleVotes, withdrawalCost }
   from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
-import { get, pageProblem } from '../client/node.js';
+import { get, list, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
@@ -30,6 +30,7 @@ import { depositLoss, exclusionText, openingNotices, proposalWarnings, rosterCha
 import { contractWarning } from '../components/recipients.js';
 import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
   topics, whileUnbonding } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return,
   draftedActions as actions };
@@ -405,6 +406,22 @@ const claimDeposit = about('claimDeposit', (proposal) => ({
   warning: !candidateRefund(proposal, me?.address) && depositLoss(proposal)
     && caution('care', depositLoss(proposal)),
 }));
+
+export async function refunds({ ids: text = '' }) {
+  const ids = [...new Set(text.split(',', REFUNDS_MAX).map((id) =>
+    String(parseQuery('proposal', id, parseInteger))))];
+  const rows = await Promise.all(ids.map(async (id) => {
+    const proposal = await get(`gov/proposals/${id}`);
+    const amount = await depositRefund(proposal, me.address, list);
+    return [`Proposal ${id}`, [userText(titleOf(proposal)), ': ', sure(null, chain.exact(amount))],
+      amount > candidateRefund(proposal, me.address) && depositLoss(proposal)];
+  }));
+  return {
+    back: ['', 'Back to Home'], title: 'Claim your deposits', terms: rows, done: 'Claimed',
+    actions: ids.map((proposal) => ({ type: 'claimDeposit', proposal })),
+    command: ids.map((id) => `gov claim ${id}`),
+  };
+}
 
 export const cancel = about('cancelProposal', (proposal) => ({
   title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],

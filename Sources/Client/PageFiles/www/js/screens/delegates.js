@@ -1,4 +1,4 @@
-// The delegate directory: statements, voting power and voting records.
+// The member directory: statements, voting power and voting records.
 
 import {
   DELEGATES_MAX,
@@ -15,7 +15,6 @@ import { handOver } from '../components/forms.js';
 import {
   answered,
   bdi,
-  bold,
   button,
   column,
   folded,
@@ -28,7 +27,6 @@ import {
   small,
   soft,
   terminal,
-  terms,
   userText,
 } from '../components/parts.js';
 import { declaredName, profileStatement } from '../components/profile.js';
@@ -104,25 +102,23 @@ function entry(delegate) {
     sure(profile, declaredName(address, profile)),
     column(
       statement && html`<figure class="said">${statement}</figure>`,
-      terms([
-        [
-          'Voting power',
-          [
-            paragraph(bold(sure(null, chain.staked(delegatePower(delegate))))),
-            folded('Delegated votes by topic', received),
-          ],
-        ],
-        ['Recent votes', votes.length ? votes.map(voteLine) : 'None yet'],
-      ]),
+      folded(
+        html`<span>Votes with ${sure(null, chain.staked(delegatePower(delegate)))}: details</span>`,
+        html`<div class="stack"><h3>Recent votes</h3>
+          ${votes.length ? votes.map(voteLine) : paragraph('None yet')}
+          ${paragraph(link(`accounts/${address}?kind=votes`, 'Voting history'))}
+          <h3>Delegated votes by topic</h3>${received}</div>`,
+      ),
       paragraph(
         [
           address !== me?.address &&
             button(
               html`Delegate votes<span class="hear"> to ${bdi(whoText(address))}</span>`,
               () => delegateVotes(address),
-              'slim',
+              'plain slim',
             ),
-          link(`accounts/${address}?kind=votes`, 'Voting history'),
+          link(`send?to=${address}`, 'Send'),
+          link(`accounts/${address}`, 'Account'),
         ],
         'row',
       ),
@@ -136,17 +132,21 @@ export function view({ data }) {
   /** @param {FormData} typed */
   const search = (typed) => goTo('delegates', typed);
   return [
-    heading('Delegates', 'A representative votes with your stake whenever you do not.', '', [
-      soft('Names and statements are self-declared, and names are not unique. Check the address.'),
+    heading('Members', '', '', [
+      soft(
+        'Anyone can publish a profile under any name. A delegate votes for you when you do not.',
+      ),
       paragraph(link('profile', 'Edit your profile')),
       html`<form class="row narrow" role="search" @submit="${search}">
-        <label for="q" class="hear">Search delegates</label>
+        <label for="q" class="hear">Search members</label>
         <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
-          placeholder="Name, statement or address" autocomplete="off"></span>
+          placeholder="Name or statement" autocomplete="off"></span>
         <button class="button plain">Search</button></form>`,
     ]),
-    items.length ? items.map(entry) : paragraph(q ? 'No matching delegates.' : 'No delegates yet.'),
-    more('delegates', data, 'More delegates', { q }),
+    items.length
+      ? html`<div class="members">${items.map(entry)}</div>`
+      : paragraph(q ? 'No matching members.' : 'No profiles yet.'),
+    more('delegates', data, 'More members', { q }),
     isPartial && soft(`This directory covers only the first ${DELEGATES_MAX} accounts.`),
     terminal('gov delegates'),
   ];

@@ -6,31 +6,41 @@ import { profileOf } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/governance/proposals.js';
-import { hasCommittees, hasCommunity } from '../client/protocol.js';
-import { chain, community, communityName, learnValidators, me, nativeOf }
+import { hasCommunity } from '../client/protocol.js';
+import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
   from '../client/session.js';
 import { draw, html } from '../components/dom.js';
-import { bar, bdi, figures, heading, link, more, paragraph, quiet, section, soft }
+import { bar, bdi, figures, heading, link, more, quiet, section, soft }
   from '../components/parts.js';
 import { profileStatement } from '../components/profile.js';
-import { proposalList } from '../components/proposals.js';
-import { loadTasks, taskList } from '../components/tasks.js';
+import { briefList } from '../components/proposals.js';
+import { hasNothing, loadTasks, taskList } from '../components/tasks.js';
 import { sure } from '../components/verification.js';
+import { findAccounts } from './discover.js';
+
+/** An empty wallet may belong to someone who is joining, or who has recovered an account. */
+async function unfinishedSetup(recall) {
+  if (JSON.parse(sessionStorage.getItem('invite'))?.step === 'review') return 'invite';
+  const { addresses } = await recall('found', () => findAccounts(keyring));
+  return addresses.length > 0 && 'discover';
+}
 
 export function load({ recall, state }) {
   const proposals = (status, limit) =>
     recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
   state.beat ??= document.createElement('div');
   const voting = proposals('voting', 100);
+  const newest = proposals(null, 10);
+  const tasks = loadTasks(recall, voting, newest);
   return gather({
+    tasks, setup: tasks.then((agendas) => hasNothing(agendas) && unfinishedSetup(recall)),
     profile: hasCommunity(chain) && recall('profile', async () =>
       Object.assign(community, await profileOf(chain.treasury)), 'gov'),
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
-    voting, queued: proposals('queued', 20), newest: proposals(null, 10),
+    voting, queued: proposals('queued', 20), newest,
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
-    tasks: loadTasks(recall, voting),
     staking: recall('staking', () => proven('staking', {}, check.staking)),
     treasury: recall('treasury', () => proven('treasury', {}, check.daoTreasury)),
   });
@@ -78,23 +88,27 @@ export function hear(page, view) {
   if (page.data && !isCalm) drawBeat(page, view);
 }
 
+const isWide = matchMedia('(min-width: 44rem)');
+
+/** A section that asks nothing of the reader, and so starts folded on a phone. */
+const background = (id, title, content) => html`<section class="fold" aria-labelledby="${id}">
+  <details ?open="${isWide.matches}"><summary><h2 id="${id}">${title}</h2></summary>
+  <div class="stack">${content}</div></details></section>`;
+
 function alive(page) {
   const { status, blocks } = page.data;
   drawBeat(page);
-  return html`<section class="alive" aria-labelledby="alive"><div class="head">
-      <h2 id="alive">${status.standstill ? 'The chain has stalled' : 'Network status'}</h2>
-      <p>Block <b>${status.height}</b> is final.
-        ${blocks.length > 1
-          ? `A new block arrives every ${duration(pace(blocks)).replace(/^1 /, '')}.`
-          : ''}</p><p>${link('blocks', 'Open the explorer')}</p>
-    </div>${page.state.beat}</section>`;
+  return html`<p>Block <b>${status.height}</b> is final.
+    ${blocks.length > 1 && !status.standstill
+      && `A new block arrives every ${duration(pace(blocks)).replace(/^1 /, '')}.`}
+    ${link('blocks', 'Open the explorer')}</p>${page.state.beat}`;
 }
 
 function common({ staking, treasury, validators }) {
   const { bonded, supply, inflationRate } = staking;
   // Only the balances that the node lists have a proof.
   const source = nativeOf(treasury) === '0' ? null : treasury;
-  return section('common', 'DAO overview', figures([
+  return figures([
     ['Treasury', quiet('treasury', sure(source, chain.has(nativeOf(treasury)))),
       'Controlled by governance'],
     ['Staked', sure(staking, chain.has(bonded)),
@@ -103,32 +117,28 @@ function common({ staking, treasury, validators }) {
       'Paid to stakers and the treasury'],
     ['Validators', validators.filter(({ seat }) => seat).length,
       link('validators', 'Compare validators')],
-  ]));
+  ]);
 }
 
 export function view(page) {
-  const { voting, queued, drafts, newest, tasks } = page.data;
+  const { voting, queued, drafts, newest, tasks, setup } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
   const recent = newest.items.filter(({ status }) =>
     !['draft', 'voting', 'queued'].includes(status));
-  return [
+  return html`<div class="home">${[
     heading([bdi(communityName()), !community.name && ' governance'],
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
       profileStatement(community)),
-    taskList(tasks, [...drafts.items, ...recent]),
-    section('open', 'Open votes', [open.length ? proposalList(open) : soft('No votes are open.'),
-      more('proposals', voting, 'More open votes', { status: 'voting' }),
-      paragraph([link('propose', 'New proposal', 'button plain slim'),
-        link('proposals', 'All proposals'),
-        hasCommunity(chain) && link('delegates', 'Delegates'),
-        hasCommittees(chain) && link('committees', 'Committees')], 'row')]),
+    taskList(tasks, drafts.items, setup),
+    section('open', 'Open votes', [open.length ? briefList(open)
+      : soft(['No votes are open. ', link('propose', 'New proposal')]),
+    more('proposals', voting, 'More open votes', { status: 'voting' })]),
     drafts.items.length > 0 && section('drafts', drafts.items.some(({ election }) => election)
       ? 'Drafts and nominations' : 'Drafts under discussion',
-      [proposalList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),
+      [briefList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),
     queued.items.length > 0 && section('queued', 'Queued for execution',
-      [proposalList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
-    common(page.data),
-    recent.length > 0 && section('recent', 'Recent proposals', proposalList(recent.slice(0, 5))),
-    alive(page),
-  ];
+      [briefList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
+    recent.length > 0 && background('recent', 'Recent proposals', briefList(recent.slice(0, 5))),
+    background('common', 'DAO overview', [common(page.data), alive(page)]),
+  ]}</div>`;
 }

@@ -17,7 +17,7 @@ import { Problem, get, pageProblem } from '../client/node.js';
 import {
   accounts,
   actAs,
-  representativeNamed,
+  addressNamed,
   chain,
   community,
   communityName,
@@ -301,7 +301,7 @@ function confirm(page) {
   const create = async () => {
     const { typedName } = page.data;
     // A wallet's name can be typed as a recipient, so it must not take over an existing one.
-    const isUnused = typedName && representativeNamed(typedName) === typedName;
+    const isUnused = typedName && addressNamed(typedName) === typedName;
     const name = isUnused ? typedName : `wallet${accounts.length ? accounts.length + 1 : ''}`;
     await actAs(await keepKey(name, await seedOf(words)));
     return { step: 'review', account: me.address, words: null };

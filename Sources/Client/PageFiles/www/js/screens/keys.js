@@ -29,7 +29,8 @@ const whole = { min: 1, max: 2 ** 32 - 1 };
 const signers = [
   { name: 'keys', type: 'list', min: 1, max: 16,
     description: 'signers: public keys or wallet names. Clear a key to remove it.',
-    fields: [{ name: 'key' }, { name: 'weight', type: 'integer', hint: 'Default: 1', ...whole }] },
+    fields: [{ name: 'key', mustSign: true },
+      { name: 'weight', type: 'integer', hint: 'Default: 1', ...whole }] },
   must('threshold', 'integer', 'threshold',
     { ...whole, hint: 'The total weight that must sign.' })];
 

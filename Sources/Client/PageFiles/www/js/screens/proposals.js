@@ -56,7 +56,7 @@ export function view({ data, query }) {
   const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
   return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
     '', paragraph([link('propose', 'New proposal', 'button'),
-      hasCommunity(chain) && link('delegates', 'Delegates'),
+      hasCommunity(chain) && link('delegates', 'Delegate your votes'),
       html`<a href="#subscribe">Subscribe</a>`], 'row'))}
     <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
       ${data.items.length ? proposalList(data.items)

@@ -1,10 +1,10 @@
 // A form to choose who votes with one's stake on a topic.
 
 import { inputText, parseBasisPoints } from '../client/text/numbers.js';
-import { getMine, lentFor, nameOf, representativeNamed } from '../client/session.js';
+import { getMine, lentFor } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
-import { parseField, reading } from '../components/forms.js';
+import { parseField, readScalar, reading } from '../components/forms.js';
 import { asking, field, goTo, small, whoAt } from '../components/parts.js';
 import { topics } from '../components/say.js';
 
@@ -19,11 +19,12 @@ export function view(page) {
   const named = data ? lentFor(data, topic) : [];
   const review = reading((typed) => {
     const chosen = places.map((place) => {
-      const [who, part] = ['who', 'part'].map((name) => typed.get(name + place).trim());
+      const who = readScalar({ type: 'account' }, typed, `who${place}`);
+      const part = typed.get(`part${place}`).trim();
       return [who, who && part ? parseField(typed, `part${place}`, parseBasisPoints) : 0];
     }).filter(([, part]) => part > 0);
     goTo('do/represent', {
-      topic, account: chosen.map(([who]) => representativeNamed(who)).join(),
+      topic, account: chosen.map(([who]) => who).join(),
       weight: chosen.map(([, part]) => part).join(),
     });
   });
@@ -34,10 +35,9 @@ export function view(page) {
     ${places.map((place) => {
     const { account, weight } = named[place] ?? {};
     return html`<div class="thirds halves">${field({ name: `who${place}`,
-      label: `Representative ${place + 1}`, value: account ? nameOf(account) ?? account : '',
+      label: `Representative ${place + 1}`, value: account, isAccount: true,
       hint: account && ['Currently ', whoAt(account, null)] })}
       ${field({ name: `part${place}`, label: 'Share of your voting power', unit: '%',
       mode: 'decimal', value: weight ? inputText(weight, 2) : place ? '' : 100 })}</div>`;
-  })}${small(`Enter an address, a validator name or an address book name.
-      Clear a field to remove that representative.`)}`);
+  })}${small('Clear a field to remove that representative.')}`);
 }

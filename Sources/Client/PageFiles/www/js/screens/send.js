@@ -2,9 +2,9 @@
 
 import { inUnits } from '../client/text/format.js';
 import { parsePositiveAmount } from '../client/text/numbers.js';
-import { addressNamed, chain, getMine } from '../client/session.js';
+import { chain, getMine } from '../client/session.js';
 import { costNotice } from '../components/costs.js';
-import { parseField, reading } from '../components/forms.js';
+import { parseField, readScalar, reading } from '../components/forms.js';
 import { asking, field, goTo, link, select } from '../components/parts.js';
 
 export const load = () => getMine();
@@ -16,13 +16,12 @@ export function view(page) {
   const review = reading((typed) => {
     const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
     parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
-    typed.set('to', addressNamed(typed.get('to')));
+    typed.set('to', readScalar({ type: 'account', required: true }, typed, 'to'));
     goTo('do/send', typed);
   });
   return asking('Send', '', review, [
     costNotice(page),
-    field({ name: 'to', label: 'To', required: true, value: query.get('to'), isAccount: true,
-      hint: 'An address, a name from your address book, or a committee' }),
+    field({ name: 'to', label: 'To', required: true, value: query.get('to'), isAccount: true }),
     select('asset', 'Asset', assets),
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),

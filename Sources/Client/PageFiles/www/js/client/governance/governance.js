@@ -202,6 +202,21 @@ export const candidateRefund = (proposal, address) =>
   isLive(proposal) ? 0n : BigInt(candidacyOf(proposal, address)?.deposit ?? 0);
 
 /**
+ * What one `claimDeposit` pays an account, as a depositor and as a candidate.
+ * @type {(proposal: Record<string, any>, address: string,
+ *   listDeposits: (path: string) => Promise<Record<string, any>[]>) => Promise<bigint>}
+ */
+export async function depositRefund(proposal, address, listDeposits) {
+  const fifths = { all: 5n, fourFifths: 4n }[String(proposal.deposit.refund)] ?? 0n;
+  const deposits = fifths ? await listDeposits(`gov/proposals/${proposal.id}/deposits`) : [];
+  const own = BigInt(deposits.find(({ account }) => account === address)?.amount ?? 0);
+  return (own * fifths) / 5n + candidateRefund(proposal, address);
+}
+
+/** How many refunds one transaction claims. */
+export const REFUNDS_MAX = 16;
+
+/**
  * The power that a petition needs.
  * @param {Vote} vote
  * @param {'reopen' | 'cancel'} kind

@@ -1,7 +1,7 @@
 // Finds what awaits an account: claims, milestones, and key changes of the accounts that it guards.
 
 import { rightsOf } from '../accounts/authority.js';
-import { candidateRefund } from '../governance/governance.js';
+import { REFUNDS_MAX, candidateRefund, depositRefund } from '../governance/governance.js';
 import { get, list } from '../node.js';
 import { accounts, isMine } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
@@ -54,26 +54,35 @@ export const dueMilestones = (reviewer, streams) =>
     return next && next.unpaid <= BigInt(stream.managed.available) ? [{ ...next, stream }] : [];
   });
 
-/** @typedef {{text: string, path: string, amount?: string, asset?: number}} Claim */
+/** @typedef {{text: string, path: string, amount: string, asset?: number}} Claim */
 
-/** @type {(proposals: Record<string, any>[], address: string) => Claim[]} */
-export const candidateClaims = (proposals, address) =>
-  proposals
-    .map((each) => ({
-      text: `Candidate deposit in election ${each.id}`,
-      path: `do/claim-deposit?id=${each.id}`,
-      amount: `${candidateRefund(each, address)}`,
-    }))
-    .filter(({ amount }) => amount !== '0');
+/**
+ * A single claim for the refunds of all these proposals, if they have any.
+ * @type {(address: string, ids: number[]) => Promise<Claim[]>}
+ */
+async function refundClaims(address, ids) {
+  const due = [];
+  let total = 0n;
+  for (const id of new Set(ids)) {
+    const amount = await depositRefund(await get(`gov/proposals/${id}`), address, list);
+    if (amount > 0n) due.push(id);
+    total += amount;
+    if (due.length === REFUNDS_MAX) break;
+  }
+  const text = due.length > 1 ? `${due.length} deposit refunds` : 'Deposit refund';
+  return due.length ? [{ text, path: `do/refunds?ids=${due}`, amount: `${total}` }] : [];
+}
 
 /**
  * Vested stream payments, and refundable deposits for the proposals in the recent history.
  * @param {string} address
  * @param {History} recent
  * @param {Promise<Stream[]>} streams the account's
+ * @param {Record<string, any>[]} [newest] proposals; a pruning node has dropped a nomination from
+ *   the history by the time its election ends
  * @returns {Promise<Claim[]>}
  */
-export async function claimsOf(address, recent, streams) {
+export async function claimsOf(address, recent, streams, newest = []) {
   const events = (await recent)
     .flatMap((item) => item.events)
     .filter(({ account, proposer, candidate }) => (account ?? proposer ?? candidate) === address);
@@ -90,15 +99,10 @@ export async function claimsOf(address, recent, streams) {
     amount: each.claimable,
     asset: each.asset,
   }));
-  for (const id of proposals('deposited', 'proposalSubmitted')) {
-    if (claimed.has(id)) continue;
-    const { deposit } = await get(`gov/proposals/${id}`);
-    if (['held', 'none'].includes(deposit.refund)) continue;
-    if ((await list(`gov/proposals/${id}/deposits`)).some(({ account }) => account === address)) {
-      claims.push({ text: `Proposal ${id}`, path: `do/claim-deposit?id=${id}` });
-    }
-  }
-  for (const id of proposals('nominated'))
-    claims.push(...candidateClaims([await get(`gov/proposals/${id}`)], address));
-  return claims;
+  const refunds = await refundClaims(address, [
+    ...[...proposals('deposited', 'proposalSubmitted')].filter((id) => !claimed.has(id)),
+    ...proposals('nominated'),
+    ...newest.filter((each) => candidateRefund(each, address)).map(({ id }) => id),
+  ]);
+  return [...claims, ...refunds];
 }

@@ -1,0 +1,41 @@
+// Finds unread replies to an account's recent comments. Unverified, so no text is returned.
+
+import { get, list } from '../node.js';
+import { chain, isMine } from '../session.js';
+import { readRecord, updateRecord } from '../storage.js';
+import { mutedAuthors } from './thread.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {{proposal: Fields, numbers: number[]}} Replies newest first */
+
+const DISCUSSIONS_MAX = 5;
+const COMMENTS_MAX = 100;
+
+/** @param {string} address its record has the newest reply that was read, by proposal */
+const recordOf = (address) => `replies.${chain.genesisHash}.${address}`;
+
+/** @type {(address: string, replies: Replies) => Promise<void>} */
+export const markRead = (address, { proposal, numbers }) =>
+  updateRecord(recordOf(address), (read) => ({ ...read, [proposal.id]: numbers[0] }));
+
+/** @type {(address: string, recent: Promise<Fields[]>) => Promise<Replies[]>} */
+export async function unreadReplies(address, recent) {
+  const posted = (await recent)
+    .flatMap(({ events }) => events)
+    .filter(({ type, author }) => type === 'commentPosted' && author === address);
+  const [read, muted] = [readRecord(recordOf(address)) ?? {}, mutedAuthors()];
+  /** @param {number} id */
+  const repliesIn = async (id) => {
+    const own = posted.filter(({ proposal }) => proposal === id).map(({ number }) => number);
+    const comments = await list(`gov/proposals/${id}/comments`, {}, COMMENTS_MAX);
+    const answered = comments.filter(({ author }) => isMine(author)).map(({ replyTo }) => replyTo);
+    const numbers = comments
+      .filter(({ replyTo, author }) => own.includes(replyTo) && !isMine(author))
+      .filter(({ number, author }) => !answered.includes(number) && !muted.has(author))
+      .map(({ number }) => number)
+      .filter((number) => number > (read[id] ?? 0));
+    return numbers.length ? [{ proposal: await get(`gov/proposals/${id}`), numbers }] : [];
+  };
+  const ids = [...new Set(posted.map(({ proposal }) => proposal))].slice(0, DISCUSSIONS_MAX);
+  return (await Promise.all(ids.map(repliesIn))).flat();
+}

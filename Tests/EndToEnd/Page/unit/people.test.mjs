@@ -1,0 +1,126 @@
+// Finding people by name, and the duties that come from a member's roles.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { module, responses } from '../support/app.mjs';
+
+const { addressText } = await module('client/address');
+const { markRead, unreadReplies } = await module('client/governance/replies');
+const { awaitingMotion, trustedMemberships } = await module('client/governance/roles');
+const { setMuted } = await module('client/governance/thread');
+const { renameKey } = await module('client/keys');
+const session = await module('client/session');
+const { beginScreen, shownAddresses } = await module('client/text/labels');
+const { claimsOf } = await module('client/transactions/pending');
+const { loadPayees, loadProfiles, matchingPeople, rankedPeople } =
+  await module('components/people');
+const search = await module('screens/search');
+
+const [own, contact, payee, impostor, lookalike] = [1, 2, 3, 4, 5].map((byte) =>
+  addressText(new Uint8Array(32).fill(byte), 'alth'),
+);
+session.chain.protocolVersion = 5;
+await renameKey({ id: '01'.repeat(32) }, 'Erin');
+await session.callIt(contact, 'Mum');
+
+function publish(names) {
+  const entry = ([address, name]) => ({ address, profile: { name }, topics: [] });
+  responses.delegates = { items: Object.entries(names).map(entry) };
+}
+
+test('contacts and earlier payees rank above a namesake who has paid the user', async () => {
+  publish({ [impostor]: 'Zoë Ash', [payee]: 'Zoë Ash', [contact]: 'Zoë Berg' });
+  const transfer = (from, to) => ({ sender: from, events: [{ type: 'transferred', from, to }] });
+  responses[`accounts/${own}/history`] = { items: [transfer(impostor, own), transfer(own, payee)] };
+  responses.labels = { items: [{ address: payee, kind: 'profile', name: 'Zoë Ash' }] };
+  beginScreen();
+  const people = rankedPeople({ ...(await loadPayees()), ...(await loadProfiles()) });
+  assert.deepEqual(
+    matchingPeople(people, ' ZOE ').map(({ address, role, warning }) => [address, role, !!warning]),
+    [
+      [contact, 'Contact', false],
+      [payee, 'Paid before', true],
+      [impostor, 'Public profile', true],
+    ],
+  );
+  assert.deepEqual(matchingPeople(people, payee.slice(-6)), []);
+  assert.equal(session.addressNamed('Zoë Berg'), 'Zoë Berg');
+  assert.deepEqual([...shownAddresses()], [], 'a label request would reveal the contacts');
+});
+
+test('a namesake is flagged even if only one spelling matches', async () => {
+  publish({ [impostor]: 'Nora', [lookalike]: 'N0ra' });
+  const found = matchingPeople(rankedPeople(await loadProfiles()), 'nora');
+  assert.deepEqual(
+    found.map(({ warning }) => warning),
+    ['Another account has a similar name'],
+  );
+});
+
+test('search ignores a name that is an address, and admits a missing directory', async () => {
+  const find = (q) => search.load({ query: new URLSearchParams({ q }), state: {} });
+  responses.search = { items: [] };
+  publish({ [impostor]: payee });
+  assert.deepEqual((await find(payee)).people, []);
+  responses.delegates = null;
+  const { people, isPartial } = await find('mum');
+  assert.deepEqual([people[0].address, isPartial], [contact, true]);
+});
+
+test('a committee gives tasks once the member has acted in it or a vote has funded it', async () => {
+  const items = ['acted', 'budget', 'spend', 'lost', 'spam'].map((address) => ({
+    address,
+    name: address,
+    queue: [1],
+    members: [{ account: own, active: address === 'acted' }],
+  }));
+  const spend = (recipient, options) => ({
+    options,
+    actions: [{ type: 'spend', payments: [{ recipient }] }],
+  });
+  responses.committees = ({ member }) => ({ items: member ? items : [] });
+  responses.streams = { items: [{ managed: { manager: 'budget' } }] };
+  responses['gov/proposals'] = { items: [spend('spend'), spend('lost', [{}, {}])] };
+  const trusted = await trustedMemberships((_, ask) => ask());
+  assert.deepEqual(
+    trusted.map(({ name }) => name),
+    ['acted', 'budget', 'spend'],
+  );
+});
+
+test('only a motion for the same milestone replaces its task', async () => {
+  responses['committees/jury/motions'] = { items: [{ id: 1 }] };
+  responses['motions/1'] = { actions: [{ type: 'payFromStream', stream: 2, paidBefore: '0' }] };
+  const due = async (id, claimed) =>
+    (await awaitingMotion('jury', [{ stream: { id, claimed } }])).length;
+  assert.deepEqual([await due(2, '0'), await due(2, '5'), await due(3, '0')], [0, 1, 1]);
+});
+
+test('a reply is unread until it is opened, answered or muted', async () => {
+  const recent = [{ events: [{ type: 'commentPosted', proposal: 9, number: 1, author: own }] }];
+  const items = [];
+  const post = (author, replyTo) => items.unshift({ number: items.length + 1, author, replyTo });
+  const unread = async () => (await unreadReplies(own, recent)).flatMap(({ numbers }) => numbers);
+  responses['gov/proposals/9'] = { id: 9 };
+  responses['gov/proposals/9/comments'] = { items };
+  post(own);
+  for (const author of [payee, impostor, contact, own]) post(author, 1);
+  assert.deepEqual(await unread(), [4, 3, 2]);
+  post(own, 2);
+  await setMuted(impostor, true);
+  assert.deepEqual(await unread(), [4]);
+  await markRead(own, (await unreadReplies(own, recent))[0]);
+  post(contact, 1);
+  assert.deepEqual(await unread(), [7]);
+});
+
+test('refunds are one claim, for what the ledger pays', async () => {
+  const events = ['all', 'fourFifths', 'held', 'none'].map((refund, id) => {
+    responses[`gov/proposals/${id}`] = { id, deposit: { refund } };
+    responses[`gov/proposals/${id}/deposits`] = { items: [{ account: own, amount: '101' }] };
+    return { type: 'deposited', proposal: id, account: own };
+  });
+  assert.deepEqual(await claimsOf(own, [{ events }], []), [
+    { text: '2 deposit refunds', path: 'do/refunds?ids=0,1', amount: '181' },
+  ]);
+});
