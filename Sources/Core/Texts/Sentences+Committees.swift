@@ -89,7 +89,7 @@ extension Sentences {
             An election cannot lower a funded committee's threshold, which is {threshold}.
             - Keep the threshold, or lower it with an appointment first.
         election.became_restructuring
-            An earlier vote changes the committee {committee}, so the election would restructure it.
+            The committee {committee} changed during the vote, so the election would restructure it.
             - Propose the election again.
         election.not_alone
             An election must be its proposal's only action, and cannot be a ranked option.
@@ -126,6 +126,8 @@ extension Sentences {
             - Choose candidates with `gov vote --for`, or vote no, abstain or veto.
         election.too_few_candidates
             there were fewer candidates than the threshold
+        election.awaits_appointment
+            the election waits for the result of an earlier appointment, proposal {proposal}
         election.no_mandate
             too few candidates had enough votes to be seated
 

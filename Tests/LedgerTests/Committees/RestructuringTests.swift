@@ -93,9 +93,12 @@ import Testing
         #expect(try net.outcome(of: hostile) == .expired)
     }
 
-    @Test func `a reopened appointment that has lost its support does not stop an election`() throws
-    {
-        let net = try CommitteeWorld(term: 0).net
+    @Test(arguments: [true, false], [true, false])
+    func `an election awaits an earlier appointment's result, whatever its tally is meanwhile`(
+        passes: Bool, isNewCommittee: Bool
+    ) throws {
+        let net = try isNewCommittee ? Mainnet() : CommitteeWorld(term: 0).net
+        let (yes, no) = (BallotWeights(yes: 10_000), BallotWeights(no: 10_000))
         let appointment = try net.approve(.appointing())
         let election = try propose(.electing(), on: net)
         try pass(election, on: net)
@@ -104,9 +107,14 @@ import Testing
         for signer in Community.operators {
             _ = try net.attempt(.signPetition(signature), from: signer)
         }
-        try net.vote(BallotWeights(no: 10_000), on: appointment, by: Community.operators)
-        #expect(try net.outcome(of: election) == .executed)
-        #expect(try net.proposal(appointment).status == .voting)
+        try net.vote(passes ? no : yes, on: appointment, by: Community.operators)
+        try net.wait(days: 5)
+        try #require(try net.proposal(appointment).vote?.isPassing == !passes)
+        #expect(try net.proposal(election).steps.last?.reason == .awaitsAppointment(appointment))
+        try net.vote(passes ? yes : no, on: appointment, by: Community.operators)
+        #expect(try net.outcome(of: appointment) == (passes ? .executed : .rejected))
+        #expect(try net.outcome(of: election) == (passes ? .expired : .executed))
+        try net.chain.auditRecords()
     }
 
     @Test func `a restructuring needs the constitution track's deposit`() throws {

@@ -21,8 +21,7 @@ struct SeatingModel {
 
     var members: [Address]
     var threshold: Int
-    /// The unfinished votes that have enough ballots.
-    var passing: Set<UInt64> = []
+    var ended: Set<UInt64> = []
     private var termEnd = UInt64.max
     private(set) var votes: [UInt64: Vote] = [:]
     /// Oldest first, with the number of members that each seated.
@@ -69,25 +68,25 @@ struct SeatingModel {
         if newer.contains(where: { vote.appointees != nil || !$0.fillsVacancy }) {
             return vote.appointees == nil ? "older election" : "older appointment"
         }
-        if vote.appointees == nil, !vote.restructures {
-            if seatings[vote.seatingsAtOpening...].contains(where: { !$0.vote.fillsVacancy }),
-                restructures(vote, at: now)
-            {
-                return "became a restructuring"
-            }
-            for other in passing {
-                var undelayed = self
-                guard let earlier = votes[other], earlier.appointees != nil, !earlier.fillsVacancy,
-                    earlier.opening ?? opening < opening,
-                    undelayed.execute(other, winners: [], now: now) == nil
-                else { continue }
-                if undelayed.restructures(vote, at: now) { return "overtook an appointment" }
-            }
+        if !vote.restructures, restructures(vote, at: now),
+            seatings[vote.seatingsAtOpening...].contains(where: { !$0.vote.fillsVacancy })
+        {
+            return "became a restructuring"
         }
         (members, threshold) = (vote.appointees ?? winners, vote.threshold)
         termEnd = vote.term == 0 ? .max : now + vote.term
         seatings.append((vote, members.count))
         return nil
+    }
+
+    func mustWait(_ id: UInt64) -> Bool {
+        guard let vote = votes[id], let opening = vote.opening, vote.appointees == nil,
+            !vote.restructures
+        else { return false }
+        return votes.contains { number, other in
+            !ended.contains(number) && other.appointees != nil && !other.fillsVacancy
+                && other.opening ?? opening < opening
+        }
     }
 
     func hasNewerVacancy(than id: UInt64) -> Bool {

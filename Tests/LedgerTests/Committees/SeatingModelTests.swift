@@ -21,7 +21,7 @@ import Testing
             "restructuring", "ordinary election", "election after an appointment", "empty seats",
             "vacancy", "appointment", "election after a newer vacancy", "reopened", "stale vacancy",
             "older election", "older appointment", "became a restructuring",
-            "overtook an appointment",
+            "awaited an appointment",
         ]
         #expect(wanted.subtracting(reached) == [])
     }
@@ -82,7 +82,6 @@ private struct SeatingRun {
     private mutating func voteAndCompare() throws {
         for view in unfinished(.voting) where view.proposal.vote?.ballots == 0 {
             try append(Community.accounts.map { ($0, view.approval) })
-            model.passing.insert(view.proposal.id.value)
         }
         let view = try #require(CommitteeQueries.committee(world.address, over: net.chain.state))
         let roster = Roster(model.members, threshold: UInt8(model.threshold))
@@ -142,9 +141,14 @@ private struct SeatingRun {
         for case .governance(.statusChanged(let id, let status)) in events {
             let proposal = try net.proposal(id)
             if status == .voting { try open(proposal) }
-            if status.isFinal { model.passing.remove(id.value) }
+            if status.isFinal { model.ended.insert(id.value) }
+            if proposal.steps.last?.reason?.code == "election.awaits_appointment" {
+                try #require(model.mustWait(id.value), seed)
+                reached.insert("awaited an appointment")
+            }
             guard status.isFinal, proposal.vote?.isPassing == true else { continue }
             let (vote, wasAppointed) = (try #require(model.votes[id.value]), model.isAppointed)
+            try #require(!model.mustWait(id.value), seed)
             let winners = candidates[id.value] ?? []
             let failure = model.execute(id.value, winners: winners, now: net.now.value)
             try #require(status == (failure == nil ? .executed : .expired), seed)

@@ -89,7 +89,6 @@ extension AttackCostsTests {
         try net.wait(for: renewal, toLeave: .voting)
         try net.petition(.reopen, renewal, signers: 1)
         try net.outcome(of: election)
-        try #require(try !net.proposal(renewal).status.isFinal)
         let seats = board.members.count(where: board.slate.contains)
         #expect(try seats == result(of: "Delay a renewal", revision))
         #expect(try net.outcome(of: renewal) == .executed)

@@ -53,50 +53,41 @@ enum Tenures {
         if let newest = rivals.compactMap(\.self).max(), newest > own {
             return .superseded(address, by: newest.proposal)
         }
-        guard case .elect(let plan) = decision, terms?.isRestructuring == false else { return nil }
-        let now = context.block.now
         // A filled vacancy leaves the tenure alone, so the term that it sets undoes no election.
-        if let tenure, let seating: Proposal = state.read(.proposal(tenure.vote.proposal)),
-            seating.steps.last?.height ?? .genesis >= own.openedHeight,
-            restructures(plan, at: now, in: state)
-        {
-            return .becameRestructuring(address)
-        }
-        // Otherwise a petition could delay a renewal until a cheaper election has overtaken it.
-        let overtakes = passingAppointments(of: address, before: own, context, in: state).contains {
-            CommitteeStructure(
-                $0.roster, termEnd: $0.term == 0 ? nil : now.advanced(by: $0.term),
-                seats: UInt8(clamping: $0.roster.members.count), isAppointed: true
-            ).isRestructured(by: plan, at: now)
-        }
-        return overtakes ? .becameRestructuring(address) : nil
+        guard case .elect(let plan) = decision, terms?.isRestructuring == false, let tenure,
+            let seating: Proposal = state.read(.proposal(tenure.vote.proposal)),
+            seating.steps.last?.height ?? .genesis >= own.openedHeight
+        else { return nil }
+        return restructures(plan, at: context.block.now, in: state)
+            ? .becameRestructuring(address) : nil
     }
 
-    /// The appointments of earlier votes that are passing or queued, and would start a tenure.
-    private static func passingAppointments(
-        of address: Address, before own: VoteOrder, _ context: DecisionContext, in state: State
-    ) -> [Appointment] {
-        var found: [Appointment] = []
-        // Voting slots bound this range: each entry holds one, or has passed its vote.
+    /// An earlier appointment whose result an ordinary election must await, and its next deadline.
+    /// Otherwise a petition could delay a renewal until a cheaper election has overtaken it.
+    static func awaitedAppointment(by election: Proposal, in state: State)
+        -> (id: ProposalID, deadline: Timestamp)?
+    {
+        guard election.isElection, terms(of: election.id, in: state)?.isRestructuring == false,
+            let own = order(of: election.id, in: state),
+            let plan = Governance.content(of: election.id, in: state).decisions.election
+        else { return nil }
+        var awaited: (id: ProposalID, deadline: Timestamp)?
+        // Each entry holds a voting slot, or has passed its vote.
         state.forEach(in: .snapshots) { _, value in
             let id: ProposalID = State.decode(value)
-            guard let proposal: Proposal = state.read(.proposal(id)), proposal.group == .people,
-                proposal.failure == nil, let vote = proposal.vote, vote.isPassing,
+            guard awaited == nil, let other: Proposal = state.read(.proposal(id)),
+                other.group == .people, other.failure == nil, let vote = other.vote,
                 VoteOrder(openedHeight: vote.openedHeight, proposal: id) < own
             else { return }
-            let leading = Governance.content(of: id, in: state).alternatives
-                .dropFirst(Int(vote.ranked?.leader ?? 0)).first
-            let earlier = DecisionContext(
-                proposal: id, block: context.block, parameters: context.parameters)
-            for case .committee(.appoint(let appointment)) in leading?.decisions ?? []
-            where appointment.committee == address
+            let decisions = Governance.content(of: id, in: state).decisions
+            for case .committee(.appoint(let appointment)) in decisions
+            where appointment.name == plan.name
                 && terms(of: id, in: state)?.vacancy(filledBy: appointment) == nil
-                && obstacle(to: .appoint(appointment), earlier, in: state) == nil
             {
-                found.append(appointment)
+                awaited = (id, other.eta ?? vote.end)
             }
         }
-        return found
+        return awaited
     }
 
     /// Call this after a decision has seated `roster`.

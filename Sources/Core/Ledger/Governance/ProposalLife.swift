@@ -222,6 +222,13 @@ extension Governance {
     static func execute(_ proposal: inout Proposal, at block: BlockContext, in state: inout State) {
         // Another execution of this block may have cancelled it, or a cancellation may hold it.
         guard case .queued(let eta) = proposal.phase, eta <= block.now else { return }
+        if let (id, deadline) = Tenures.awaitedAppointment(by: proposal, in: state) {
+            let reason = Reason.awaitsAppointment(id)
+            let isAnnounced = proposal.steps.last?.reason == reason
+            return move(
+                &proposal, to: .queued(eta: max(deadline, block.now).advanced(by: 1)),
+                isAnnounced ? nil : reason, at: block, in: &state)
+        }
         state.checkpoint()
         do {
             try enact(&proposal, at: block, in: &state)

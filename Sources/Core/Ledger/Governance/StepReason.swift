@@ -17,6 +17,10 @@ extension Reason {
         Reason("gov.outflow_wait", ["until": .deadline(end)])
     }
 
+    static func awaitsAppointment(_ id: ProposalID) -> Reason {
+        Reason("election.awaits_appointment", ["proposal": .proposal(id)])
+    }
+
     static func byProposal(_ id: ProposalID) -> Reason {
         Reason("gov.by_proposal", ["proposal": .proposal(id)])
     }
