@@ -54,7 +54,7 @@ def signing_fault(node: MockNode, outcome: Outcome, group: list[Change]) -> str 
     if outcome.may_omit and group and all(each.hides_records for each in group):
         return None
     may_move_clock = outcome.uses_node_clock and any(each.route == "/v1/status" for each in group)
-    forges_dry_run = any(each.route.endswith(("/dryrun", "/simulate")) for each in group)
+    forges_dry_run = any(each.route.endswith(("/dry-run", "/simulate")) for each in group)
     for pair in node.originals().items():
         # A client leaves out an execution that would fail, which only postpones it.
         if forges_dry_run and only_approves(*pair, node.world.keys):

@@ -21,6 +21,7 @@ process.on('unhandledRejection', () => {});
 (await module('client/node')).useNode(world.url);
 await (await module('client/session')).begin();
 const seal = await module('client/light/seal');
+const { about, representativeTable } = await module('client/light/answers');
 const community = await module('client/light/community');
 
 /** By a field that identifies a kind of result: the paths in it that no proof covers. */
@@ -76,12 +77,20 @@ function objectsIn(value, seen = new Set()) {
 }
 
 /** These screens need a wallet, or read only what another screen does. */
-const SKIPPED = 'discover invitations invite keys payroll profile propose delegates';
+const SKIPPED = 'discover invitations invite keys payroll profile propose delegates represent';
 const SUBJECTS = { ...world, ballots: ['2'], assets: [...world.assets, 'gold-1'] };
 const SCREENS = new URL('../../../Sources/Client/PageFiles/www/js/screens/', import.meta.url);
 const READS_PROOFS = /\b(proven\w*|(committee|motion|profile)Of|searchProposals)\(/;
 
 const operations = {
+  async represent() {
+    const [owner] = world.accounts;
+    const table = await seal.verified(
+      seal.proven(`accounts/${owner}/representatives`, {}, about(owner, representativeTable)),
+    );
+    // Unlike an account page's topics, these must be complete.
+    return Object.assign(table, { complete: JSON.stringify(table.topics) });
+  },
   invitations: () =>
     community.provenList(
       `accounts/${world.accounts[0]}/invitations`,

@@ -462,7 +462,6 @@ export async function represent({ topic, account = '', weight = '' }) {
   const names = chosen.map((each) => `${each.account}=${each.weight / 100}%`).join(' ');
   return {
     title: chosen.length ? 'Delegate your votes' : 'Remove your representatives',
-    // No proof shows that the node's list, which filled the form, is complete.
     lead: `Topic: ${topics[topic]}. This replaces all your earlier representatives on this topic.`,
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark,

@@ -1,14 +1,17 @@
 // A form to choose who votes with one's stake on a topic.
 
 import { inputText, parseBasisPoints } from '../client/text/numbers.js';
-import { getMine, lentFor } from '../client/session.js';
+import { about, representativeTable } from '../client/light/answers.js';
+import { proven, verified } from '../client/light/seal.js';
+import { lentFor, me } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, readScalar, reading } from '../components/forms.js';
 import { asking, field, goTo, small, whoAt } from '../components/parts.js';
 import { topics } from '../components/say.js';
 
-export const load = () => getMine('/representatives');
+export const load = () => me && verified(
+  proven(`accounts/${me.address}/representatives`, {}, about(me.address, representativeTable)));
 
 /** An account may name so many. */
 const places = [0, 1, 2, 3];

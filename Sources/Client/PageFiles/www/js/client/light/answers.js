@@ -206,6 +206,15 @@ export const representatives = async ({ address, topics }, state) => ({
   }),
 });
 
+/** The complete lists, for a form that replaces one. Release 0.4 does not prove them. */
+export async function representativeTable({ address }, state) {
+  const topics = await state.read(`050010${digits(address)}`, (reader) => topicNames.map((topic) =>
+    ({ topic, representatives: reader.list(() =>
+      ({ account: addressFrom(addressOf(reader)), weight: reader.u16() })) })));
+  return { address: addressFrom(digits(address)),
+    topics: topics ?? topicNames.map((topic) => ({ topic, representatives: [] })) };
+}
+
 // MARK: Profiles
 
 /** @type {(owner: string) => (answer: unknown, state: object) => Promise<object>} */
