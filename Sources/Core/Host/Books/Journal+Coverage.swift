@@ -103,14 +103,17 @@ extension Journal {
     ///
     /// - Parameter last: the snapshot's height. A continued chain discards the blocks above it.
     public func copyTreasury(through last: Height, to other: Journal) {
-        copy(through: last, to: other, withMembers: false)
+        copy(through: last, to: other, withMembers: false, restart: nil)
     }
 
-    func copy(through last: Height, to other: Journal, withMembers: Bool) {
+    /// - Parameter restart: the time of a restart after `last`, in case that block is pruned.
+    func copy(through last: Height, to other: Journal, withMembers: Bool, restart: Timestamp?) {
         guard var end, end.first > Height(1), gaps.allSatisfy({ $0.last <= last }) else { return }
         if end.first > last.advanced(by: 1) {
-            guard let header = blocks.header(at: last) else { return }
-            end = JournalGap(after: header.summary)
+            let next = blocks.header(at: last)?.timestamp.advanced(by: 1)
+            guard let since = next ?? restart else { return }
+            end = JournalGap(
+                first: last.advanced(by: 1), last: end.last, since: since, until: end.until)
         }
         // This release may never have run on the database.
         if let state = tables.state() { discoverStreams(over: state) }

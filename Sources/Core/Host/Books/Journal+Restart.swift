@@ -32,16 +32,20 @@ extension Journal {
     /// Copies the books into the restarted chain's database, without the dropped blocks.
     public func copy(to other: Journal, continuedBy restart: RestartEntry) {
         let (last, missing) = (restart.head.height.lowered(by: 1), unavailable)
-        let isComplete = end.map { $0.first > last } == true && missing?.last ?? .genesis < last
-        copy(through: last, to: other, withMembers: isComplete)
+        let isComplete = end.map { $0.first > last } == true && gaps.allSatisfy { $0.last < last }
+        // A node that has pruned the restart's block still has the treasury's books.
+        let hasMembers = isComplete && missing?.last ?? .genesis < last
+        copy(through: last, to: other, withMembers: hasMembers, restart: restart.head.timestamp)
         // The new chain uses the numbers of dropped streams again.
         var writes = stride(from: lastStream, to: other.lastStream, by: -1).map {
             RowWrite.delete(.index, JournalKey.stream(StreamID($0).account))
         }
-        if isComplete {
+        if hasMembers {
             let books = InheritedBooks(restart: restart.head.height, missing: missing)
-            writes +=
-                restart.writes + [.put(.meta, MetaKey.journalInherited.bytes, books.encoded())]
+            writes.append(.put(.meta, MetaKey.journalInherited.bytes, books.encoded()))
+        }
+        if isComplete {
+            writes += restart.writes
             putEnd(restart.head, in: &writes)
         }
         other.tables.write(writes)
