@@ -100,6 +100,8 @@ def go_back_with_amendments(cluster):
     cluster.output("account show alice --verify")
     node.stop()
 
+    # The new chain must not halt where the old one did.
+    node.configure({"node.haltHeight": int(export(node)["height"]) + 1})
     export(node, f"--height {first}")
     cluster.expect_error("genesis continue last.snapshot --cancel 9 --write-to x", "proposal 9")
     flags = f"--retire v2 --pause contracts=1d --cancel 1 {replace_key(node)}"
@@ -182,6 +184,8 @@ def half_lost_and_unjailed(cluster):
         cluster.warp(DAY / 4)
         first.wait_blocks(16)
     cluster.assert_safe()
+    export(first)  # Its time is now ahead of this machine's.
+    first.output("snapshot verify last.snapshot")
 
 
 @trial

@@ -208,6 +208,9 @@ import Testing
         let sent = [0, 7].map { net.chain.transaction(payment, from: Mainnet.alice, lane: $0) }
         #expect(sent.allSatisfy(isRuledOut))
         try net.append(sent.map { net.chain.signed($0) })
+        var reusingTheLane = sent[1]
+        reusingTheLane.validUntil = sent[1].validUntil.advanced(by: 1)
+        #expect(isRuledOut(reusingTheLane))
         for _ in 0..<30 {
             // The lane is forgotten meanwhile.
             #expect(!sent.contains(where: isRuledOut))

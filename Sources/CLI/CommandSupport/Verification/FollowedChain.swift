@@ -64,7 +64,15 @@ struct FollowedChain {
     }
 
     static func pin(_ client: LightClient, home: String) throws {
-        let (file, bytes) = (file(of: client.chainID, home: home), client.encoded())
+        try write(client.encoded(), to: file(of: client.chainID, home: home), home: home)
+    }
+
+    /// An empty file, which says that the user has entered this restart's genesis hash.
+    static func confirmation(of genesis: Digest, home: String) -> String {
+        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/confirmed-\(genesis.hex)"
+    }
+
+    static func write(_ bytes: [UInt8], to file: String, home: String) throws {
         guard FileManager.default.contents(atPath: file) != Data(bytes) else { return }
         do {
             try HomeEntry.lightClients.createDirectory(in: NodeHome(home).path)

@@ -2,6 +2,7 @@ import API
 import Chain
 import Codec
 import Cryptography
+import Foundation
 import GenesisTool
 import KeyTool
 import LightClient
@@ -81,6 +82,8 @@ extension ClientOptions {
         (lines + genesis.restartSummary).forEach(Console.note)
         try Self.confirm(genesis.hash, given: hash)
         if !isFollowed { try FollowedChain.pin(LightClient(genesis), home: home) }
+        try FollowedChain.write(
+            [], to: FollowedChain.confirmation(of: genesis.hash, home: home), home: home)
     }
 
     private static func confirm(_ hash: Digest, given: String?) throws {
@@ -107,8 +110,11 @@ extension ClientOptions {
 extension ChainInfo {
     /// Call this before records of an earlier chain are carried over, even without verification.
     package func checkRestartIsConfirmed(home: String?) throws {
-        let known = try FollowedChain.pinned(chainID, home: Home.path(home))
-        guard known?.genesisHash == genesisHash else { throw CommandError.unconfirmedRestart }
+        // A pin is not enough, because the first verified read creates one.
+        let file = FollowedChain.confirmation(of: genesisHash, home: Home.path(home))
+        guard FileManager.default.fileExists(atPath: file) else {
+            throw CommandError.unconfirmedRestart
+        }
     }
 }
 

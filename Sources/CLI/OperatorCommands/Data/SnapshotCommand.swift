@@ -213,7 +213,8 @@ package struct SnapshotCommand: ParsableCommand {
         @Flag(
             help: """
                 Let a key vote although its signing record was lost after the restart's block. If \
-                the key has voted on the new chain, this risks double-signing and slashing.
+                the key has voted on the new chain, or returns to the old one, this risks \
+                double-signing and slashing.
                 """)
         var neverVotedOnNewChain = false
 
@@ -355,11 +356,14 @@ package struct SnapshotCommand: ParsableCommand {
                 }
             }
             try GenesisFile.write(home.genesis, to: "\(home.files.path)/genesis-\(name).json")
-            // The new chain may end the epoch of the old one's checkpoint with another block.
-            if home.settings.checkpoint != nil {
+            // These settings name blocks of the old chain.
+            var resets = home.settings.checkpoint == nil ? [] : [(DiskSettings.checkpointKey, "")]
+            if try home.files.settings().operations.haltHeight != nil {
+                resets.append((OperationsSettings.haltKey, "0"))
+            }
+            for (key, value) in resets {
                 let toml = try NodeConfiguration.changing(
-                    toml: GivenText.read(file: home.files.configuration),
-                    DiskSettings.checkpointKey, to: "")
+                    toml: GivenText.read(file: home.files.configuration), key, to: value)
                 try toml.save(as: home.files.configuration)
             }
             try GenesisFile.write(chain, to: home.files.genesis)

@@ -131,8 +131,10 @@ struct SnapshotFile {
             if let chain = isContinued ? old : genesis {
                 trust = try SnapshotTrust(manifest, of: chain, checkpoints: earlier)
             }
+            // A rehearsal may have advanced its chain's clock.
+            let now = genesis.kind == .development ? max(.now, manifest.header.timestamp) : .now
             while case .epochs(_, let proofs)? = message {
-                let followed = try trust?.follow(proofs.items, at: .now) ?? []
+                let followed = try trust?.follow(proofs.items, at: now) ?? []
                 if !isContinued { keep(followed) }
                 message = Self.next(in: file)
             }

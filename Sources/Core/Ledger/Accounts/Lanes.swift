@@ -109,7 +109,9 @@ public enum Lanes {
         guard height <= transaction.validUntil else { return false }
         guard let lanes else { return true }
         guard let table = try? LaneTable(decoding: lanes) else { return false }
-        return table.nextSequence(of: transaction.lane, at: height) ?? 0 <= transaction.sequence
+        // Its execution would have extended the lane to this height.
+        let next = table.nextSequence(of: transaction.lane, at: transaction.validUntil)
+        return next ?? 0 <= transaction.sequence
     }
 
     /// Counts a transaction of a lane other than 0. The account enters the sweep's line once.
