@@ -16,16 +16,25 @@ import Terminal
 @main struct Althing: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "althing",
-        abstract: "A delegated proof-of-stake (DPoS) blockchain with on-chain DAO governance.",
+        abstract: "A delegated proof-of-stake (DPoS) blockchain with DAO governance.",
+        discussion: """
+            Examples:
+              althing devnet up                                 # start a local test chain
+              althing gov propose text "A logo?" --from alice   # open a poll
+              althing gov vote 1 yes --from @validators         # vote on it
+
+            To found your own chain, start with `althing genesis`.
+            For the options that commands share, see `althing help options`.
+            """,
         version: BuildProfile.version,
         groupedSubcommands: [
             CommandGroup(
                 name: "Token holder",
                 subcommands: [
-                    OpenCommand.self, KeysCommand.self, AccountCommand.self, SendCommand.self,
-                    StakeCommand.self, GovernanceCommand.self, StreamCommand.self,
-                    CommitteeCommand.self,
-                    TransactionCommand.self, ContactsCommand.self, ProfileCommand.self,
+                    OpenCommand.self, KeysCommand.self, ProfileCommand.self, AccountCommand.self,
+                    ContactsCommand.self, SendCommand.self, StakeCommand.self,
+                    GovernanceCommand.self, StreamCommand.self, CommitteeCommand.self,
+                    TransactionCommand.self,
                 ]),
             CommandGroup(
                 name: "Founder",
@@ -66,6 +75,9 @@ import Terminal
         let arguments = Array(CommandLine.arguments.dropFirst())
         do {
             try checkEncoding(of: arguments)
+            if arguments == ["help", "options"] {
+                throw CleanExit.message(HelpLayout(columns: Console.tableWidth).topic)
+            }
             var command = try parseAsRoot(arguments)
             try checkSignatures()
             if var command = command as? any AsyncParsableCommand {
@@ -77,7 +89,13 @@ import Terminal
             Console.report(error)
             leave(error.exit.rawValue)
         } catch {
-            if exitCode(for: error) == .validationFailure,
+            let code = exitCode(for: error)
+            if code == .success {
+                let columns = Console.tableWidth
+                let message = fullMessage(for: error, columns: columns)
+                exit(withError: CleanExit.message(HelpLayout(columns: columns).arrange(message)))
+            }
+            if code == .validationFailure,
                 let suggestion = Suggestion.forUnknownWord(in: arguments, of: Althing.self)
             {
                 Console.report(suggestion)

@@ -8,7 +8,7 @@ extension TransactionCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "tx", abstract: "Inspect, build, sign, submit and cancel transactions.",
         subcommands: [
-            Show.self, Status.self, Wait.self, Build.self, Sign.self, Combine.self, Submit.self,
+            Build.self, Sign.self, Combine.self, Submit.self, Wait.self, Status.self, Show.self,
             Cancel.self,
         ])
 

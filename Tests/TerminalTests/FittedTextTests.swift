@@ -70,33 +70,36 @@ import Testing
         }
     }
 
-    @Test func `a table breaks its cells first, and then puts columns below`() {
+    @Test func `columns that do not fit follow their row with labels`() {
         #expect(
             table().lines(width: 47) == [
-                "MONIKER  POWER    WHAT          OPERATOR",
-                "olga     100 ALT  leaving from  alth1qqqqqqqqqq",
-                "                  ivan",
-                "a        5 ALT                  alth1zzzzzzzzzz",
-            ])
-        #expect(
-            table().lines(width: 36) == [
                 "MONIKER  POWER    WHAT",
-                "    OPERATOR",
                 "olga     100 ALT  leaving from ivan",
-                "    alth1qqqqqqqqqq",
+                "  operator: alth1qqqqqqqqqq",
                 "a        5 ALT",
-                "    alth1zzzzzzzzzz",
+                "  operator: alth1zzzzzzzzzz",
             ])
     }
 
     @Test func `a long cell goes below the others rather than into a narrow column`() {
         var table = TextTable(["track", "what"])
-        table.add(["depends on the action", "Pay one or several accounts out of the treasury."])
+        table.add(["parameter change", "Pay one or several accounts out of the treasury."])
         #expect(
-            table.lines(width: 30) == [
-                "TRACK", "    WHAT", "depends on the action", "    Pay one or several",
-                "    accounts out of the", "    treasury.",
+            table.lines(width: 28) == [
+                "TRACK", "parameter change", "  what: Pay one or several",
+                "    accounts out of the",
+                "    treasury.",
             ])
+    }
+
+    @Test func `a long title wraps without squeezing a short one`() {
+        var table = TextTable(["id", "title", "status", "track", "submitted"])
+        let rest = ["voting until 2027-01-10 15:46:00 UTC", "text", "2027-01-03"]
+        table.add(["2", "Repair the roof of the boathouse before the winter storms"] + rest)
+        table.add(["1", "Adopt the bylaws"] + rest)
+        let lines = table.lines(width: 80)
+        #expect(lines.allSatisfy { $0.count <= 80 })
+        #expect(lines.contains { $0.hasPrefix("1   Adopt the bylaws") })
     }
 
     @Test func `in a file a table is as wide as most terminals`() {

@@ -122,6 +122,7 @@ enum CommandTree {
     /// The first word that is no command where only one can stand, or the first flag that the
     /// command does not have; nil if all is right.
     static func problem(in words: String) -> String? {
+        guard words != "help options" else { return nil }
         var command: any ParsableCommand.Type = Althing.self
         var rest = words.split(separator: " ").map(String.init)[...]
         while !command.configuration.subcommands.isEmpty, let word = rest.first {

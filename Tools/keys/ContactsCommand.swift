@@ -43,7 +43,7 @@ public struct ContactsCommand: ParsableCommand {
             }
             try keystore.contacts.add(contact)
             output.show(JSON.object(["name": .string(name), "address": .string(text)]), id: text) {
-                ["\(name) is \(text)"]
+                ["Added the contact \(name) (\(text))."]
             }
         }
     }
@@ -90,7 +90,7 @@ public struct ContactsCommand: ParsableCommand {
                     hint: "`althing contacts list` shows the names", exit: .notFound)
             }
             try contacts.remove(name)
-            Console.note("\(name) was \(address.text(prefix: options.prefix))")
+            Console.note("Removed the contact \(name) (\(address.text(prefix: options.prefix))).")
         }
     }
 }

@@ -104,13 +104,13 @@ package final class WriteOptions: ParsableArguments {
 
     @Option(
         name: .customLong("from"),
-        help: "The sender: a key name, contact or address (default: from the profile).")
+        help: "The sender's name or address (default: the profile).")
     package var sender: String?
 
     @Option(
         name: .customLong("as"),
         help: ArgumentHelp(
-            "Open a motion of this committee instead; --from is the member who opens it.",
+            "Open a motion of this committee; --from is a member.",
             valueName: "committee"))
     package var committee: String?
 
@@ -142,11 +142,7 @@ package final class WriteOptions: ParsableArguments {
     var writeTo: String?
 
     @Option(
-        help: """
-            Write a file for multisig or offline signing, with `tx sign` or in the web app, \
-            instead of sending. The file gets its own lane, so the account's other transactions do \
-            not invalidate it.
-            """)
+        help: ArgumentHelp("Write a multisig or offline signing file instead.", valueName: "file"))
     package var save: String?
 
     @Option(

@@ -36,6 +36,7 @@ public struct OutputOptions: ParsableArguments, Sendable {
         guard !quiet else { return list.map(id).forEach(Console.write) }
         switch format {
         case .json: list.map(\.json.compact).forEach(Console.write)
+        case .table where list.isEmpty: Console.note("No results.")
         case .table:
             TextTable(header, rows: list.map(row)).lines(width: Console.tableWidth)
                 .forEach(Console.write)

@@ -1,14 +1,18 @@
 /// Text in columns, each as wide as its widest cell.
 public struct TextTable: Sendable {
-    private static let gap = 2
-    /// By how much the further lines of a row are moved in.
-    private static let indent = 4
+    private static let gap = "  "
+    /// Shorter cells are never wrapped to make room for another column.
+    private static let readableWidth = 36
+    /// The layout is chosen from this many rows.
+    private static let rowsTriedMax = 50
 
-    private var rows: [[String]] = []
+    private let header: [String]
+    private var rows: [[String]]
 
-    /// - Parameter header: of the columns; empty for a table without one.
+    /// - Parameter header: the most important column first; empty for a table without headings.
     public init(_ header: [String] = [], rows: [[String]] = []) {
-        self.rows = (header.isEmpty ? [] : [header.map { $0.uppercased() }]) + rows
+        self.header = header
+        self.rows = rows
     }
 
     public mutating func add(_ row: [String]) {
@@ -17,110 +21,80 @@ public struct TextTable: Sendable {
 
     public var lines: [String] { lines(width: nil) }
 
-    /// The table in lines that fit a terminal: its cells are broken between words, and its last
-    /// columns go below the others, whichever takes fewer lines.
+    /// The table in lines that fit a terminal. Long cells wrap between words, and the columns that
+    /// do not fit follow each row as labelled fields.
     ///
     /// - Parameter width: the columns of the terminal; nil for no limit.
     public func lines(width: Int?) -> [String] {
-        let count = rows.map(\.count).max() ?? 0
-        let natural = widths(0..<count) { [$0] }
-        guard let width, total(natural) > width else {
-            return rows.flatMap { lines(of: $0, 0..<count, natural, isWrapped: false) }
-        }
-        let bands = bands(count, natural, width: width)
-        let fitted = bands.flatMap(\.widths)
-        return rows.flatMap { row in
-            bands.flatMap { lines(of: row, $0.columns, fitted, isWrapped: true) }
-        }
+        let width = width ?? .max
+        let widths = layout(width: width)
+        return Self.columns(of: header.map { $0.uppercased() }, widths)
+            + rows.flatMap { lines(of: $0, widths, width: width) }
     }
 
-    /// Columns that stand beside one another, with their widths.
-    private struct Band {
-        let columns: Range<Int>
-        let widths: [Int]
-    }
-
-    /// So many rows are tried; the others are like them.
-    private static let rowsTriedMax = 50
-
-    /// The bands with the fewest lines, from the last column to the first; of as good ones the
-    /// widest.
-    private func bands(_ count: Int, _ natural: [Int], width: Int) -> [Band] {
-        let least = widths(0..<count, FittedText.words)
-        var best: [(height: Int, bands: [Band])] = Array(repeating: (0, []), count: count + 1)
-        for start in (0..<count).reversed() {
-            let room = width - (start > 0 ? TextTable.indent : 0)
-            var found: (height: Int, bands: [Band])?
-            for end in start + 1...count
-            where end == start + 1 || total(Array(least[start..<end])) <= room {
-                let columns = start..<end
-                let band = Band(
-                    columns: columns,
-                    widths: TextTable.fit(least[columns], natural[columns], room: room))
-                let height = height(of: band) + best[end].height
-                if height <= found?.height ?? .max {
-                    found = (height, [band] + best[end].bands)
-                }
+    /// The widths of the leading columns: as many as make the table shortest.
+    private func layout(width: Int) -> [Int] {
+        let natural = widths { [$0] }
+        guard Self.total(natural) > width else { return natural }
+        let minimum = zip(natural, widths(FittedText.words)).map { cell, word in
+            max(word, min(cell, Self.readableWidth, width / 2))
+        }
+        var best = (height: Int.max, widths: natural)
+        for count in 1...natural.count {
+            var widths = Array(minimum.prefix(count))
+            guard count == 1 || Self.total(widths) <= width else { break }
+            for column in widths.indices {
+                let spare = max(0, width - Self.total(widths))
+                widths[column] = min(natural[column], widths[column] + spare)
             }
-            best[start] = found ?? best[start]
+            let height = rows.prefix(Self.rowsTriedMax)
+                .reduce(0) { $0 + lines(of: $1, widths, width: width).count }
+            if height <= best.height { best = (height, widths) }
         }
-        return best[0].bands
-    }
-
-    private func height(of band: Band) -> Int {
-        rows.prefix(TextTable.rowsTriedMax).reduce(0) { sum, row in
-            let heights = zip(band.columns, band.widths).map { column, width in
-                column < row.count && row[column].columnCount > width
-                    ? FittedText.wrapped(row[column], width: width).count : 1
-            }
-            return sum + (heights.max() ?? 0)
-        }
+        return best.widths
     }
 
     /// The width of each column, whose cells are broken into these pieces.
-    private func widths(_ columns: Range<Int>, _ pieces: (String) -> [String]) -> [Int] {
-        columns.map { column in
+    private func widths(_ pieces: (String) -> [String]) -> [Int] {
+        let rows = [header] + rows
+        return (0..<(rows.map(\.count).max() ?? 0)).map { column in
             rows.map { row in
                 column < row.count ? pieces(row[column]).map(\.columnCount).max() ?? 0 : 0
             }.max() ?? 0
         }
     }
 
-    private func total(_ widths: [Int]) -> Int {
-        widths.reduce(0, +) + TextTable.gap * max(0, widths.count - 1)
+    private static func total(_ widths: [Int]) -> Int {
+        widths.reduce(0, +) + gap.count * max(0, widths.count - 1)
     }
 
-    /// Gives what is left over to the columns from the left, each up to what it wants.
-    private static func fit(
-        _ least: ArraySlice<Int>, _ natural: ArraySlice<Int>, room: Int
-    ) -> [Int] {
-        var rest = room - least.reduce(0, +) - gap * (least.count - 1)
-        return zip(least, natural).map { least, natural in
-            let more = max(0, min(rest, natural - least))
-            rest -= more
-            return least + more
-        }
-    }
-
-    /// A part of a row, over as many lines as its longest cell needs.
-    private func lines(
-        of row: [String], _ columns: Range<Int>, _ widths: [Int], isWrapped: Bool
-    ) -> [String] {
-        let cells = columns.clamped(to: 0..<row.count).map { column in
-            isWrapped
-                ? FittedText.wrapped(row[column], width: widths[column]) : [row[column]]
-        }
-        let height = cells.map(\.count).max() ?? 0
-        let indent = String(repeating: " ", count: columns.lowerBound > 0 ? TextTable.indent : 0)
-        return (0..<height).map { line in
-            let last = cells.lastIndex { line < $0.count && !$0[line].isEmpty } ?? 0
-            let parts = cells[...last].enumerated().map { index, cell in
-                let text = line < cell.count ? cell[line] : ""
-                guard index < last else { return text }
-                let gap = widths[columns.lowerBound + index] - text.columnCount
-                return text + String(repeating: " ", count: max(0, gap))
+    private func lines(of row: [String], _ widths: [Int], width: Int) -> [String] {
+        var fields: [String] = []
+        for (column, cell) in row.enumerated().dropFirst(widths.count) where !cell.isEmpty {
+            let field = column < header.count ? "\(header[column]): \(cell)" : cell
+            if let last = fields.last, (last + Self.gap + field).columnCount <= width {
+                fields[fields.count - 1] += Self.gap + field
+            } else {
+                // The hanging indent keeps a user's text from passing for another field.
+                fields += FittedText.wrapped(field, width: width - 2 * Self.gap.count).enumerated()
+                    .map { String(repeating: Self.gap, count: $0 == 0 ? 1 : 2) + $1 }
             }
-            return indent + parts.joined(separator: String(repeating: " ", count: TextTable.gap))
+        }
+        return Self.columns(of: row, widths) + fields
+    }
+
+    /// The leading cells of a row, over as many lines as the longest needs.
+    private static func columns(of row: [String], _ widths: [Int]) -> [String] {
+        let cells = zip(row, widths).map { cell, width in
+            cell.columnCount > width ? FittedText.wrapped(cell, width: width) : [cell]
+        }
+        return (0..<(cells.map(\.count).max() ?? 0)).map { line in
+            let texts = cells.map { line < $0.count ? $0[line] : "" }
+            let last = texts.lastIndex { !$0.isEmpty } ?? 0
+            let padded = zip(texts[..<last], widths).map { text, width in
+                text + String(repeating: " ", count: max(0, width - text.columnCount))
+            }
+            return (padded + [texts[last]]).joined(separator: gap)
         }
     }
 }

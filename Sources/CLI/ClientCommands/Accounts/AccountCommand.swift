@@ -13,10 +13,8 @@ package struct AccountCommand: ParsableCommand {
         commandName: "account",
         abstract: "Inspect accounts; manage multisig, key rotation, guardians and session keys.",
         subcommands: [
-            Show.self, List.self, History.self, Describe.self, SetAuthority.self, SetGuardians.self,
-            Create.self,
-            Recover.self,
-            Stop.self, Grant.self, Revoke.self,
+            List.self, Show.self, History.self, Describe.self, Create.self, Grant.self, Revoke.self,
+            SetAuthority.self, SetGuardians.self, Recover.self, Stop.self,
         ])
 
     package init() {}

@@ -37,7 +37,8 @@ struct StatementText {
         }
         let table =
             hasEntries && !statement.items.isEmpty
-            ? table(statement).lines : ["entries  \(statement.items.count)"]
+            ? table(statement).lines(width: Console.tableWidth)
+            : ["entries  \(statement.items.count)"]
         return missing + line("opening", opening) + table + line("closing", closing)
     }
 

@@ -13,13 +13,25 @@ import Texts
 package struct GovernanceCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "gov", abstract: "DAO governance: propose, vote and follow proposals.",
-        subcommands: [
-            ProposeCommand.self, AddDeposit.self, Vote.self, List.self, Show.self, Watch.self,
-            Votes.self, Stand.self, Simulate.self, Kinds.self,
-            QueryCommand.Parameters.self, Cancel.self, Claim.self, RepresentCommand.self,
-            Delegates.self, Comment.self, Comments.self, Diff.self,
-            Petition.self, Execute.self, Attach.self, Fetch.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Voter",
+                subcommands: [
+                    List.self, Show.self, Fetch.self, Diff.self, Comments.self, Comment.self,
+                    Vote.self, Votes.self, Watch.self, Petition.self,
+                ]),
+            CommandGroup(
+                name: "Proposer",
+                subcommands: [
+                    QueryCommand.Parameters.self, Kinds.self, Simulate.self, ProposeCommand.self,
+                    Attach.self, AddDeposit.self, Cancel.self, Execute.self, Claim.self,
+                ]),
+            CommandGroup(
+                name: "Delegation and election",
+                subcommands: [Delegates.self, RepresentCommand.self, Stand.self]),
         ])
+
+    package static var proposalOptions: any ParsableArguments.Type { ProposeCommand.Options.self }
 
     package init() {}
 
@@ -80,14 +92,13 @@ package struct GovernanceCommand: ParsableCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Argument(help: "yes, no, abstain, veto, or a weighted vote like yes=60%,no=40%.")
+        @Argument(help: "yes, no, abstain, veto, or a split: yes=60%,no=40%.")
         var choice: String?
 
         @Option(
             help: """
-                For a ranked proposal: all options and `none`, best first, like b,a=c,none. You \
-                reject the options after `none`; `rest` stands for all that you do not name, and \
-                #2 for the second option.
+                Rank all options, best first, like b,a=c,none. You reject those after `none`. \
+                `rest` stands for all that you do not name, and #2 for the second.
                 """)
         var rank: String?
 
@@ -102,7 +113,7 @@ package struct GovernanceCommand: ParsableCommand {
         @Option(help: "A public reason, at most 280 characters.")
         var reason = ""
 
-        @Flag(help: "Vote yes even if the node is missing some of the proposal's documents.")
+        @Flag(help: "Vote yes even if the node lacks attached documents.")
         var unread = false
 
         @OptionGroup var options: WriteOptions
@@ -135,8 +146,8 @@ package struct GovernanceCommand: ParsableCommand {
             let view = try await ProposalView(builder.chain, home: options.client.home)
                 .knowing(proposal, builder.client)
             let actions =
-                view.restructuringLines(proposal) + view.actionLines(proposal)
-                + view.sideEffectLines(proposal)
+                view.restructuringLines(proposal) + ProposalView.excerpt(of: proposal.body ?? "")
+                + view.actionLines(proposal) + view.sideEffectLines(proposal)
             try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",

@@ -28,11 +28,11 @@ extension GovernanceCommand {
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "status", "track", "title", "submitted", "proposer"]
+                header: ["id", "title", "status", "track", "submitted", "proposer"]
             ) { proposal in
                 [
-                    "\(proposal.id)", view.line(proposal.value), printable(proposal.track),
-                    printable(proposal.title),
+                    "\(proposal.id)", printable(proposal.title),
+                    view.line(proposal.value, isFixed: true), printable(proposal.track),
                     proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
                     view.names.short(proposal.proposer.text),
                 ]

@@ -191,6 +191,15 @@ struct ProposalView {
         ]
     }
 
+    /// The start of a body for a review, which indents its lines itself.
+    static func excerpt(of body: String) -> [String] {
+        let linesMax = 4
+        let lines = bodyLines(body).filter { !$0.dropFirst(4).allSatisfy(\.isWhitespace) }
+            .map { String($0.dropFirst(2)) }
+        guard lines.count > linesMax + 1 else { return lines }
+        return lines.prefix(linesMax) + ["(\(lines.count - linesMax) more lines)"]
+    }
+
     /// Breaks at spaces where it can. A character outside ASCII may be two columns wide.
     private static func wrapped(_ text: String) -> [String] {
         var (lines, rest) = ([String](), text[...])

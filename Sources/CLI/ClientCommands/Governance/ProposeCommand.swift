@@ -11,13 +11,30 @@ import Texts
 struct ProposeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "propose", abstract: "Submit a proposal after a dry run.",
-        subcommands: [
-            Parameter.self, Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
-            RecallStream.self, CreateAsset.self,
-            Mint.self, ReturnStake.self, Upgrade.self, CancelUpgrade.self, Text.self, Describe.self,
-            Choice.self, Elect.self, Appoint.self, Pause.self,
-            Resume.self, CancelQueued.self, Deploy.self, Call.self, Migrate.self, SetKeeper.self,
-            PauseContract.self, ResumeContract.self, Custom.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Community",
+                subcommands: [Text.self, Choice.self, Elect.self, Appoint.self, Describe.self]),
+            CommandGroup(
+                name: "Treasury",
+                subcommands: [
+                    Spend.self, Budget.self, Grant.self, Vesting.self, Stream.self,
+                    RecallStream.self, CreateAsset.self, Mint.self,
+                ]),
+            CommandGroup(
+                name: "Protocol",
+                subcommands: [
+                    Parameter.self, Upgrade.self, CancelUpgrade.self, ReturnStake.self, Custom.self,
+                ]),
+            CommandGroup(
+                name: "Contract",
+                subcommands: [Deploy.self, Call.self, Migrate.self, SetKeeper.self]),
+            CommandGroup(
+                name: "Emergency",
+                subcommands: [
+                    Pause.self, Resume.self, PauseContract.self, ResumeContract.self,
+                    CancelQueued.self,
+                ]),
         ])
 
     /// The flags of every kind.

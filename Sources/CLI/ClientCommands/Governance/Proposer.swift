@@ -69,7 +69,7 @@ struct Proposer {
             summary: (revised.map { "revise draft \($0.id) to" } ?? "propose")
                 + " `\(printable(title))`, deposit \(builder.chain.text(deposit))"
                 + (revised == nil ? "" : " more"),
-            effects: effects.map { "if it passes \($0)" }
+            effects: ProposalView.excerpt(of: body) + effects.map { "if it passes \($0)" }
                 + documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
             details: { simulation in
                 guard let proposal = simulation.proposals.first else { return [] }

@@ -159,7 +159,7 @@ extension GovernanceCommand {
             guard let kind else {
                 options.output.show(
                     list: kinds, id: { printable($0.kind) },
-                    header: ["kind", "topic", "track", "fields", "what"]
+                    header: ["kind", "topic", "track", "fields", "description"]
                 ) { item in
                     [
                         printable(item.kind), printable(item.group),

@@ -10,7 +10,7 @@ import Terminal
 package struct InviteCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "invite", abstract: "Invite members who have no account or tokens yet.",
-        subcommands: [Create.self, List.self, Cancel.self, Accept.self])
+        subcommands: [Create.self, Accept.self, List.self, Cancel.self])
 
     package init() {}
 

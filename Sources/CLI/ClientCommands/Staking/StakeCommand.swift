@@ -14,8 +14,8 @@ package struct StakeCommand: ParsableCommand {
             amounts like 12.5alt, or `all` when you unbond or redelegate.
             """,
         subcommands: [
-            Delegate.self, Undelegate.self, Cancel.self, Redelegate.self, Mode.self, Claim.self,
-            ClaimReturn.self, List.self, Losses.self,
+            Delegate.self, List.self, Claim.self, Mode.self, Redelegate.self, Undelegate.self,
+            Cancel.self, Losses.self, ClaimReturn.self,
         ])
 
     package init() {}

@@ -148,6 +148,7 @@ package struct TransactionCommand: Decodable {
                     ])
                 }
             }
+            if options.format == .table { options.output.note([TransactionView.submitted]) }
         }
 
         private func read() async throws -> [[UInt8]] {

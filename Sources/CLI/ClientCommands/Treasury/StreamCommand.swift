@@ -38,14 +38,15 @@ package struct StreamCommand: ParsableCommand {
             options.output.show(
                 list: list, id: { "\($0.id)" },
                 header: [
-                    "id", "type", "recipient", "total", "paid", "available", "until", "purpose",
+                    "id", "type", "total", "paid", "available", "recipient", "until", "purpose",
                 ]
             ) { stream in
                 [
-                    "\(stream.id)", stream.kind, names.short(stream.recipient.text),
+                    "\(stream.id)", stream.kind,
                     book.text(stream.total, of: stream.asset),
                     book.text(stream.claimed, of: stream.asset),
                     book.text(stream.managed?.available ?? stream.claimable, of: stream.asset),
+                    names.short(stream.recipient.text),
                     stream.managed.map { WhenText.print(at: $0.expiresMs) } ?? stream.end,
                     printable(names.purpose(of: stream.account.text) ?? ""),
                 ]

@@ -36,7 +36,9 @@ extension TransactionBuilder {
     ) async throws {
         options.note([summary] + effects.map { "  " + $0 })
         if options.client.showsNames {
-            options.note(await names.legend(for: [summary] + effects, client, chain))
+            // An address in a quoted body is not a party to the transaction.
+            let unquoted = effects.filter { !$0.hasPrefix(">") }
+            options.note(await names.legend(for: [summary] + unquoted, client, chain))
         }
         for plan in plans {
             let transaction = plan.transaction

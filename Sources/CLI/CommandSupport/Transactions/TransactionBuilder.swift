@@ -186,6 +186,11 @@ package final class TransactionBuilder {
         let results = try await sender.settle(
             sent, &failures, excuse, paid: senders.count == 1 ? recipients : nil)
         try failures.check()
+        if options.client.format == .table, !results.isEmpty,
+            results.allSatisfy({ $0.status == "ok" })
+        {
+            options.note(["Confirmed: " + summary])
+        }
         return results
     }
 

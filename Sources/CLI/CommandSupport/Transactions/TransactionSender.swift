@@ -287,6 +287,8 @@ struct TransactionSender {
                     let hash = JSON.string(one.transaction.id.hex)
                     Console.write(JSON.object(["hash": hash]).compact)
                 }
+            } else if !sent.isEmpty {
+                options.note([TransactionView.submitted])
             }
             return []
         }

@@ -20,6 +20,8 @@ package struct TransactionView {
         self.interfaces = interfaces
     }
 
+    package static let submitted = "Submitted. Get the result with `tx wait HASH`."
+
     /// The fields that scripts rely on.
     private static let resultFields = [
         "hash", "height", "index", "code", "gasUsed", "fee", "events",
@@ -37,9 +39,10 @@ package struct TransactionView {
             fields.append(JSON.Member("motion", JSON(sent: id)))
         }
         options.output.show(JSON.object(fields)) {
-            [
-                "final        height \(result.height?.description ?? "-"), "
-                    + "\(result.code.map(printable) ?? "-"), fee \(fee(of: result.value))"
+            let outcome = result.status == "ok" ? "succeeded" : printable(result.status)
+            return [
+                "final        \(outcome) in block \(result.height?.description ?? "-"), "
+                    + "fee \(fee(of: result.value))"
                     + (sender.map { ", from \($0)" } ?? "")
             ]
         }

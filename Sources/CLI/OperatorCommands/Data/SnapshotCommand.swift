@@ -15,7 +15,7 @@ import Texts
 package struct SnapshotCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "snapshot", abstract: "Export and import state snapshots.",
-        subcommands: [Create.self, List.self, Verify.self, Restore.self, Rehearse.self])
+        subcommands: [Create.self, List.self, Verify.self, Rehearse.self, Restore.self])
 
     package init() {}
 

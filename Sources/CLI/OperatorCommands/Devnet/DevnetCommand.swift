@@ -14,10 +14,19 @@ package struct DevnetCommand: ParsableCommand {
             Example:
               althing devnet up
             """,
-        subcommands: [
-            Up.self, Down.self, Status.self, Logs.self, Environment.self, Save.self, Restore.self,
-            Kill.self, Start.self, Pause.self, Resume.self, Partition.self, Heal.self, Delay.self,
-            Faucet.self, Warp.self, Run.self, Guard.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Everyday",
+                subcommands: [
+                    Up.self, Status.self, Environment.self, Logs.self, Faucet.self, Warp.self,
+                    Save.self, Restore.self, Down.self,
+                ]),
+            CommandGroup(
+                name: "Fault testing",
+                subcommands: [
+                    Kill.self, Start.self, Pause.self, Resume.self, Partition.self, Delay.self,
+                    Heal.self, Run.self, Guard.self,
+                ]),
         ])
 
     package init() {}

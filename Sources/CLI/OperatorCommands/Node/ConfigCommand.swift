@@ -89,6 +89,7 @@ extension NodeCommand.Config {
             let home = NodeHome(Home.nodePath(options.home))
             if key == OperationsSettings.haltKey { try checkHaltHeight(in: home) }
             try NodeSettings.change(key, to: value, in: home)
+            if Console.isOutputTerminal { Console.note("Saved \(key) in \(options.file).") }
             if DatabaseHolder.find(in: home) != nil {
                 Console.note("the node is running; restart it to apply the change")
             }
@@ -117,6 +118,7 @@ extension NodeCommand.Config {
             for (name, advice) in NodeSettings.unknownVariables {
                 Console.note("warning: \(name) is not a setting" + (advice.map { "; " + $0 } ?? ""))
             }
+            if Console.isOutputTerminal { Console.note("\(options.file) is valid.") }
         }
     }
 }

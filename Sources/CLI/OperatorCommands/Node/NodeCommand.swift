@@ -10,7 +10,7 @@ package struct NodeCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "node", abstract: "Run, configure and inspect a node.",
         subcommands: [
-            Start.self, Join.self, Status.self, Peers.self, Config.self, Alerts.self,
+            Join.self, Config.self, Start.self, Status.self, Peers.self, Alerts.self,
             Dashboard.self,
         ])
 

@@ -9,8 +9,8 @@ package struct ValidatorCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "validator", abstract: "List, create and manage validators.",
         subcommands: [
-            List.self, Status.self, Create.self, Edit.self, Unjail.self, Leave.self,
-            Prove.self, RotateKey.self, SwitchKey.self, Export.self, Import.self, Resume.self,
+            List.self, Create.self, Prove.self, Status.self, Edit.self, Unjail.self, RotateKey.self,
+            SwitchKey.self, Export.self, Import.self, Resume.self, Leave.self,
         ])
 
     package init() {}
@@ -20,7 +20,7 @@ package struct ValidatorCommand: ParsableCommand {
             commandName: "list",
             abstract: "List validators with their current, next and forecast voting power.",
             discussion: """
-                The `next` column is already fixed; `projected` shows the result of an election \
+                The `next` power is already fixed; `projected` shows the result of an election \
                 held now.
 
                 Example:
@@ -43,17 +43,16 @@ package struct ValidatorCommand: ParsableCommand {
             options.output.show(
                 list: list, id: { printable($0.operator) },
                 header: [
-                    "moniker", "power", "share", "next", "projected", "bonded", "commission",
-                    "uptime",
-                    "status",
+                    "moniker", "status", "power", "share", "commission", "uptime", "bonded", "next",
+                    "projected",
                 ] + (upgrade == nil ? [] : ["upgrade"]) + ["operator"]
             ) { validator in
                 let view = ValidatorLine(validator: validator.value, chain: chain)
                 return [
-                    printable(validator.moniker), view.power(validator.seat),
-                    validator.seat?.share ?? "-", view.power(validator.nextSeat),
-                    view.power(validator.forecastSeat), chain.text(validator.bonded),
-                    view.commission, view.uptime, view.status,
+                    printable(validator.moniker), view.status, view.power(validator.seat),
+                    validator.seat?.share ?? "-", view.commission, view.uptime,
+                    chain.text(validator.bonded), view.power(validator.nextSeat),
+                    view.power(validator.forecastSeat),
                 ] + (upgrade.map { [readiness(validator.seat, $0)] } ?? [])
                     + [printable(validator.operator)]
             }
