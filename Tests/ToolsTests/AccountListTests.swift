@@ -6,6 +6,8 @@ import Terminal
 import Testing
 
 @Suite struct AccountListTests {
+    private let alt = Asset(symbol: "alt", decimals: 6)
+
     private func list(_ file: String, _ flags: [String] = []) throws -> AccountList {
         var text = file.replacing(">", with: "\t")
         for (mark, byte) in [("@A", UInt8(1)), ("@B", 2)] {
@@ -16,11 +18,15 @@ import Testing
     }
 
     private func read(_ file: String, _ flags: String...) throws -> String {
+        try read(file, flags: flags)
+    }
+
+    private func read(_ file: String, flags: [String]) throws -> String {
         do {
             let list = try list(file, flags)
             let entries = try list.entries(
                 of: list.rows, account: { try Address(text: $0, prefix: "alth") },
-                asset: { _ in (.native, Asset(symbol: "alt", decimals: 6)) })
+                asset: { _ in (.native, alt) })
             return entries.map { "\($0.funds.amount)" }.joined(separator: " ")
         } catch let error as CommandError {
             return error.message
@@ -35,7 +41,9 @@ import Testing
         #expect(lines.count > 30)
         for line in lines where !line.hasPrefix("#") {
             let parts = line.components(separatedBy: " => ")
-            let result = try read(parts[0].replacing("|", with: newline))
+            let flags = parts.dropFirst(2).flatMap { $0.split(separator: " ") }
+                .map { "--" + String($0).replacing("=", with: "-column=") }
+            let result = try read(parts[0].replacing("|", with: newline), flags: flags)
             if parts[1].first?.isNumber == true {
                 #expect(result == parts[1], "\(line)")
             } else {
@@ -52,6 +60,22 @@ import Testing
         #expect(try read("to,amount,Start\n@A,1,2020", "--ignore-column", "start") == "1000000")
         let split = try read("to,amount,note,id\n@A,1,250", "--ignore-column", "id")
         #expect(split.contains("may be one amount"))
+    }
+
+    @Test func `the first error names every option that a list needs`() throws {
+        let file = "holder,hours,Total\n@A,1,2\n@B,0,0.00000001\n@A,1,3"
+        for option in ["--amount-column: hours (1), Total (2)", "--round", "--sum-duplicates"] {
+            #expect(try read(file).contains(option))
+        }
+        #expect(try read(file, "--amount-column=total", "--round", "--sum-duplicates") == "5000000")
+    }
+
+    @Test(arguments: [
+        ("2", "ambiguous"), ("x", "ambiguous"), ("0", "no column"), ("5", "no column"),
+        ("none", "choose the amount"), ("column 2", "7000000"), ("3", "8000000"),
+    ])
+    func `a choice means exactly one column`(choice: String, result: String) throws {
+        #expect(try read("address,x,2,x\n@A,7,8,9", "--amount-column", choice).contains(result))
     }
 
     @Test func `the decimal mark settles ambiguous amounts, but overrides no other`() throws {
@@ -81,7 +105,7 @@ import Testing
     ])
     func `each guest is one person`(rows: String, problem: String) {
         let error = #expect(throws: CommandError.self) {
-            try list("id,name,email,address,amount\n" + rows).guests(\.line)
+            try list("id,name,email,address,amount\n" + rows).guests(in: alt, \.line)
         }
         #expect(error?.message.contains(problem) == true, "\(error?.message ?? "")")
     }

@@ -162,6 +162,22 @@ import Testing
         #expect(try load(["x2,Bo,,10"], header: "id,who,address,amount") == "list.invalid")
     }
 
+    @Test func `a chosen name column identifies people in the links file`() throws {
+        let (rows, header) = (["Ops,Ann,10", "Ops,Bo,20", "Ops,Cy,0"], "team name,who,amount")
+        #expect(try load(rows, "--address-column=none", header: header) == "list.invalid")
+        for result in ["ok", "list.invalid"] {
+            #expect(
+                try load(rows, "--address-column=none", "--name-column=who", header: header)
+                    == result)
+        }
+        #expect(try entries.map(\.label) == ["Ann", "Bo"])
+    }
+
+    @Test func `a zero row with stake is refused rather than skipped`() throws {
+        let rows = ["Al,\(address),0,50", "Zoe,,30,"]
+        #expect(try load(rows, header: "name,address,amount,stake") == "list.invalid")
+    }
+
     @Test func `a new draft never reuses the completed links of a rehearsal`() throws {
         #expect(try load([zoe]) == "ok" && run(["links", "--page", "https://a.example"]) == "ok")
         #expect(try load([zoe, yan], "--replace") == "ok")

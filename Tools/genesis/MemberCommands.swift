@@ -68,15 +68,9 @@ extension GenesisCommand {
             let lock = FileLock.editing(options.genesis)
             defer { lock.release() }
             var genesis = try options.read()
-            var list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
-            guard list.has(.address) else {
-                let problem = ListProblem(
-                    "no column is named `address`; rename one, or add an empty `address` column "
-                        + "to invite everyone")
-                throw CommandError(list: file, [problem])
-            }
+            let list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
             if skipMissing, inviter == nil {
-                list.skip(because: "no address") { [list] in list.cell(.address, of: $0).isEmpty }
+                list.skip(because: "no address") { list.cell(.address, of: $0).isEmpty }
             }
             let members = try members(in: list, genesis)
             let guests = try guests(in: list, genesis)
@@ -90,6 +84,9 @@ extension GenesisCommand {
             if replace { genesis.remove(listed) }
             genesis.accounts.removeAll { listed.contains($0.address) }
             if replace { notes += handleUnlisted(in: &genesis) }
+            let holders = genesis.accounts.map { $0.address.text(prefix: genesis.prefix) }
+            let funded = Set(holders + (links?.people(in: genesis) ?? []))
+            ListAliases(list).warn { funded.contains($0) }
             try genesis.add(members, from: list)
             var lines = Self.summary(of: members, genesis)
             if replaced > 0 { lines.append("replaced  the earlier balance of \(replaced) of them") }
@@ -158,7 +155,7 @@ extension GenesisCommand {
             let existing = replace ? [] : funded.union(genesis.delegations.map(\.delegator))
             let modules = ModuleID.allCases.map(\.address)
             let entries = try list.entries(
-                of: list.rows.filter { !list.cell(.address, of: $0).isEmpty }
+                of: list.rows.filter { !list.cell(.address, of: $0).isEmpty }, beforeGuests: true
             ) { text in
                 let address = try keys.account(text, prefix: genesis.prefix).address
                 if modules.contains(address) { throw ListProblem("this is a module account") }
@@ -169,8 +166,10 @@ extension GenesisCommand {
             } asset: { _ in
                 (.native, genesis.nativeAsset)
             }
-            return try list.map(entries, row: \.row) {
-                try MemberAllocation($0, in: list, share: share, genesis)
+            return try entries.compactMap { entry in
+                try list.attempt(entry.row) {
+                    try MemberAllocation(entry, in: list, share: share, genesis)
+                }
             }
         }
 

@@ -152,6 +152,9 @@ static const struct PageFile files[] = {
     {"js/client/lists/checks.js", (const unsigned char[]){
 #embed "www/js/client/lists/checks.js" suffix(, 0)
     }},
+    {"js/client/lists/columns.js", (const unsigned char[]){
+#embed "www/js/client/lists/columns.js" suffix(, 0)
+    }},
     {"js/client/lists/csv.js", (const unsigned char[]){
 #embed "www/js/client/lists/csv.js" suffix(, 0)
     }},

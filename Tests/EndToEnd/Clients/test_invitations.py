@@ -20,7 +20,10 @@ class ImportTests(unittest.TestCase):
 
     def test_a_list_without_addresses_says_how_to_invite_everyone(self) -> None:
         text = self.load("no-addresses", "name,amount", "Ann,5", code=64)
-        self.assertIn("add an empty `address` column", text)
+        self.assertIn("none if you invite people", text)
+        run(
+            "genesis add-accounts no-addresses.csv --genesis no-addresses.json --address-column none"
+        )
 
     def test_the_summary_tells_accounts_from_invitations(self) -> None:
         rows = f"Al,,{address(1)},20", f"Bo,,{address(2)},30", "Cy,c@x.org,,4", "Di,d@x.org,,5"

@@ -7,7 +7,7 @@ import Texts
 extension GenesisCommand.AddAccounts {
     /// The rows without an address.
     func guests(in list: AccountList, _ genesis: Genesis) throws -> [Guest] {
-        try list.guests { row in
+        try list.guests(in: genesis.nativeAsset) { row in
             guard inviter != nil || genesis.revision.hasGenesisInvitations else {
                 throw ListProblem("no address; pass --inviter ACCOUNT or --skip-missing")
             }

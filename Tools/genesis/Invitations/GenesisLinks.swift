@@ -68,6 +68,11 @@ struct GenesisLinks {
         return open.filter { names.contains(words($0.label)) }
     }
 
+    func people(in genesis: Genesis) -> [String] {
+        let keys = Set(genesis.invitations.map(\.key))
+        return file.entries.filter { keys.contains($0.key) }.map(\.person)
+    }
+
     /// How many guests have a link that is not in the draft, as after an interrupted import.
     func leftoverCount(for guests: [Guest], in genesis: Genesis) -> Int {
         let keys = Set(genesis.invitations.map(\.key))

@@ -17,7 +17,7 @@ package struct Guest {
     package init(_ row: AccountList.Row, of list: AccountList, amount: Amount) {
         person = list.table.person(in: row)
         label = "line \(row.line): \(printable(list.table.label(of: row)))"
-        cells = list.otherColumns.map { ($0.title, row[$0.index]) }
+        cells = list.personalCells(of: row)
         self.amount = amount
     }
 }

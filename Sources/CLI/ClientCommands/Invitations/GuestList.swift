@@ -9,6 +9,7 @@ import Terminal
 struct GuestList {
     private(set) var guests: [Guest]
     private(set) var summary: [String] = []
+    private(set) var aliases: ListAliases?
     /// Those on the list who need no link, because they have an address.
     private var members: Set<String> = []
 
@@ -23,21 +24,22 @@ struct GuestList {
         guard !options.sumDuplicates else {
             throw ValidationError("invitations cannot use --sum-duplicates; merge the rows")
         }
-        var list = try AccountList(file: file, options)
+        let list = try AccountList(file: file, options, required: [])
         let (chain, table) = (builder.chain, list.table)
         let asset = Asset(symbol: chain.symbol, decimals: chain.decimals)
         let addressed = list.rows.filter { !list.cell(.address, of: $0).isEmpty }
-        members = Set(
-            try list.map(addressed, row: \.self) { row in
+        for row in addressed {
+            try list.attempt(row) {
                 let text = list.cell(.address, of: row)
                 guard (try? builder.address(named: text)) != nil else {
                     throw ListProblem(
                         "`\(text)` is not an account; empty the cell to invite this person, or "
-                            + "pass a column of postal addresses to --ignore-column")
+                            + "pass --address-column none if these are postal addresses")
                 }
-                return table.person(in: row)
-            })
-        guests = try list.guests { row in
+            }
+        }
+        members = Set(addressed.map(table.person))
+        guests = try list.guests(in: asset) { row in
             try list.require(asset, in: row)
             guard list.has(.amount) || standard != nil else {
                 throw ListProblem("no amount; pass one, as in `invite create 50\(chain.symbol)`")
@@ -53,13 +55,14 @@ struct GuestList {
         }
         guard !guests.isEmpty else {
             throw CommandError(
-                "list.invalid", "every row of \(file) has an address, so nobody needs a link",
+                "list.invalid",
+                "every row of \(file) has an address or the amount 0, so nobody needs a link",
                 hint: "pay them with `althing send --csv FILE`", exit: .usage)
         }
         let lines = Set(addressed.map(\.line))
         list.skip(because: "has an address") { lines.contains($0.line) }
         list.hasLinksFile = true
-        summary = list.summary
+        (summary, aliases) = (list.summary, ListAliases(list))
     }
 
     /// Each guest's position in the links file; nil for a guest who has no link yet.

@@ -89,6 +89,11 @@ struct InvitedPeople {
         return others.map { $0.last { live.contains(.invitation($0.key)) }?.file }
     }
 
+    func warn(about aliases: ListAliases?) {
+        let people = Set(invitations.filter { !refunded.contains($0.key) }.map(\.person))
+        aliases?.warn { people.contains(Self.hash($0)) }
+    }
+
     func record(_ file: LinksFile) throws {
         let known = Set(invitations.map(\.key))
         let added = file.entries.filter { !$0.person.isEmpty && !known.contains($0.key) }.map {

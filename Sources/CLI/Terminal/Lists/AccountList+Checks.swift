@@ -32,7 +32,7 @@ extension AccountList {
                 } else { nil }
             if let message { problems.append(ListProblem(message, line: row.line)) }
         }
-        return problems + meaningProblems()
+        return problems + remarkProblems()
     }
 
     private func swallowsRows(_ cell: String) -> Bool {
@@ -45,87 +45,121 @@ extension AccountList {
             && (!has(.amount) || pieces.contains { ListAmount($0) != nil })
     }
 
-    /// Other places where a sheet has its amounts or assets: a title, or an unfamiliar column.
-    private func meaningProblems() -> [ListProblem] {
-        let lacksAssets = rows.contains { (try? symbol(of: $0, native: "native")) == nil }
-        let titles = remarks.compactMap { row -> ListProblem? in
+    private var lacksAssets: Bool {
+        rows.contains { (try? symbol(of: $0, native: "native")) == nil }
+    }
+
+    /// Titles and comments that hold a row or the list's unit.
+    private func remarkProblems() -> [ListProblem] {
+        let needsUnit = lacksAssets && (has(.amount) || isUndecided(.amount))
+        return remarks.compactMap { row -> ListProblem? in
             let text = row.cells.joined(separator: " ")
             if !row.hasCommentMark, !text.addresses.isEmpty {
                 return ListProblem(
                     "this line has an address but is above the rows; move or remove it",
                     line: row.line)
             }
-            guard lacksAssets, has(.amount), text.namesCurrency else { return nil }
+            guard needsUnit, text.namesCurrency else { return nil }
             return ListProblem(
                 "the line mentions a currency; remove it, or name the asset in a column `asset`",
                 line: row.line)
         }
-        return titles
-            + layout.columns.indices.compactMap { index in
-                hiddenMeaning(of: index, lacksAssets: lacksAssets).map {
-                    ListProblem(
-                        "`\(layout.name(of: index))` seems to hold \($0)s; rename it `\($0)`, or "
-                            + ignoring(index))
-                }
-            }
     }
 
-    private func hiddenMeaning(of index: Int, lacksAssets: Bool) -> ListColumn? {
-        guard layout.columns[index] == .other else { return nil }
+    /// Records the first reason not to ignore each unread column.
+    func checkUnreadColumns(of rows: [Row]) {
+        let (lacksAssets, reported) = (self.lacksAssets, Set(problems.compactMap(\.column)))
+        for index in layout.columns.indices where !reported.contains(index) {
+            guard let doubt = doubt(about: index, in: rows, lacksAssets: lacksAssets) else {
+                continue
+            }
+            let choice = layout.choice(for: index)
+            let message =
+                "`\(layout.name(of: index))` \(doubt.text) pass --ignore-column "
+                + Shell.quoted(choice)
+            if agrees("line \(doubt.row.line): \(printable(message))\nIgnore this column?") {
+                options.ignoreColumn.append(choice)
+                table.layout.columns[index] = .ignored
+            } else {
+                var problem = ListProblem(message, line: doubt.row.line)
+                problem.column = index
+                problems.append(problem)
+            }
+        }
+    }
+
+    /// Once the user names columns, the titles of the others count, but not what their cells
+    /// resemble.
+    private func doubt(about index: Int, in rows: [Row], lacksAssets: Bool)
+        -> (row: Row, text: String)?
+    {
+        let column = layout.columns[index]
+        let filled = rows.filter { !$0[index].isEmpty }
+        guard let first = filled.first, ![.ignored, .unclear].contains(column) else { return nil }
+        if ![.other, .suspect].contains(column), let twin = layout[column], twin < index {
+            return (first, "and `\(layout.name(of: twin))` mean the same; you can")
+        }
+        guard !used.contains(column), column != .validator else { return nil }
+        guard column == .other || column == .stake else {
+            return (first, "looks like vesting or another asset; to disregard it,")
+        }
+        let isNamed = options.namesColumns || !table.undecided.isEmpty
+        if headings[index].isStatus, let row = isNamed ? first : Self.firstSettled(filled, index) {
+            return (row, "is a payment status; remove any paid or cancelled rows, then")
+        }
+        if column == .other, lacksAssets, !isNamed || !layout.hasHeader, holdsAssets(index) {
+            return (first, "seems to hold assets; rename it `asset`, or")
+        }
+        if !isNamed, let row = filled.first(where: { hasStrayAddress($0, index) }) {
+            return (row, "has an address that would not be paid; choose with --address-column, or")
+        }
+        // Among full rows, an amount that a comma has split shows as a surplus cell.
+        guard table.separator == .comma, column == .other, index - 1 == layout[.amount],
+            !isNamed || rows.contains(where: { $0.cells.count < layout.columns.count }),
+            let row = filled.first(where: { continuesAmount($0, index) })
+        else { return nil }
+        return (row, "and the cell before it may be one amount; quote the amount, or")
+    }
+
+    private static func firstSettled(_ rows: [Row], _ index: Int) -> Row? {
+        let settled =
+            #/
+            (?:already\s)?
+            (?:paid|sent|done|complete|executed|success|cancel|reject|void|refund|bezahlt|payé)
+            | (?:yes|y|x|true|ja|oui|✓|✔|✅)$ | [0-9]+[-./][0-9]+[-./]
+            /#
+        return rows.first { $0[index].lowercased().prefixMatch(of: settled) != nil }
+    }
+
+    private func holdsAssets(_ index: Int) -> Bool {
+        let ticker = /[A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-[0-9]+/
+        func isSymbol(_ cell: String) -> Bool {
+            if cell.count <= 4, cell.namesCurrency { return true }
+            return !headings[index].isFamiliar && cell.wholeMatch(of: ticker) != nil
+                && !["true", "false", "yes"].contains(cell.lowercased())
+        }
         let cells = rows.map { $0[index] }.filter { !$0.isEmpty }
-        let isFamiliar = headings[index].isFamiliar
-        if !has(.amount), !isFamiliar,
-            cells.contains(where: { $0.first { $0.isLetter || $0.isDigit }?.isDigit == true })
-        {
-            return .amount
-        }
-        let symbols = cells.count { cell in
-            let isTicker = cell.wholeMatch(of: /[A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-[0-9]+/) != nil
-            return isTicker && !isFamiliar || cell.count <= 4 && cell.namesCurrency
-        }
-        return lacksAssets && symbols > 0 && (symbols == cells.count || !layout.hasHeader)
-            ? .asset : nil
+        return layout.hasHeader ? cells.allSatisfy(isSymbol) : cells.contains(where: isSymbol)
     }
 
-    func checkUnreadCells(of row: Row) throws(ListProblem) {
-        let address = cell(.address, of: row).lowercased()
-        for (index, column) in layout.columns.enumerated()
-        where !row[index].isEmpty && !used.contains(column)
-            && ![.ignored, .validator].contains(column)
-        {
-            let title = layout.name(of: index)
-            guard column == .other || column == .stake else {
-                throw ListProblem(
-                    "`\(title)` looks like vesting or another asset, in a form that is not "
-                        + "supported; to disregard it, \(ignoring(index))")
-            }
-            let isStray =
-                row[index].resemblesAddress && row[index].lowercased() != address
-                && (address.isEmpty || !headings[index].isFamiliar)
-            guard !isStray, row[index].addresses.allSatisfy({ $0 == address })
-            else {
-                throw ListProblem(
-                    "`\(title)` contains an address that would not be paid; move it to a column "
-                        + "named `address`, or \(ignoring(index))")
-            }
-            guard table.separator == .comma, column == .other, index - 1 == layout[.amount],
-                row[index].first?.isDigit == true,
-                case let joined = "\(row[index - 1]),\(row[index])",
-                ListAmount(row[index - 1])?.unit == "", let whole = ListAmount(joined),
-                whole.approximate(fileMark: .point) != nil, !Self.isProse(whole.unit),
-                whole.isAmbiguous || !headings[index].isNumeric
-            else { continue }
-            throw ListProblem("`\(joined)` may be one amount; quote it, or \(ignoring(index))")
-        }
+    private func hasStrayAddress(_ row: Row, _ index: Int) -> Bool {
+        let (address, text) = (cell(.address, of: row).lowercased(), row[index].lowercased())
+        let mayBeHash = !address.isEmpty && headings[index].isFamiliar
+        return text.resemblesAddress && !mayBeHash && text != address
+            || text.addresses.contains { $0 != address }
+    }
+
+    private func continuesAmount(_ row: Row, _ index: Int) -> Bool {
+        guard row[index].first?.isDigit == true, ListAmount(row[index - 1])?.unit == "",
+            let whole = ListAmount("\(row[index - 1]),\(row[index])"),
+            whole.approximate(fileMark: .point) != nil, !Self.isProse(whole.unit)
+        else { return false }
+        return whole.isAmbiguous || !headings[index].isNumeric
     }
 
     /// Whether it follows the number in a note such as `2 days`.
     private static func isProse(_ unit: String) -> Bool {
         unit.contains(" ")
             || ["hour", "day", "week", "month", "year"].contains { [$0, $0 + "s"].contains(unit) }
-    }
-
-    private func ignoring(_ index: Int) -> String {
-        "pass --ignore-column \(Shell.quoted(layout.name(of: index)))"
     }
 }

@@ -12,7 +12,7 @@ extension AccountList {
     }
 
     /// - Returns: the remaining rows.
-    mutating func sortOutText() -> [Row] {
+    func sortOutText() -> [Row] {
         skipped = preamble.map { ($0.hasCommentMark ? "comment" : "title", $0.line) }
         var candidates: [Row] = []
         for row in table.body {
@@ -32,7 +32,7 @@ extension AccountList {
     }
 
     /// Skips the rows that are certainly totals, and refuses those that may be.
-    mutating func sortOutTotals(in candidates: [Row]) -> [ListProblem] {
+    func sortOutTotals(in candidates: [Row]) -> [ListProblem] {
         let labels = candidates.map(totalLabel)
         rows = zip(candidates, labels).filter { $1 == nil }.map(\.0)
         guard rows.count < candidates.count || rows.contains(where: isAnonymous) else { return [] }
@@ -75,7 +75,7 @@ extension AccountList {
         let address = cell(.address, of: row)
         guard !address.resemblesAddress,
             !row.cells.contains(where: { $0.resemblesAddress || $0.isEmail }),
-            let label = row.cells.indices.lazy.filter({ $0 != layout[.asset] }).map({ row[$0] })
+            let label = row.cells.indices.filter({ $0 != layout[.asset] }).map({ row[$0] })
                 .first(where: { !$0.isEmpty && ListAmount($0) == nil }),
             address.isEmpty || address == label || ListAmount(address) != nil
         else { return nil }

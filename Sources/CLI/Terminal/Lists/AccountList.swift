@@ -4,8 +4,9 @@ import Cryptography
 /// A spreadsheet export of accounts and amounts (<doc:ListFiles>).
 ///
 /// Every cell that could change who receives how much of what is understood, or the list is
-/// refused. The web app's `client/lists` follows the same rules.
-public struct AccountList {
+/// refused. Problems are collected, so that one error reports them all. The web app's
+/// `client/lists` follows the same rules.
+public final class AccountList {
     public typealias Row = DelimitedText.Record
 
     /// One row, or the sum of several for the same account.
@@ -15,14 +16,23 @@ public struct AccountList {
         public var funds: AssetBalance
     }
 
-    public let table: ListTable
+    private static let zero = "the amount is 0"
+
+    public internal(set) var table: ListTable
     /// The rows that pay or invite someone.
     public internal(set) var rows: [Row] = []
     /// Whether `otherColumns` are copied to a links file, rather than ignored.
     package var hasLinksFile = false
-    let options: ListOptions
+    /// Includes the answers that the user gave in a terminal.
+    public internal(set) var options: ListOptions
     let used: [ListColumn]
     var skipped: [(reason: String, line: Int)] = []
+    var problems: [ListProblem] = []
+    /// The possible amount columns that would need each option.
+    private var needs: [String: Set<Int>] = [:]
+    /// The lines whose cells are not worth reading.
+    private var malformed: Set<Int> = []
+    private let isInteractive: Bool
     private(set) var decimalMark: DecimalMark?
     /// From a title such as `All amounts in GOLD`.
     private var statedUnits: Set<String> = []
@@ -31,23 +41,39 @@ public struct AccountList {
 
     var layout: ListLayout { table.layout }
 
-    /// - Parameter extras: the columns that the command reads besides account, amount and asset.
-    public init(file: String, _ options: ListOptions, extras: [ListColumn] = []) throws {
-        try self.init(text: ListFile.text(at: file), name: file, options, extras: extras)
+    /// - Parameters:
+    ///   - file: `-` is standard input.
+    ///   - options: in a terminal, the user is asked for those that are missing.
+    ///   - extras: the columns that the command reads besides account, amount and asset.
+    ///   - required: the roles that need a column.
+    public convenience init(
+        file: String, _ options: ListOptions, extras: [ListColumn] = [],
+        required: [ListColumn] = [.address, .amount]
+    ) throws {
+        try self.init(
+            text: ListFile.text(at: file), name: file, options, extras: extras, required: required,
+            isInteractive: file != "-" && Console.isInputTerminal && Console.isErrorTerminal)
     }
 
-    public init(text: String, name: String, _ options: ListOptions, extras: [ListColumn] = [])
-        throws(CommandError)
-    {
-        (self.name, self.options) = (name, options)
-        used = [.address, .amount, .asset, .tokenType] + extras
+    public init(
+        text: String, name: String, _ options: ListOptions, extras: [ListColumn] = [],
+        required: [ListColumn] = [.address, .amount], isInteractive: Bool = false
+    ) throws(CommandError) {
+        var options = options
+        var table: ListTable
         do {
-            var table = try ListTable(text: text)
-            try table.layout.ignore(options.ignoreColumn)
-            self.table = table
+            let detected = try ListTable(text: text)
+            table = try detected.assigningColumns(options, required: required)
+            if isInteractive, !table.undecided.isEmpty {
+                table.askForColumns(&options)
+                table = try detected.assigningColumns(options, required: required)
+            }
         } catch {
             throw CommandError(list: name, [error])
         }
+        (self.name, self.options, self.table) = (name, options, table)
+        self.isInteractive = isInteractive
+        used = [.address, .amount, .asset, .tokenType] + extras
         headings = table.titles.map(ListTitle.init)
         let candidates = sortOutText()
         statedUnits = Set(
@@ -58,15 +84,33 @@ public struct AccountList {
             }.map { String($0.1) })
         // Two already conflict, and every row is compared with them.
         statedUnits = Set(statedUnits.sorted().prefix(2))
-        let marks = Set(candidates.compactMap { ListAmount(cell(.amount, of: $0))?.decimalMark })
-        decimalMark = options.decimalMark ?? (marks.count == 1 ? marks.first : nil)
-        let problems = sortOutTotals(in: candidates) + shapeProblems()
-        guard problems.isEmpty else {
-            throw CommandError(list: name, problems.sorted { $0.line ?? 0 < $1.line ?? 0 })
-        }
-        guard !rows.isEmpty else {
+        decimalMark = mark(of: candidates.compactMap { ListAmount(cell(.amount, of: $0)) })
+        let totals = sortOutTotals(in: candidates)
+        problems = (table.undecided.isEmpty ? totals : []) + shapeProblems()
+        malformed = Set(problems.compactMap(\.line))
+        guard !rows.isEmpty || !problems.isEmpty else {
             throw CommandError(list: name, [ListProblem("the list has no rows")])
         }
+        for (role, likely) in table.undecided {
+            let menu = table.menu(of: likely.isEmpty ? Array(table.titles.indices) : likely)
+            let none = role == .address ? likely.isEmpty : !required.contains(role)
+            problems.append(
+                ListProblem(
+                    "choose the \(role) column with --\(role)-column: \(menu)"
+                        + (none ? ", or none if you invite people without an \(role)" : "")))
+        }
+    }
+
+    private func mark(of amounts: [ListAmount]) -> DecimalMark? {
+        let marks = Set(amounts.compactMap(\.decimalMark))
+        return options.decimalMark ?? (marks.count == 1 ? marks.first : nil)
+    }
+
+    func isUndecided(_ role: ListColumn) -> Bool { table.undecided.contains { $0.role == role } }
+
+    /// Nothing is asked once the list is certain to be refused.
+    func agrees(_ question: String) -> Bool {
+        isInteractive && problems.isEmpty && Console.confirmOnLine(question)
     }
 
     // MARK: Cells
@@ -81,9 +125,16 @@ public struct AccountList {
     }
 
     /// The columns that have no meaning on the chain.
-    public var otherColumns: [(index: Int, title: String)] {
+    private var otherColumns: [(index: Int, title: String)] {
         layout.columns.indices.filter { [.other, .ignored].contains(layout.columns[$0]) }
             .map { ($0, layout.name(of: $0)) }
+    }
+
+    /// A row's cells for a links file.
+    package func personalCells(of row: Row) -> [(title: String, text: String)] {
+        let cells = otherColumns.map { (title: $0.title, text: row[$0.index]) }
+        guard options.nameColumn != nil else { return cells }
+        return [(title: ListTable.chosenNameTitle, text: row[table.chosenNameColumn])] + cells
     }
 
     /// The asset symbol that a row names, in lower case.
@@ -123,57 +174,129 @@ public struct AccountList {
 
     // MARK: Rows
 
-    /// Converts rows, and reports the problems of all of them together.
+    /// Converts rows, and reports their problems together with all earlier ones.
     public func map<Item, Value>(
         _ items: [Item], row: (Item) -> Row, _ convert: (Item) throws -> Value
     ) throws -> [Value] {
-        var (values, problems) = ([Value](), [ListProblem]())
-        for item in items {
-            do {
-                values.append(try convert(item))
-            } catch let problem as ListProblem {
-                problems.append(ListProblem(problem.message, line: row(item).line))
-            } catch let error as CommandError {
-                problems.append(ListProblem(error.message, line: row(item).line))
-            }
-        }
-        guard problems.isEmpty else { throw CommandError(list: name, problems) }
+        let values = try items.compactMap { item in try attempt(row(item)) { try convert(item) } }
+        try finish()
         return values
     }
 
+    /// Records a row's problem for `finish`.
+    public func attempt<Value>(_ row: Row, _ read: () throws -> Value) throws -> Value? {
+        do {
+            return try read()
+        } catch let problem as ListProblem {
+            problems.append(ListProblem(problem.message, line: row.line))
+        } catch let error as CommandError {
+            var problem = ListProblem(error.message, line: row.line)
+            problem.code = error.code
+            problems.append(problem)
+        }
+        return nil
+    }
+
+    private func finish() throws(CommandError) {
+        for (option, indices) in needs.sorted(by: { $0.key < $1.key }) {
+            let names = indices.sorted().map { "`\(layout.name(of: $0))`" }.joined(
+                separator: " or ")
+            problems.append(ListProblem("also pass \(option) if you choose \(names)"))
+        }
+        if !problems.isEmpty, !layout.hasHeader, let index = layout[.asset] {
+            problems.append(
+                ListProblem(
+                    "column \(index + 1) is read as the asset; if it is something else, pass "
+                        + "--ignore-column \(index + 1)"))
+        }
+        if rows.isEmpty, skipped.last?.reason == Self.zero {
+            problems.append(ListProblem("every amount is 0"))
+        }
+        guard problems.isEmpty else { throw CommandError(list: name, problems) }
+    }
+
+    /// Checks the columns of some rows, and skips those whose amount is 0.
+    ///
+    /// - Returns: the rows that remain to be read.
+    private func prepare(_ rows: [Row], asset: (Row) throws -> Asset) -> [Row] {
+        let rows = rows.filter { !malformed.contains($0.line) }
+        checkUnreadColumns(of: rows)
+        let assets = rows.map { try? asset($0) }
+        func needsRounding(_ index: Int?, _ mark: DecimalMark?) -> Bool {
+            guard !options.round else { return false }
+            return zip(rows, assets).contains { row, asset in
+                guard let asset, let amount = ListAmount(row[index]) else { return false }
+                return amount.needsRounding(decimals: asset.decimals, fileMark: mark)
+            }
+        }
+        // The first error also names the options that each possible amount column needs.
+        for index in table.undecided.first(where: { $0.role == .amount })?.candidates ?? [] {
+            let amounts = self.rows.compactMap { ListAmount($0[index]) }
+            let mark = mark(of: amounts)
+            if needsRounding(index, mark) { needs["--round", default: []].insert(index) }
+            if mark == nil, amounts.contains(where: \.isAmbiguous) {
+                needs["--decimal-mark point or comma", default: []].insert(index)
+            }
+        }
+        if isInteractive, needsRounding(layout[.amount], decimalMark) {
+            options.round = agrees("Some amounts have too many decimals. Round down (--round)?")
+        }
+        var zeros: Set<Int> = []
+        for case (let row, let asset?) in zip(rows, assets)
+        where (try? amount(.amount, of: row, in: asset)) == .zero {
+            // The amount includes these, so such a row is an error.
+            let hasParts = [ListColumn.stake, .vestingAmount].filter(used.contains).contains {
+                (try? amount($0, of: row, in: asset)) ?? .zero > .zero
+            }
+            if !hasParts { zeros.insert(row.line) }
+        }
+        skip(because: Self.zero) { zeros.contains($0.line) }
+        return rows.filter { !zeros.contains($0.line) }
+    }
+
     /// Positive amounts for distinct accounts and assets, in the order of the file.
+    ///
+    /// With `beforeGuests`, problems are left for `guests` to report.
     public func entries(
-        of rows: [Row], account: (String) throws -> Address,
+        of rows: [Row], beforeGuests: Bool = false, account: (String) throws -> Address,
         asset: (Row) throws -> (AssetID, Asset)
     ) throws -> [Entry] {
-        for (column, title) in [(ListColumn.address, "address"), (.amount, "amount")]
-        where !has(column) {
-            throw CommandError(
-                list: name, [ListProblem("no column is named `\(title)`; rename one")])
-        }
         var entries: [Entry] = []
         var positions: [AssetID: [Address: Int]] = [:]
-        _ = try map(rows, row: \.self) { row in
-            try checkUnreadCells(of: row)
-            let text = cell(.address, of: row)
-            guard !text.isEmpty else { throw ListProblem("the address is missing") }
-            let (address, (id, unit)) = (try account(text), try asset(row))
-            let sum = try amount(.amount, of: row, in: unit)
-            guard sum > .zero else { throw ListProblem("the amount is 0") }
+        for row in prepare(rows, asset: { try asset($0).1 }) {
+            let address =
+                isUndecided(.address)
+                ? nil
+                : try attempt(row) { () -> Address in
+                    let text = cell(.address, of: row)
+                    guard !text.isEmpty else { throw ListProblem("the address is missing") }
+                    return try account(text)
+                }
+            guard let (id, unit) = try attempt(row, { try asset(row) }) else { continue }
+            let sum =
+                has(.amount) ? try attempt(row) { try amount(.amount, of: row, in: unit) } : nil
+            if sum == nil { malformed.insert(row.line) }
+            guard let address else { continue }
             guard let index = positions[id]?[address] else {
                 positions[id, default: [:]][address] = entries.count
-                let funds = AssetBalance(asset: id, amount: sum)
-                return entries.append(Entry(row: row, account: address, funds: funds))
+                let funds = AssetBalance(asset: id, amount: sum ?? .zero)
+                entries.append(Entry(row: row, account: address, funds: funds))
+                continue
             }
-            try checkSummable(row, with: entries[index].row)
-            let total = entries[index].funds.amount.advanced(by: sum.value)
+            try attempt(row) { try checkSummable(row, with: entries[index].row) }
+            let total = entries[index].funds.amount.advanced(by: sum?.value ?? 0)
             entries[index].funds = AssetBalance(asset: id, amount: total)
         }
-        return entries
+        if !beforeGuests { try finish() }
+        return entries.filter { !malformed.contains($0.row.line) }
     }
 
     private func checkSummable(_ row: Row, with first: Row) throws(ListProblem) {
         let repeated = "the account is already on line \(first.line)"
+        if !options.sumDuplicates {
+            options.sumDuplicates = agrees(
+                "line \(row.line): \(repeated)\nAdd up all repeated accounts (--sum-duplicates)?")
+        }
         guard options.sumDuplicates else {
             throw ListProblem("\(repeated); pass --sum-duplicates to add the amounts")
         }
@@ -185,15 +308,15 @@ public struct AccountList {
     }
 
     /// Converts the rows without an address, each of which must be a different person.
-    public func guests<Value>(_ convert: (Row) throws -> Value) throws -> [Value] {
+    public func guests<Value>(in asset: Asset, _ convert: (Row) throws -> Value) throws -> [Value] {
+        let guests = prepare(rows.filter { cell(.address, of: $0).isEmpty }) { _ in asset }
         var lines: [String: Int] = [:]
         let emails = rows.filter { $0[table.emailColumn].isEmail }
         for row in emails where !cell(.address, of: row).isEmpty {
             lines[table.person(in: row)] = row.line
         }
         let hasNames = rows.contains { !table.person(in: $0).isEmpty }
-        return try map(rows.filter { cell(.address, of: $0).isEmpty }, row: \.self) { row in
-            try checkUnreadCells(of: row)
+        func checkPerson(in row: Row) throws {
             let (email, person) = (row[table.emailColumn], table.person(in: row))
             guard email.isEmpty || email.isEmail else {
                 throw ListProblem("`\(email)` is not an e-mail address")
@@ -201,25 +324,32 @@ public struct AccountList {
             guard !hasNames || !person.isEmpty else {
                 throw ListProblem("the row has no name or e-mail address")
             }
-            guard emails.isEmpty || !email.isEmpty || !cell(.amount, of: row).isEmpty else {
+            guard
+                emails.isEmpty || !email.isEmpty || !cell(.amount, of: row).isEmpty
+                    || isUndecided(.amount)
+            else {
                 throw ListProblem("the row may be a note; give it an e-mail address or an amount")
             }
             if !person.isEmpty, let first = lines.updateValue(row.line, forKey: person) {
                 throw ListProblem(
                     email.isEmpty
-                        ? "this name is already on line \(first); make the names distinct"
+                        ? "this name is already on line \(first); make the names distinct, or "
+                            + "pass --name-column"
                         : "this e-mail address is already on line \(first)")
             }
-            return try convert(row)
         }
+        for row in guests where !isUndecided(.address) {
+            try attempt(row) { try checkPerson(in: row) }
+        }
+        return try map(table.undecided.isEmpty ? guests : [], row: \.self, convert)
     }
 
     // MARK: Summary
 
     /// Removes rows that the command has no use for, and reports them in the summary.
-    public mutating func skip(because reason: String, where isUnused: (Row) -> Bool) {
+    public func skip(because reason: String, where isUnused: (Row) -> Bool) {
         skipped += rows.filter(isUnused).map { (reason, $0.line) }
-        rows.removeAll(where: isUnused)
+        rows = rows.filter { !isUnused($0) }
     }
 
     /// Accounts for every row and column.
@@ -228,13 +358,22 @@ public struct AccountList {
         var reasons: [String] = []
         for (reason, _) in skipped where !reasons.contains(reason) { reasons.append(reason) }
         let unread = layout.columns.indices.filter { index in
-            !used.contains(layout.columns[index]) && rows.contains { !$0[index].isEmpty }
+            !used.contains(layout.columns[index]) && index != table.chosenNameColumn
+                && rows.contains { !$0[index].isEmpty }
         }
         let copied = Set(hasLinksFile ? otherColumns.map(\.index) : [])
-        let columns = [
+        // A column that its title does not explain was detected or chosen, and may be wrong.
+        let untitled = [ListColumn.address, .amount].map { role -> (String, [Int]) in
+            let index = layout[role].map { [$0] } ?? []
+            return (
+                "\(role) column", index.filter { layout.hasHeader && headings[$0].meaning != role }
+            )
+        }
+        let unused = [
             ("ignored columns", unread.filter { !copied.contains($0) }),
             ("columns for the links file only", unread.filter(copied.contains)),
-        ].filter { !$1.isEmpty }.map { label, indices in
+        ]
+        let columns = (untitled + unused).filter { !$1.isEmpty }.map { label, indices in
             "\(label): " + printable(indices.map(layout.name).joined(separator: ", "))
         }
         return ["read \(count) \(count == 1 ? "row" : "rows"), skipped \(skipped.count)"]

@@ -53,6 +53,11 @@ struct ListAmount {
         return Amount(units)
     }
 
+    func needsRounding(decimals: UInt8, fileMark: DecimalMark?) -> Bool {
+        (try? digits(decimals: decimals, fileMark: fileMark, rounds: false)) == nil
+            && (try? digits(decimals: decimals, fileMark: fileMark, rounds: true)) != nil
+    }
+
     /// In units of 10^-12, for comparing sums before the asset is known. The bound keeps the sum of
     /// a whole list from overflowing.
     func approximate(fileMark: DecimalMark?) -> Int128? {

@@ -26,6 +26,24 @@ extension StringProtocol {
         }.map { String(decoding: $0, as: UTF8.self) }
     }
 
+    var isAddress: Bool { resemblesAddress && !addresses.isEmpty }
+
+    /// Whether it could be meant as an amount, unlike a date or an IP address.
+    var resemblesAmount: Bool {
+        let bare = String(map { $0.isCurrencySymbol || "%()-".contains($0) ? " " : $0 })
+        return ListAmount(bare.trimmingInvisible)?.approximate(fileMark: .point) != nil
+    }
+
+    /// For comparing people, also after a spreadsheet has saved the file again.
+    var folded: String {
+        // `DelimitedText.line` adds apostrophes, and writes control characters as spaces.
+        let scalars = lowercased().unicodeScalars.filter {
+            $0 != "'" && !$0.properties.isWhitespace && !$0.properties.isBidiControl
+                && $0.properties.generalCategory != .control
+        }
+        return String(scalars)
+    }
+
     var isEmail: Bool {
         guard utf8.contains(UInt8(ascii: "@")) else { return false }
         let parts = split(separator: "@", omittingEmptySubsequences: false)

@@ -5,7 +5,9 @@ public enum ListColumn: Sendable {
     case other
     /// Looks like a schedule or another asset, so ignoring it could pay the wrong thing.
     case suspect
-    /// Named by `--ignore-column`.
+    /// May hold the amounts, so the user must choose.
+    case unclear
+    /// Needs no checks, because of the user's choices.
     case ignored
 }
 
@@ -34,8 +36,7 @@ struct ListTitle {
         "start", "end", "duration", "schedule", "release", "coin", "symbol", "laufzeit", "durée",
     ]
     private static let suspectPrefixes = [
-        "vest", "cliff", "lock", "unlock", "token", "asset", "amount", "currenc", "denom", "betrag",
-        "montant", "sperr", "bloca",
+        "vest", "cliff", "lock", "unlock", "token", "asset", "currenc", "denom", "sperr", "bloca",
     ]
     private static let personTitles: Set = [
         "name", "nom", "email", "emailaddress", "emailadresse", "adresseemail", "courriel",
@@ -49,8 +50,13 @@ struct ListTitle {
         "no", "nr", "id", "number", "phone", "mobile", "tel", "zip", "postcode", "date",
         "timestamp", "joined", "year", "age", "hours", "days", "invoice", "ticket",
     ]
+    private static let statusWords: Set = ["status", "statut", "paid", "sent", "bezahlt", "payé"]
+    private static let statusQualifiers: Set = [
+        "payment", "payout", "tx", "is", "already", "date", "on", "out",
+    ]
 
     let meaning: ListColumn
+    let isStatus: Bool
     /// Whether the title explains numbers that are not amounts.
     let isNumeric: Bool
     /// Whether the title is known to have no effect, so that its cells need less scrutiny.
@@ -77,10 +83,9 @@ struct ListTitle {
         }
         let signs = title.filter { $0.isCurrencySymbol || $0 == "%" || $0 == "‰" }.map(String.init)
         self.unit = (unit.drop { $0 == "in" } + signs).joined(separator: " ")
-        let isSuspect = title.words.contains {
-            Self.suspectWords.contains($0) || Self.suspectPrefixes.contains(where: $0.hasPrefix)
-        }
-        meaning = Self.meaning(of: words) ?? (isSuspect ? .suspect : .other)
+        meaning = Self.meaning(of: words) ?? Self.doubt(about: title.words)
+        let subject = words.filter { !Self.statusQualifiers.contains($0) }
+        isStatus = subject.count == 1 && Self.statusWords.contains(subject[0])
         isNumeric = title == "#" || words.contains(where: Self.numberWords.contains)
         isFamiliar =
             isNumeric
@@ -90,6 +95,17 @@ struct ListTitle {
         marksHeader =
             meaning == .address || meaning == .amount
             || Self.personTitles.contains(words.joined())
+    }
+
+    private static func doubt(about words: [String]) -> ListColumn {
+        let isQuantity = words.contains {
+            $0 == "tokens" || ["amount", "betrag", "montant"].contains(where: $0.hasPrefix)
+        }
+        // `Tokens earned` names no other asset.
+        let isSuspect = words.filter { !isQuantity || !["token", "tokens"].contains($0) }.contains {
+            suspectWords.contains($0) || suspectPrefixes.contains(where: $0.hasPrefix)
+        }
+        return isSuspect ? .suspect : isQuantity ? .unclear : .other
     }
 
     private static func meaning(of words: some Sequence<String>) -> ListColumn? {

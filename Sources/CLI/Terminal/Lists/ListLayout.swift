@@ -4,11 +4,12 @@ struct ListLayout {
 
     /// What shows that the separator is the right one, weakest first.
     enum Evidence: Comparable {
-        case shape, words, oneTitle, addresses, titles
+        case weak, shape, words, oneTitle, addresses, titles
     }
 
     private static let preambleMax = 20
     private static let columnsMax = 1_024
+    private static let booleans = ["true", "false", "True", "False", "TRUE", "FALSE", "Yes", "No"]
 
     let titles: [String]
     var columns: [ListColumn]
@@ -41,6 +42,8 @@ struct ListLayout {
             self.init(records, header: header, .oneTitle)
         } else if let byContent {
             self = byContent
+        } else if !scores.contains(1), let byPosition = Self(unknownTitles: records, separator) {
+            self = byPosition
         } else {
             return nil
         }
@@ -52,37 +55,57 @@ struct ListLayout {
         (hasHeader, start, self.evidence) = (true, header + 1, evidence)
     }
 
+    /// A header without a known title is the widest row above the data.
+    private init?(unknownTitles records: [Row], _ separator: DelimitedText.Separator) {
+        let end = records.firstIndex { !$0.isComment(separator) && $0.hasData }
+        let widths = records.prefix(end ?? 1).map { row in
+            row.cells.count { !$0.isEmpty && !$0.hasPrefix("#") && !$0.hasPrefix("//") }
+        }
+        guard !separator.isPadding, let header = widths.firstIndex(of: max(1, widths.max() ?? 0)),
+            records[header].cells.count > 1 || separator == .comma
+        else { return nil }
+        let cells = end.map { records[$0].cells } ?? []
+        if cells.contains(where: \.resemblesAddress) {
+            self.init(records, header: header, .addresses)
+        } else if !records[header][cells.firstIndex(where: \.isEmail)].isEmpty {
+            self.init(records, header: header, .oneTitle)
+        } else if records[header].cells.contains(where: { $0.words.contains("name") }) {
+            self.init(records, header: header, .weak)
+        } else {
+            // The row could be the first member.
+            return nil
+        }
+    }
+
     private init?(headerless records: [Row], _ separator: DelimitedText.Separator) {
         let rows = records.drop { row in
-            row.isComment(separator)
-                || row.cells.count { !$0.isEmpty } == 1
-                    && ListAmount(row.firstCell)?.unit.contains(" ") != false
-                    && !row.firstCell.isEmail && row.firstCell.addresses.isEmpty
+            row.isComment(separator) || row.cells.count { !$0.isEmpty } == 1 && !row.hasData
         }
         guard let first = rows.first?.cells else { return nil }
         let found = first.firstIndex(where: \.resemblesAddress)
         let address = found ?? 0
         let isAmount = { $0 != address && ListAmount(first[$0]) != nil }
         // A number before the address may be a row number.
-        guard !first[address].isEmpty,
-            let amount = first.indices[address...].first(where: isAmount)
-                ?? first.indices.last(where: { isAmount($0) && rows.first?[address + 1] == "" })
-        else { return nil }
+        let amount =
+            first.indices[address...].first(where: isAmount)
+            ?? first.indices.last(where: { isAmount($0) && rows.first?[address + 1] == "" })
+        guard !first[address].isEmpty, amount != nil || found != nil else { return nil }
         titles = first.indices.map { "column \($0 + 1)" }
         columns = first.indices.map { index in
-            if index == address { return .address }
+            if index == address || first[index].isAddress { return .address }
             if index == amount { return .amount }
             let cell = rows.lazy.map { $0[index] }.first { !$0.isEmpty } ?? ""
-            if cell.isEmail { return .other }
+            if cell.isEmail || Self.booleans.contains(cell) { return .other }
             let isWord =
                 cell.first.map { $0.isASCII && $0.isLetter } == true
                 && !cell.contains { " +".contains($0) }
-            if isWord, index == amount + 1 || cell == cell.uppercased() { return .asset }
+            if isWord, index - 1 == amount || cell == cell.uppercased() { return .asset }
             return cell.isEmpty
                 || cell.prefix(index < address ? 1 : .max).contains(where: \.isDigit)
-                ? .suspect : .other
+                ? .unclear : .other
         }
-        (hasHeader, start, evidence) = (false, rows.startIndex, found == nil ? .shape : .addresses)
+        (hasHeader, start) = (false, rows.startIndex)
+        evidence = amount == nil ? .weak : found == nil ? .shape : .addresses
     }
 
     func fits(_ row: Row, _ separator: DelimitedText.Separator) -> Bool {
@@ -92,21 +115,20 @@ struct ListLayout {
             && (row.cells.count == columns.count || ListAmount(row[self[.amount]]) != nil)
     }
 
-    /// Ignores the named columns, then checks that no meaning appears twice.
-    mutating func ignore(_ names: [String]) throws(ListProblem) {
-        for name in names {
-            let index = titles.indices.first { self.name(of: $0).lowercased() == name.lowercased() }
-            guard let index
-            else { throw ListProblem("--ignore-column: there is no column `\(name)`") }
-            columns[index] = .ignored
-        }
-        for (index, column) in columns.enumerated()
-        where ![.other, .suspect, .ignored].contains(column) {
-            guard let first = self[column], first != index else { continue }
-            throw ListProblem(
-                "the columns `\(titles[first])` and `\(titles[index])` mean the same; pass one "
-                    + "to --ignore-column")
-        }
+    /// The columns that a flag's value can mean, by title and then by number.
+    func indices(of choice: String) -> [Int] {
+        let choice = choice.trimmingInvisible.lowercased()
+        let titled = titles.indices.filter { name(of: $0).lowercased() == choice }
+        let numbered = titles.indices.filter { ["\($0 + 1)", "column \($0 + 1)"].contains(choice) }
+        return titled + numbered.filter { !titled.contains($0) }
+    }
+
+    /// A flag's value that means only this column.
+    func choice(for index: Int) -> String {
+        let title = titles[index]
+        let isHandy = hasHeader && title.count <= 30 && title.first?.isLetter == true
+        return ((isHandy ? [printable(title)] : []) + ["\(index + 1)"])
+            .first { indices(of: $0) == [index] } ?? "column \(index + 1)"
     }
 
     subscript(column: ListColumn) -> Int? { columns.firstIndex(of: column) }
@@ -119,6 +141,12 @@ struct ListLayout {
 
 extension DelimitedText.Record {
     var firstCell: String { cells.first { !$0.isEmpty } ?? "" }
+
+    fileprivate var hasData: Bool {
+        cells.contains {
+            $0.isEmail || !$0.addresses.isEmpty || ListAmount($0)?.unit.contains(" ") == false
+        }
+    }
 
     var hasCommentMark: Bool { firstCell.hasPrefix("#") || firstCell.hasPrefix("//") }
 

@@ -2,14 +2,19 @@
 public struct ListTable {
     public typealias Row = DelimitedText.Record
 
+    /// The column in which a links file keeps the names that `--name-column` chose.
+    package static let chosenNameTitle = "invited as"
     /// The separator is chosen from this many records.
     private static let sampleMax = 60
 
     var layout: ListLayout
     let separator: DelimitedText.Separator
     let records: [Row]
-    let emailColumn: Int?
-    private let nameColumns: [Int]
+    /// The roles for which the user must choose a column, and the likely columns.
+    var undecided: [(role: ListColumn, candidates: [Int])] = []
+    var chosenNameColumn: Int?
+    private(set) var emailColumn: Int?
+    private(set) var nameColumns: [Int] = []
 
     public init(
         text: String, separators: [DelimitedText.Separator] = DelimitedText.Separator.allCases
@@ -21,8 +26,14 @@ public struct ListTable {
         guard records.count * layout.columns.count <= DelimitedText.cellsMax else {
             throw ListProblem("a list has at most \(DelimitedText.cellsMax) cells")
         }
-        let (rows, words) = (records[layout.start...], layout.titles.map(\.words))
-        let others = layout.columns.indices.filter { [layout] in layout.columns[$0] == .other }
+        findPeople(in: layout.columns.indices.filter { layout.columns[$0] == .other })
+    }
+
+    mutating func findPeople(in columns: [Int]) {
+        let (rows, words) = (body, layout.titles.map(\.words))
+        let recorded = titles.firstIndex(of: Self.chosenNameTitle)
+        chosenNameColumn = chosenNameColumn ?? recorded
+        let others = columns.filter { $0 != recorded }
         let withEmails = others.filter { index in
             let isTitled = words[index].contains { $0.hasSuffix("mail") || $0 == "courriel" }
             return rows.contains { isTitled ? $0[index].contains("@") : $0[index].isEmail }
@@ -88,15 +99,16 @@ public struct ListTable {
     /// address, or else the name. Empty if the row has neither.
     public func person(in row: Row) -> String {
         let email = row[emailColumn]
-        // `DelimitedText.line` adds apostrophes, and writes control characters as spaces.
-        let scalars = (email.isEmpty ? name(in: row) : email).lowercased().unicodeScalars.filter {
-            $0 != "'" && !$0.properties.isWhitespace && !$0.properties.isBidiControl
-                && $0.properties.generalCategory != .control
-        }
-        return String(scalars)
+        return (email.isEmpty ? name(in: row) : email).folded
     }
 
     private func name(in row: Row) -> String {
+        // A links file can have rows from before the column was chosen.
+        let isOlder = chosenNameColumn.map { titles[$0] == Self.chosenNameTitle && row[$0].isEmpty }
+        return isOlder == false ? row[chosenNameColumn] : detectedName(in: row)
+    }
+
+    func detectedName(in row: Row) -> String {
         nameColumns.map { row[$0] }.filter { !$0.isEmpty }.joined(separator: " ")
     }
 }

@@ -8,7 +8,8 @@ import { module, storage } from '../support/app.mjs';
 const { addressText } = await module('client/address');
 const { AccountList } = await module('client/lists/account-list');
 const { ListError, listFileText, parseCSV, writeCSV } = await module('client/lists/csv');
-const { listGuests, listPayments, listSummary, nativeAsset } = await module('client/lists/entries');
+const { listGuests, listPayments, listSummary, nativeAsset, refuseAliases } =
+  await module('client/lists/entries');
 const { monikers } = await module('client/session');
 
 const [A, B] = [1, 2].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
@@ -22,12 +23,15 @@ const amounts = (text, options) =>
 const vectors = readFileSync(new URL('../vectors/list-vectors.txt', import.meta.url), 'utf8');
 for (const vector of vectors.split('\n').filter((line) => /^[^#]/.test(line))) {
   test(vector, () => {
-    const [file, expected] = vector.split(' => ');
+    const [file, expected, choices = ''] = vector.split(' => ');
+    const chosen = Object.fromEntries(
+      [...choices.matchAll(/(\w+)=(\d+)/g)].map(([, role, number]) => [role, number - 1]),
+    );
     for (const text of [file, `\ufeff${expand(file, '\r\n')}`, expand(file, '\r')]) {
-      if (/^[\d ]+$/.test(expected)) assert.equal(amounts(text), expected);
+      if (/^[\d ]+$/.test(expected)) assert.equal(amounts(text, { chosen }), expected);
       else
         assert.throws(
-          () => amounts(text),
+          () => amounts(text, { chosen }),
           (error) =>
             error instanceof ListError &&
             expected.split(': ').every((part) => error.message.includes(part)),
@@ -78,6 +82,40 @@ test('guests are the rows without an address', () => {
   assert.throws(() => guests('a@x.org,@A,2|a@x.org,,3'), /line 3: .*already on line 2/);
   assert.throws(() => guests('a@x.org,,2|b@x,,3'), /line 3: .*not an e-mail address/);
   assert.throws(() => guests('a@x.org,,2|b@x.org,TBD,3'), /line 3: .*not an account/);
+});
+
+test('zero rows and rounded dust are skipped and counted', () => {
+  const list = new AccountList(expand('@A,0|@B,2|@A,0.00000001'), { round: true });
+  assert.deepEqual(listSummary(list, listPayments(list, [nativeAsset()])), [
+    'Rows read: 3, skipped: 2.',
+    'Skipped lines 1, 3: the amount is 0.',
+  ]);
+});
+
+test('a roster needs no known titles, and at most one choice', () => {
+  const guests = (text, chosen) =>
+    listGuests(new AccountList(expand(text), { chosen }), '7')
+      .guests.map(({ label, amount }) => `${label} ${amount}`)
+      .join();
+  assert.equal(guests('Full name,Your email,Born,IP|Ann,a@x.org,03/14,192.0.2.1'), 'Ann 7');
+  const rated = 'name,rating,offset|Ann,2,1|Bo,0,1';
+  assert.throws(() => guests(rated), { message: 'choose the amount column' });
+  assert.equal(guests(rated, { amount: -1 }), 'Ann 7,Bo 7');
+  assert.equal(guests(rated, { amount: 1 }), 'Ann 2000000');
+  assert.equal(guests('Team name,Who|Ops,Ann|Ops,Bo', { name: 1 }), 'Ann 7,Bo 7');
+});
+
+test('another address or name column does not make a paid list new', () => {
+  const check = (text, options, paid) =>
+    refuseAliases(new AccountList(expand(text), options), paid);
+  const [wallets, chosen] = ['old,new,amount|@A,@B,1', { address: 1 }];
+  assert.throws(() => check(wallets, { chosen }, [A]), /“old”.*paid twice/);
+  check(wallets, { chosen }, [B]);
+  check(wallets, { chosen, ignored: ['old'] }, [A]);
+  const people = 'First name,Last name,Handle|Ann,Lee,@al';
+  assert.throws(() => check(people, { chosen: { name: 2 } }, ['annlee']), /paid twice/);
+  assert.throws(() => check(people, {}, ['@al']), /paid twice/);
+  check(people, {}, ['annlee']);
 });
 
 test('written cells cannot become formulas', () => {

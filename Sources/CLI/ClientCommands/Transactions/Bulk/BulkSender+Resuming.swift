@@ -304,6 +304,12 @@ extension Action {
                 paidBefore: nil))
     }
 
+    var listedRecipient: Address? {
+        if case .transfer(let recipient, _, _) = self { return recipient }
+        guard case .community(.payFromStream(_, let recipient, _, _)) = self else { return nil }
+        return recipient
+    }
+
     fileprivate var paidAmount: Amount {
         if case .transfer(_, _, let amount) = self { return amount }
         if case .community(.createInvitation(_, let amount, _)) = self { return amount }

@@ -29,6 +29,7 @@ struct BulkSender {
     /// For invitations: the file of their links, the keys that it already holds, and the keys
     /// that are accounted for without it.
     var links: (file: String, saved: Set<PublicKey>, known: Set<PublicKey>)?
+    var aliases: ListAliases?
 
     private var options: WriteOptions { builder.options }
 
@@ -46,6 +47,9 @@ struct BulkSender {
         try journal.load()
         try await journal.inherit(through: builder)
         let earlier = try await resume(&journal)
+        let recipients = journal.batches.flatMap(\.actions).compactMap(\.listedRecipient)
+        let paid = Set(recipients.map { builder.chain.text($0) })
+        aliases?.warn { paid.contains($0) }
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)
         let covered = Set(earlier.flatMap(\.actions).map(\.payee))
         let fresh = rows.map(\.action).filter { !covered.contains($0.payee) }

@@ -7,7 +7,7 @@ import Terminal
 
 /// The `--csv` flag of commands that pay a list of accounts.
 struct PaymentListOptions: ParsableArguments {
-    @Option(help: "Pay every row of this CSV file, with the columns address and amount.")
+    @Option(help: "Pay every row of this CSV file, which has addresses and amounts.")
     var csv: String?
 
     @OptionGroup var list: ListOptions
@@ -19,6 +19,7 @@ struct PaymentList {
     let labels: [String]
     let book: AssetBook
     let summary: [String]
+    private let aliases: ListAliases
     private let builder: TransactionBuilder
 
     /// - Parameter only: the one asset that the source can pay.
@@ -41,6 +42,7 @@ struct PaymentList {
             return (entry.id, Asset(symbol: entry.symbol, decimals: entry.decimals))
         }
         (self.book, self.builder, summary) = (book, builder, list.summary)
+        aliases = ListAliases(list)
         let addresses = entries.map { builder.chain.text($0.account) }
         let names = await builder.options.client.names(in: addresses, builder.client, builder.chain)
         labels = zip(entries, addresses).map { entry, address in
@@ -58,7 +60,8 @@ struct PaymentList {
             BulkSender.Row(action: action($0.account, $0.funds), funds: $0.funds, label: $1)
         }
         try await BulkSender(
-            builder: builder, book: book, rows: rows, summary: summary, available: available
+            builder: builder, book: book, rows: rows, summary: summary, available: available,
+            aliases: aliases
         ).send()
     }
 }

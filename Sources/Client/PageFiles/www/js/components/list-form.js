@@ -1,11 +1,15 @@
 // The form fields and errors of a CSV list.
 
-import { actionsOf, isStarted, savedRuns } from '../client/bulk/journal.js';
+import { actionsOf, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
 import { AccountList } from '../client/lists/account-list.js';
+import { assignColumns } from '../client/lists/columns.js';
 import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
+import { refuseAliases } from '../client/lists/entries.js';
+import { findTable } from '../client/lists/layout.js';
 import { Problem } from '../client/node.js';
+import { loadRecords } from '../client/storage.js';
 import { capital } from '../client/text/format.js';
-import { html } from './dom.js';
+import { draw, html } from './dom.js';
 import {
   caution,
   column,
@@ -21,14 +25,62 @@ import {
 
 /** @typedef {Record<string, any>} Fields */
 
+const ROLES = ['address', 'amount', 'name'];
+const PREVIEW_ROWS = 3;
+
+const clipped = (text = '') => (text.length > 24 ? `${text.slice(0, 14)}…${text.slice(-6)}` : text);
+
+/** @type {(table: ReturnType<typeof assignColumns>, role: string) => unknown} */
+function picker({ names, columns, nameColumns, undecided }, role) {
+  const detected = names.filter((_, at) =>
+    role === 'name' ? nameColumns.includes(at) : columns[at] === role,
+  );
+  const automatic = detected.length ? `Detected: ${clipped(detected.join(', '))}` : 'Not detected';
+  return html`<div class="field"><label for="${role}Column">${capital(role)} column</label>
+    <select id="${role}Column">
+      <option value="">${undecided.includes(role) ? 'Choose a column' : automatic}</option>
+      ${names.map((name, at) => html`<option value="${at}" translate="no">${name}</option>`)}
+      ${role !== 'name' && html`<option value="-1">None</option>`}</select></div>`;
+}
+
+/** @param {ReturnType<typeof assignColumns>} table */
+function preview(table) {
+  const titles = table.names.map((name) => html`<th scope="col">${clipped(name)}</th>`);
+  /** @param {{cells: string[]}} row */
+  const cellsOf = ({ cells }) => titles.map((_, at) => html`<td>${clipped(cells[at])}</td>`);
+  const rows = table.body.slice(0, PREVIEW_ROWS).map((row) => html`<tr>${cellsOf(row)}</tr>`);
+  return html`<div class="scroll sheet" tabindex="0" role="region" aria-label="First rows">
+    <table translate="no"><thead><tr>${titles}</tr></thead><tbody>${rows}</tbody></table></div>
+    ${ROLES.map((role) => picker(table, role))}`;
+}
+
+/** @param {{target: Fields}} event */
+async function showPreview({ target }) {
+  const [[file], place] = [target.files, target.form.querySelector('#list-preview')];
+  // The choices for one file must not apply to the next.
+  draw(place, null);
+  place.hidden = true;
+  try {
+    const table = file && assignColumns(findTable(await listFileText(file)), {});
+    if (!table || target.files[0] !== file) return;
+    draw(place, preview(table));
+    place.hidden = false;
+  } catch (error) {
+    // Submitting the form reports it.
+    if (!(error instanceof ListError)) throw error;
+  }
+}
+
 /**
- * The file input has no name, which keeps it out of a form's saved draft.
+ * The file input and the pickers have no name, which keeps them out of a form's saved draft.
  * @type {(hint: string, required: boolean) => unknown}
  */
 export const listFields = (hint, required) => [
   html`<div class="field"><label for="list">CSV file</label>
-    <input id="list" type="file" ?required="${required}" aria-describedby="list-more">
-    <span id="list-more" class="hint">${hint}</span></div>`,
+    <input id="list" type="file" ?required="${required}" aria-describedby="list-more"
+      @change="${showPreview}">
+    <span id="list-more" class="hint">${hint}</span></div>
+    <div id="list-preview" class="stack" hidden></div>`,
   folded(
     'List options',
     column(
@@ -69,16 +121,30 @@ export const listFields = (hint, required) => [
   ),
 ];
 
-/** @param {HTMLFormElement} form */
-export async function chosenList(form) {
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} [sender] whose earlier lists with the form's note this one must not repeat
+ */
+export async function chosenList(form, sender) {
   const [file] = form.list.files;
   if (!file) return null;
-  return new AccountList(await listFileText(file), {
+  const picked = ROLES.filter((role) => form[`${role}Column`]?.value);
+  const list = new AccountList(await listFileText(file), {
+    chosen: Object.fromEntries(picked.map((role) => [role, Number(form[`${role}Column`].value)])),
     decimalMark: form.decimalMark.value,
     round: Boolean(form.round.value),
     sumDuplicates: Boolean(form.sumDuplicates.value),
     ignored: String(form.ignored.value).split(',').map(trimInvisible).filter(Boolean),
   });
+  if (!sender || list.table.undecided.length) return list;
+  const memo = form.memo?.value.trim() ?? '';
+  await loadRecords();
+  const recipients = savedRuns()
+    .filter((run) => run.sender === sender && run.memo === memo && run.batches.some(isStarted))
+    .flatMap(({ batches }) => rowsOf(batches))
+    .map(({ action, person, label }) => action.to ?? person ?? label);
+  refuseAliases(list, recipients);
+  return list;
 }
 
 /**
@@ -97,7 +163,7 @@ export async function reportingList(page, task) {
         : caution(
             'bad',
             'Cannot use this list.',
-            'Nothing was sent. Change the list options, or fix the file and choose it again.',
+            'Nothing was sent. Change the columns or options, or fix the file and choose it again.',
             // These quote the file's names and e-mail addresses.
             paragraphs(error.message.split('\n').map(capital).map(untranslated)),
           );

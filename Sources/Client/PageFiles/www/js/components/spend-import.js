@@ -48,7 +48,7 @@ export function spendImport(page, onChange) {
     return folded(
       'Import payments from a CSV file',
       column(
-        listFields(`Up to ${PAYMENTS_MAX} rows, with the columns “address” and “amount”.`, false),
+        listFields(`Up to ${PAYMENTS_MAX} rows, each with an address and an amount.`, false),
         listProblem,
         button('Import list', read),
       ),

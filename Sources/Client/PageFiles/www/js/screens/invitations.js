@@ -56,7 +56,7 @@ export function load({ recall }) {
  * @returns {Promise<import('../client/bulk/guests.js').GuestList>}
  */
 async function guestsIn(typed, element) {
-  const members = await chosenList(element);
+  const members = await chosenList(element, me.address);
   const amount =
     members && !typed.get('amount')
       ? undefined

@@ -38,7 +38,7 @@ export async function load({ query, data }) {
 
 /** @type {(data: Fields, element: HTMLFormElement) => Promise<void>} */
 async function review({ stream, sender, assets }, element) {
-  const payees = await chosenList(element);
+  const payees = await chosenList(element, sender);
   if (!payees) return;
   const payments = listPayments(payees, assets);
   const notes = listSummary(payees, payments, assets, payees.table.nameColumns);
@@ -69,7 +69,7 @@ export function view(page) {
     form(submit, 'Review payments', [
       costNotice(page, { payer: sender, text: stream ? '' : 'the list’s total', isFeeOpen: true }),
       listFields(
-        `With the columns “address” and “amount”, in ${assets[0].symbol.toUpperCase()} by default.`,
+        `With an address and an amount per row, in ${assets[0].symbol.toUpperCase()} by default.`,
         true,
       ),
       field({

@@ -3,9 +3,10 @@
 
 import { chain } from '../session.js';
 import { baseUnits, scanAmount } from './amount.js';
-import { shapeProblems } from './checks.js';
+import { columnProblems, shapeProblems } from './checks.js';
+import { assignColumns } from './columns.js';
 import { ListError } from './csv.js';
-import { findTable, ignoreColumns } from './layout.js';
+import { findTable } from './layout.js';
 import { sortOutText, sortOutTotals } from './skipping.js';
 
 /** @typedef {import('./csv.js').Row} Row */
@@ -13,26 +14,47 @@ import { sortOutText, sortOutTotals } from './skipping.js';
 
 /**
  * @typedef {object} ListOptions
+ * @property {import('./columns.js').Choices} [chosen]
  * @property {boolean} [round]
  * @property {boolean} [sumDuplicates]
  * @property {string[]} [ignored]
  * @property {string} [decimalMark] `.` or `,`
  */
 
-/** @typedef {{line: number, text: string}} Finding why a row is skipped or refused; line 0 is none */
+/**
+ * Why a row is skipped or refused; line 0 is none.
+ * @typedef {{line: number, text: string, column?: number}} Finding
+ */
 
 const SHOWN_MAX = 20;
 const STATED_UNIT = /(?:amounts?|values|beträge|montants) (?:are )?(?:in|en) ([\p{L}\d_-]+)/iu;
 const USED = ['address', 'amount', 'asset', 'tokenType'];
 
-/** @param {Finding[]} problems */
-function refuse(problems) {
-  const lines = problems
-    .sort((one, other) => one.line - other.line)
-    .slice(0, SHOWN_MAX)
-    .map(({ line, text }) => (line ? `line ${line}: ` : '') + text.slice(0, 300));
-  if (problems.length > SHOWN_MAX) lines.push(`… and ${problems.length - SHOWN_MAX} more`);
-  if (problems.length) throw new ListError(lines.join('\n'));
+/** @param {Finding[]} findings */
+function linesText(findings) {
+  const shown = findings.slice(0, SHOWN_MAX).map(({ line }) => line);
+  const more = findings.length > SHOWN_MAX ? ` and ${findings.length - SHOWN_MAX} more` : '';
+  return `${shown.length > 1 ? 'lines' : 'line'} ${shown.join(', ')}${more}`;
+}
+
+/**
+ * Problems that differ only in their values share a line, so that none hides the others.
+ * @param {Finding[]} problems
+ */
+function refusal(problems) {
+  /** @type {Map<string, Finding[]>} */
+  const causes = new Map();
+  for (const problem of problems.sort((one, other) => one.line - other.line)) {
+    const cause = `${problem.column} ${problem.text.replace(/“[^“”]*”|\d/g, '')}`;
+    if (!causes.has(cause)) causes.set(cause, []);
+    causes.get(cause)?.push(problem);
+  }
+  const lines = [...causes.values()].slice(0, SHOWN_MAX).map(([{ line, text }, ...rest]) => {
+    const others = rest.length ? ` (likewise ${linesText(rest)})` : '';
+    return (line ? `line ${line}: ` : '') + text.slice(0, 300) + others;
+  });
+  if (causes.size > SHOWN_MAX) lines.push(`… and ${causes.size - SHOWN_MAX} more`);
+  return new ListError(lines.join('\n'));
 }
 
 export class AccountList {
@@ -42,8 +64,7 @@ export class AccountList {
    */
   constructor(text, options = {}) {
     this.options = options;
-    this.table = findTable(text);
-    ignoreColumns(this.table, options.ignored ?? []);
+    this.table = assignColumns(findTable(text), options);
     this.unit = this.table.headings[this.table.columns.indexOf('amount')]?.unit;
     const { candidates, skipped } = sortOutText(this);
     const lines = new Set(
@@ -65,8 +86,13 @@ export class AccountList {
     this.rows = totals.rows;
     /** @type {Finding[]} */
     this.skipped = [...skipped, ...totals.skipped];
-    refuse([...totals.problems, ...shapeProblems(this)]);
-    if (!this.rows.length) throw new ListError('the list has no rows');
+    /** @type {Finding[]} collected until `finish` */
+    this.problems = [
+      ...(this.table.undecided.length ? [] : totals.problems),
+      ...shapeProblems(this),
+    ];
+    this.malformed = new Set(this.problems.map(({ line }) => line));
+    if (!this.rows.length && !this.problems.length) throw new ListError('the list has no rows');
   }
 
   /**
@@ -75,12 +101,9 @@ export class AccountList {
    */
   notes(shown) {
     const { rows, skipped, table } = this;
-    const reasons = [...new Set(skipped.map(({ text }) => text))].map((reason) => {
-      const lines = skipped.filter(({ text }) => text === reason).map(({ line }) => line);
-      const more = lines.length > SHOWN_MAX ? ` and ${lines.length - SHOWN_MAX} more` : '';
-      const shown = lines.slice(0, SHOWN_MAX).join(', ');
-      return `Skipped ${lines.length > 1 ? 'lines' : 'line'} ${shown}${more}: ${reason}.`;
-    });
+    const reasons = [...new Set(skipped.map(({ text }) => text))].map(
+      (reason) => `Skipped ${linesText(skipped.filter(({ text }) => text === reason))}: ${reason}.`,
+    );
     const ignored = table.names.filter(
       (_, at) =>
         !USED.includes(table.columns[at]) &&
@@ -135,25 +158,71 @@ export class AccountList {
     this.requireAsset(row, unit);
     if (decimalMark && (scanAmount(text)?.mark ?? decimalMark) !== decimalMark)
       throw new ListError(`“${text}” contradicts the decimal mark under List options`);
-    const amount = baseUnits(text, unit.decimals, { fileMark: this.mark, round });
-    if (!amount) throw new ListError('the amount is 0');
-    return amount;
+    return baseUnits(text, unit.decimals, { fileMark: this.mark, round });
   }
 
   /**
-   * Visits rows, and reports the problems of all of them together.
-   * @type {(rows: Row[], visit: (row: Row) => void) => void}
+   * Checks the columns of some rows, and skips those whose amount is 0.
+   * @param {Row[]} rows
+   * @param {string[]} required the roles that need a column
+   * @param {(row: Row) => Unit} unitOf
+   * @returns {Row[]} the rows that remain to be read
    */
-  each(rows, visit) {
-    const problems = [];
-    for (const row of rows) {
-      try {
-        visit(row);
-      } catch (error) {
-        if (!(error instanceof ListError)) throw error;
-        problems.push({ line: row.line, text: error.message });
-      }
+  prepare(rows, required, unitOf) {
+    const { columns, undecided, isNamed } = this.table;
+    const open = new Set([...undecided, ...required.filter((role) => !columns.includes(role))]);
+    const intact = rows.filter(({ line }) => !this.malformed.has(line));
+    for (const role of open) this.problems.push({ line: 0, text: `choose the ${role} column` });
+    if (open.has('amount') && !this.options.round) this.#suggestRounding(intact, unitOf);
+    this.problems.push(...columnProblems(this, intact, isNamed || open.size > 0));
+    const zeros = new Set(
+      intact.filter((row) => {
+        try {
+          return this.amount(row, unitOf(row)) === 0n;
+        } catch {
+          return false; // Reported when the row is read.
+        }
+      }),
+    );
+    for (const { line } of zeros) this.skipped.push({ line, text: 'the amount is 0' });
+    this.rows = this.rows.filter((row) => !zeros.has(row));
+    return intact.filter((row) => !zeros.has(row));
+  }
+
+  /** @type {(rows: Row[], unitOf: (row: Row) => Unit) => void} */
+  #suggestRounding(rows, unitOf) {
+    const decimals = rows.map((row) => unitOf(row).decimals);
+    const places = (cell = '') =>
+      /[.,](\d*[1-9])0*$/.exec(scanAmount(cell)?.number ?? '')?.[1].length ?? 0;
+    const names = this.table.names.filter((_, at) =>
+      rows.some(({ cells }, index) => places(cells[at]) > decimals[index]),
+    );
+    const text = `also round down under List options if you choose “${names.join('” or “')}”`;
+    if (names.length) this.problems.push({ line: 0, text });
+  }
+
+  /**
+   * Records a row's problem, so that `finish` reports all of them together.
+   * @type {<T>(row: Row, read: () => T) => T | undefined}
+   */
+  attempt(row, read) {
+    try {
+      return read();
+    } catch (error) {
+      if (!(error instanceof ListError)) throw error;
+      this.problems.push({ line: row.line, text: error.message });
     }
-    refuse(problems);
+  }
+
+  finish() {
+    const { hasHeader, names, columns } = this.table;
+    const asset = !hasHeader && names[columns.indexOf('asset')];
+    if (this.problems.length && asset)
+      this.problems.push({
+        line: 0,
+        text: `${asset} is read as the asset; if it is something else, ignore it under List options`,
+      });
+    if (this.problems.length) throw refusal(this.problems);
+    if (!this.rows.length) throw new ListError('every amount is 0');
   }
 }

@@ -1,6 +1,6 @@
 // What the text of a cell looks like, and what a column's title means. An `other` column has no
 // effect on the chain. A `suspect` column looks like a schedule or another asset, so ignoring it
-// could pay the wrong thing.
+// could pay the wrong thing. An `unclear` column may hold the amounts.
 
 const NAMES = {
   address:
@@ -14,8 +14,10 @@ const NAMES = {
   suspect: /^over$/,
 };
 const SUSPECT_WORD = /^(start|end|duration|schedule|release|coin|symbol|laufzeit|durée)$/;
-const SUSPECT_PREFIX =
-  /^(vest|cliff|lock|unlock|token|asset|amount|currenc|denom|betrag|montant|sperr|bloca)/;
+const SUSPECT_PREFIX = /^(vest|cliff|lock|unlock|token|asset|currenc|denom|sperr|bloca)/;
+const QUANTITY = /^(amount|betrag|montant|tokens$)/;
+const STATUS = /^(status|statut|paid|sent|bezahlt|payé)$/;
+const STATUS_QUALIFIER = /^(payment|payout|tx|is|already|date|on|out)$/;
 const TEXT_WORD =
   /(name|mail)$|^(nom|member|membre|mitglied|courriel|notes?|notiz|memo|comments?|description|remarks?|team|role|group|tx|hash)$/;
 const NUMBER_WORD =
@@ -49,6 +51,9 @@ export const addressesIn = (cell) =>
   );
 
 /** @param {string} cell */
+export const isAddress = (cell) => resemblesAddress(cell) && addressesIn(cell).length > 0;
+
+/** @param {string} cell */
 export const isEmail = (cell) =>
   /^[^@]+@[^@.]+(\.[^@.]+)+$/.test(cell) && !/[\s,;:/<>()"]/.test(cell);
 
@@ -62,6 +67,15 @@ export const namesCurrency = (cell) =>
 /** @param {string[]} words */
 const meaningOf = (words) =>
   Object.entries(NAMES).find(([, pattern]) => pattern.test(words.join(' ')))?.[0];
+
+/** @param {string[]} words of an unknown title */
+function doubtAbout(words) {
+  const isQuantity = words.some((word) => QUANTITY.test(word));
+  // `Tokens earned` names no other asset.
+  const rest = words.filter((word) => !isQuantity || !/^tokens?$/.test(word));
+  if (rest.some((word) => SUSPECT_WORD.test(word) || SUSPECT_PREFIX.test(word))) return 'suspect';
+  return isQuantity ? 'unclear' : 'other';
+}
 
 /**
  * `Amount (ALT)` has the meaning `amount` and the unit `alt`. The unit holds all that follows the
@@ -85,10 +99,7 @@ export function readTitle(title) {
     if (length === 2 ? words.at(-2) === 'in' : isSymbol) unit.unshift(...words.splice(-length));
   }
   while (unit[0] === 'in') unit.shift();
-  const isSuspect = wordsOf(title).some(
-    (word) => SUSPECT_WORD.test(word) || SUSPECT_PREFIX.test(word),
-  );
-  const meaning = meaningOf(words) ?? (isSuspect ? 'suspect' : 'other');
+  const meaning = meaningOf(words) ?? doubtAbout(wordsOf(title));
   const isNumeric = title === '#' || words.some((word) => NUMBER_WORD.test(word));
   return {
     meaning,
@@ -96,6 +107,7 @@ export function readTitle(title) {
     isNumeric,
     /** Whether the title is known to have no effect, so that its cells need less scrutiny. */
     isFamiliar: isNumeric || words.some((word) => TEXT_WORD.test(word)),
+    isStatus: STATUS.test(words.filter((word) => !STATUS_QUALIFIER.test(word)).join(' ')),
     unit: [...unit, ...(title.match(/[\p{Sc}%‰]/gu) ?? [])].join(' '),
     marksHeader:
       ['address', 'amount'].includes(meaning) ||

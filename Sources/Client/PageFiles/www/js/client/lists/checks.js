@@ -2,7 +2,7 @@
 
 import { approximate, scanAmount } from './amount.js';
 import { addressesIn, hasCommentMark, isEmail, namesCurrency, resemblesAddress } from './cells.js';
-import { firstCell, isPadding, ListError, trimInvisible } from './csv.js';
+import { firstCell, isPadding, trimInvisible } from './csv.js';
 
 /** @typedef {import('./csv.js').Row} Row */
 /** @typedef {import('./account-list.js').AccountList} AccountList */
@@ -10,6 +10,9 @@ import { firstCell, isPadding, ListError, trimInvisible } from './csv.js';
 
 /** What follows the number in a note such as `2 days`. */
 const PROSE = /^(hour|day|week|month|year)s?$| /;
+const SETTLED =
+  /^(already )?(paid|sent|done|complete|executed|success|cancel|reject|void|refund|bezahlt|payé)|^(yes|y|x|true|ja|oui|✓|✔|✅)$|^\d+[-./]\d+[-./]/;
+const TICKER = /^([A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-\d+)$/;
 const IGNORE = 'ignore the column under List options';
 
 /** @type {(table: import('./layout.js').Table, cell: string) => boolean} */
@@ -21,45 +24,23 @@ function swallowsRows({ separator: [separator], columns }, cell) {
 }
 
 /**
- * What an ignored column seems to hold, if that is the list's amounts or assets.
- * @type {(list: AccountList, at: number, lacksAssets: boolean) => string | null}
- */
-function hiddenMeaning({ table: { columns, headings, hasHeader }, rows }, at, lacksAssets) {
-  const cells = rows.map((row) => row.cells[at]).filter(Boolean);
-  if (columns[at] !== 'other' || !cells.length) return null;
-  const { isFamiliar } = headings[at];
-  if (!columns.includes('amount') && !isFamiliar && cells.some((cell) => /^\W*\d/.test(cell)))
-    return 'amount';
-  /** @param {string} cell */
-  const isSymbol = (cell) =>
-    (cell.length <= 4 && namesCurrency(cell)) ||
-    (!isFamiliar && /^([A-Z]{3,12}|[a-z]{3,5}|[A-Za-z]+-\d+)$/.test(cell));
-  return lacksAssets && cells[hasHeader ? 'every' : 'some'](isSymbol) ? 'asset' : null;
-}
-
-/**
- * Other places where a sheet has its amounts or assets: a title, or a column with an unknown name.
+ * Titles and comments that hold a row or the list's unit.
  * @type {(list: AccountList) => Finding[]}
  */
-function meaningProblems(list) {
-  const { columns, names } = list.table;
+function remarkProblems(list) {
+  const { columns, undecided } = list.table;
+  const hasAmounts = [...columns, ...undecided].includes('amount');
   const lacksAssets = list.rows.some((row) => list.symbols(row).length !== 1);
-  const titles = list.remarks.flatMap((row) => {
+  return list.remarks.flatMap((row) => {
     const [{ line }, text] = [row, row.cells.join(' ')];
     if (!hasCommentMark(firstCell(row)) && addressesIn(text).length)
       return { line, text: 'this line has an address but is above the rows; move or remove it' };
-    if (!lacksAssets || !columns.includes('amount') || !namesCurrency(text)) return [];
+    if (!lacksAssets || !hasAmounts || !namesCurrency(text)) return [];
     return {
       line,
       text: 'the line mentions a currency; remove it, or name the asset in a column “asset”',
     };
   });
-  const unknown = names.flatMap((name, at) => {
-    const meaning = hiddenMeaning(list, at, lacksAssets);
-    const text = `“${name}” seems to hold ${meaning}s; rename it “${meaning}”, or ${IGNORE}`;
-    return meaning ? { line: 0, text } : [];
-  });
-  return [...titles, ...unknown];
 }
 
 /**
@@ -95,33 +76,80 @@ export function shapeProblems(list) {
       text: 'a quoted cell seems to contain other rows; remove the quote or the line break',
     }));
   const shifted = rows.map((row) => ({ line: row.line, text: problemOf(row) }));
-  return [...swallowing, ...shifted.filter(({ text }) => text), ...meaningProblems(list)];
+  return [...swallowing, ...shifted.filter(({ text }) => text), ...remarkProblems(list)];
 }
 
-/** @type {(list: AccountList, row: Row) => void} */
-export function checkUnreadCells(list, row) {
-  const { names, headings, columns, separator } = list.table;
-  const address = list.cell('address', row).toLowerCase();
-  for (const [at, column] of columns.entries()) {
-    const cell = row.cells[at];
-    if (!cell || !['other', 'stake', 'suspect'].includes(column)) continue;
-    if (column === 'suspect')
-      throw new ListError(`“${names[at]}” looks like vesting or another asset; you can ${IGNORE}`);
-    const { isFamiliar, isNumeric } = headings[at];
-    const isStray =
-      resemblesAddress(cell) && !(address && isFamiliar) && cell.toLowerCase() !== address;
-    if (isStray || addressesIn(cell).some((each) => each !== address))
-      throw new ListError(
-        `“${names[at]}” contains an address that would not be paid; move it to a column named ` +
-          `“address”, or ${IGNORE}`,
-      );
-    const joined = `${row.cells[at - 1]},${cell}`;
-    const followsAmount = separator === ',' && column === 'other' && columns[at - 1] === 'amount';
-    if (!followsAmount || !/^\d/.test(cell) || scanAmount(row.cells[at - 1])?.unit !== '') continue;
-    if (PROSE.test(scanAmount(cell)?.unit ?? '')) continue;
-    if (approximate(joined, '.') != null && (!isNumeric || scanAmount(joined)?.isAmbiguous))
-      throw new ListError(
-        `“${joined}” may be one amount; quote it, or ignore “${names[at]}” under List options`,
-      );
-  }
+/** @type {(list: AccountList, at: number) => boolean} */
+function holdsAssets({ table: { headings, hasHeader }, rows }, at) {
+  const cells = rows.map((row) => row.cells[at]).filter(Boolean);
+  return cells[hasHeader ? 'every' : 'some'](
+    (cell) =>
+      (cell.length <= 4 && namesCurrency(cell)) ||
+      (!headings[at].isFamiliar && TICKER.test(cell) && !/^(true|false|yes)$/i.test(cell)),
+  );
+}
+
+/** @type {(list: AccountList, row: Row, at: number) => boolean} */
+function hasStrayAddress(list, row, at) {
+  const [address, cell] = [list.cell('address', row).toLowerCase(), row.cells[at].toLowerCase()];
+  const mayBeHash = address && list.table.headings[at].isFamiliar;
+  return (
+    (resemblesAddress(cell) && !mayBeHash && cell !== address) ||
+    addressesIn(cell).some((each) => each !== address)
+  );
+}
+
+/** @type {(list: AccountList, row: Row, at: number) => boolean} */
+function continuesAmount({ table: { separator, columns, headings } }, { cells }, at) {
+  if (separator !== ',' || columns[at] !== 'other' || columns[at - 1] !== 'amount') return false;
+  if (!/^\d/.test(cells[at]) || scanAmount(cells[at - 1])?.unit !== '') return false;
+  const joined = `${cells[at - 1]},${cells[at]}`;
+  if (PROSE.test(scanAmount(cells[at])?.unit ?? '') || approximate(joined, '.') == null)
+    return false;
+  return !headings[at].isNumeric || Boolean(scanAmount(joined)?.isAmbiguous);
+}
+
+/**
+ * The first reason not to ignore each unread column. Once the user names columns, the titles of
+ * the others count, but not what their cells resemble.
+ * @type {(list: AccountList, rows: Row[], isNamed: boolean) => Finding[]}
+ */
+export function columnProblems(list, rows, isNamed) {
+  const { names, headings, columns, hasHeader } = list.table;
+  const lacksAssets = list.rows.some((row) => list.symbols(row).length !== 1);
+  // Among full rows, an amount that a comma has split shows as a surplus cell.
+  const maySplit = !isNamed || rows.some(({ cells }) => cells.length < columns.length);
+  return columns.flatMap((meaning, at) => {
+    /** @type {(text: string, test?: (row: Row) => boolean) => Finding | undefined} */
+    const first = (text, test = () => true) => {
+      const row = rows.find((each) => each.cells[at] && test(each));
+      return row && { line: row.line, column: at, text: `“${names[at]}” ${text} ${IGNORE}` };
+    };
+    if (['ignored', 'unclear'].includes(meaning)) return [];
+    if (meaning === 'suspect') return first('looks like vesting or another asset; you can') ?? [];
+    const twin = columns.indexOf(meaning);
+    if (meaning !== 'other' && twin < at)
+      return first(`and “${names[twin]}” mean the same; you can`) ?? [];
+    if (!['other', 'stake'].includes(meaning)) return [];
+    const mayBeAssets = meaning === 'other' && lacksAssets && !(isNamed && hasHeader);
+    return (
+      (headings[at].isStatus &&
+        first(
+          'is a payment status; remove any paid or cancelled rows, then',
+          ({ cells }) => isNamed || SETTLED.test(cells[at].toLowerCase()),
+        )) ||
+      (mayBeAssets &&
+        holdsAssets(list, at) &&
+        first('seems to hold assets; rename it “asset”, or')) ||
+      (!isNamed &&
+        first('has an address that would not be paid; choose the address column, or', (row) =>
+          hasStrayAddress(list, row, at),
+        )) ||
+      (maySplit &&
+        first('and the cell before it may be one amount; quote the amount, or', (row) =>
+          continuesAmount(list, row, at),
+        )) ||
+      []
+    );
+  });
 }

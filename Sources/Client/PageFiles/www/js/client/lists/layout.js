@@ -4,6 +4,7 @@ import { scanAmount } from './amount.js';
 import {
   addressesIn,
   hasCommentMark,
+  isAddress,
   isEmail,
   readTitle,
   resemblesAddress,
@@ -24,9 +25,10 @@ import { isPadding, ListError, parseCSV, SEPARATORS } from './csv.js';
 
 /** @typedef {ReturnType<typeof findTable>} Table */
 
-const EVIDENCE = { shape: 0, words: 1, oneTitle: 2, addresses: 3, titles: 4 };
+const EVIDENCE = { weak: 0, shape: 1, words: 2, oneTitle: 3, addresses: 4, titles: 5 };
 const [PREAMBLE_MAX, SAMPLE_MAX, COLUMNS_MAX] = [20, 60, 1_024];
 const CELLS_MAX = 4_000_000;
+const BOOLEANS = ['true', 'false', 'True', 'False', 'TRUE', 'FALSE', 'Yes', 'No'];
 
 /**
  * Whether a row has a comment mark, and can be neither a member's row nor `#N/A` or `#12`.
@@ -49,11 +51,31 @@ function byHeader(records, header, evidence) {
   return { titles, columns, hasHeader: true, start: header + 1, evidence };
 }
 
+/** @param {string} cell */
+const isData = (cell) =>
+  isEmail(cell) || addressesIn(cell).length || scanAmount(cell)?.unit.includes(' ') === false;
+
+/**
+ * A header without a known title is the widest row above the data.
+ * @type {(records: Row[], separator: string) => Layout | null}
+ */
+function byPosition(records, separator) {
+  const end = records.findIndex((row) => !isComment(row, separator) && row.cells.some(isData));
+  const widths = records
+    .slice(0, end < 0 ? 1 : end)
+    .map((row) => row.cells.filter((cell) => cell && !hasCommentMark(cell)).length);
+  const header = widths.indexOf(Math.max(1, ...widths));
+  const [titles, cells] = [records[header]?.cells, records[end]?.cells ?? []];
+  if (!titles || isPadding(separator) || (titles.length < 2 && separator !== ',')) return null;
+  if (cells.some(resemblesAddress)) return byHeader(records, header, EVIDENCE.addresses);
+  if (titles[cells.findIndex(isEmail)]) return byHeader(records, header, EVIDENCE.oneTitle);
+  // Otherwise the row could be the first member.
+  const hasName = titles.some((title) => wordsOf(title).includes('name'));
+  return hasName ? byHeader(records, header, EVIDENCE.weak) : null;
+}
+
 /** @type {(records: Row[], separator: string) => Layout | null} */
 function byContent(records, separator) {
-  /** @param {string} cell */
-  const isData = (cell) =>
-    isEmail(cell) || addressesIn(cell).length || scanAmount(cell)?.unit.includes(' ') === false;
   const start = records.findIndex(
     (row) =>
       !isComment(row, separator) &&
@@ -65,18 +87,18 @@ function byContent(records, separator) {
   const numbers = [...first.keys()].filter((at) => at !== address && scanAmount(first[at]));
   // A number before the address may be a row number.
   const amount = numbers.find((at) => at > address) ?? (first[address + 1] ? null : numbers.at(-1));
-  if (amount == null || !first[address]) return null;
+  if ((amount == null && found < 0) || !first[address]) return null;
   const columns = first.map((_, at) => {
-    if (at === address) return 'address';
+    if (at === address || isAddress(first[at])) return 'address';
     if (at === amount) return 'amount';
     const cell = records.slice(start).find(({ cells }) => cells[at])?.cells[at] ?? '';
-    if (isEmail(cell)) return 'other';
-    if (/^[a-z][^ +]*$/i.test(cell) && (at === amount + 1 || cell === cell.toUpperCase()))
+    if (isEmail(cell) || BOOLEANS.includes(cell)) return 'other';
+    if (/^[a-z][^ +]*$/i.test(cell) && (at - 1 === amount || cell === cell.toUpperCase()))
       return 'asset';
-    return (at < address ? /^$|^\d/ : /^$|\d/).test(cell) ? 'suspect' : 'other';
+    return (at < address ? /^$|^\d/ : /^$|\d/).test(cell) ? 'unclear' : 'other';
   });
   const titles = first.map((_, at) => `column ${at + 1}`);
-  const evidence = found < 0 ? EVIDENCE.shape : EVIDENCE.addresses;
+  const evidence = EVIDENCE[amount == null ? 'weak' : found < 0 ? 'shape' : 'addresses'];
   return { titles, columns, hasHeader: false, start, evidence };
 }
 
@@ -97,7 +119,7 @@ function findLayout(records, separator) {
   if (sure >= 0) return byHeader(records, sure, EVIDENCE[separator === ' ' ? 'words' : 'titles']);
   const headerless = byContent(records, separator);
   const header = scores.indexOf(1);
-  if (header < 0 || isPadding(separator)) return headerless;
+  if (header < 0 || isPadding(separator)) return headerless ?? byPosition(records, separator);
   const isWide = records[header].cells.filter(Boolean).length > 1;
   const isSplit = separator === ',' || records[header].cells.length > 1;
   if (!isWide && (!isSplit || headerless?.evidence === EVIDENCE.addresses)) return headerless;
@@ -141,30 +163,6 @@ function findDialect(text) {
   );
 }
 
-/**
- * The columns that say who a row's person is; `emailColumn` is -1 if there is none.
- * @type {(layout: Layout, rows: Row[]) => {emailColumn: number, nameColumns: number[]}}
- */
-function findPeople({ titles, columns }, rows) {
-  /** @type {(at: number, pattern: RegExp) => boolean} */
-  const isTitled = (at, pattern) => wordsOf(titles[at]).some((word) => pattern.test(word));
-  /** @type {(at: number, test: (cell: string) => boolean) => boolean} */
-  const holds = (at, test) => rows.some(({ cells }) => test(cells[at] ?? ''));
-  const others = [...columns.keys()].filter((at) => columns[at] === 'other');
-  const emails = others.filter((at) =>
-    holds(at, isTitled(at, /mail$|^courriel$/) ? (cell) => cell.includes('@') : isEmail),
-  );
-  const names = others.filter((at) => isTitled(at, /(name|nom|^member)$/));
-  // A form's export starts with a timestamp, and other sheets with a row number.
-  const texts = others.filter(
-    (at) => !emails.includes(at) && holds(at, (cell) => /^\p{L}/u.test(cell)),
-  );
-  return {
-    emailColumn: emails.find((at) => isTitled(at, /mail$/)) ?? emails[0] ?? -1,
-    nameColumns: names.length ? names : texts.slice(0, 1),
-  };
-}
-
 /** @param {string} text */
 export function findTable(text) {
   const dialect = findDialect(text);
@@ -176,24 +174,5 @@ export function findTable(text) {
   const preamble = records.slice(0, dialect.start - Number(dialect.hasHeader));
   const body = records.slice(dialect.start);
   const headings = dialect.titles.map(readTitle);
-  return { ...dialect, names, headings, records, preamble, body, ...findPeople(dialect, body) };
-}
-
-/**
- * Ignores the named columns, then checks that no meaning appears twice.
- * @type {(table: Table, ignored: string[]) => void}
- */
-export function ignoreColumns({ names, columns }, ignored) {
-  for (const name of ignored) {
-    const at = names.findIndex((title) => title.toLowerCase() === name.toLowerCase());
-    if (at < 0) throw new ListError(`there is no column “${name}” to ignore`);
-    columns[at] = 'ignored';
-  }
-  for (const [at, meaning] of columns.entries()) {
-    const first = columns.indexOf(meaning);
-    if (first === at || ['other', 'suspect', 'ignored'].includes(meaning)) continue;
-    throw new ListError(
-      `“${names[first]}” and “${names[at]}” mean the same; ignore one under List options`,
-    );
-  }
+  return { ...dialect, names, headings, records, preamble, body };
 }
