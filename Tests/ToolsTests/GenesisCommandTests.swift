@@ -319,25 +319,6 @@ import Testing
         #expect(message.contains("validators: has 0"))
     }
 
-    @Test func `an entry is signed by the operator and proves the home's key`() throws {
-        let folder = try draft()
-        let home = NodeHome(folder.path + "/node")
-        try home.makeFolders()
-        try home.writeKey(.consensus, seed: [UInt8](repeating: 7, count: 32))
-        try home.writeKey(.network, seed: [UInt8](repeating: 8, count: 32))
-        let keystore = Keystore(home: folder.path)
-        try keystore.create("olga", key: GenesisSample.key(9), password: nil)
-        let file = folder.path + "/entry.json"
-        try folder.run(
-            "entry", "--home", home.path, "--keys", folder.path, "--operator", "olga",
-            "--self-bond", "100alt", "--moniker", "olga", "--endpoint", "127.0.0.1:26656",
-            "--genesis", folder.genesis, "--output", file)
-        let entry = try GenesisFile.readEntry(file)
-        #expect(entry.problems(chainID: GenesisSample.chainID, .newest) == [])
-        #expect(entry.operatorKey == GenesisSample.key(9).publicKey)
-        #expect(entry.selfBond == Amount(100_000_000))
-    }
-
     @Test func `a key of a home is not written over and a damaged one is named`() throws {
         let folder = try Folder()
         let home = NodeHome(folder.path + "/node")
@@ -403,26 +384,6 @@ import Testing
         #expect(try GenesisFile.read(folder.genesis).validators.count == 2)
     }
 
-    @Test(
-        arguments: [
-            ("10%", 1_000, nil), ("2.5 %", 250, nil), ("1/20", 500, nil),
-            ("10", 10, "--commission: 10 is 0.1 %; write 10% for a tenth"),
-            ("5", 5, "--commission: 5 is 0.05 %; write 5% for 5 hundredths"),
-            ("500", 500, "--commission: 500 is 5 %"),
-        ] as [(String, UInt16, String?)])
-    func `a commission has a sign, or is in basis points and said to be`(
-        _ text: String, _ points: UInt16, _ warning: String?
-    ) throws {
-        let found = try GenesisCommand.Entry.commission(text)
-        #expect(found.points == points)
-        #expect(found.warning == warning)
-    }
-
-    @Test(arguments: ["10001", "-1", "101%", "five", "", "12,5%"])
-    func `what is no commission is refused`(_ text: String) {
-        #expect(throws: CommandError.self) { try GenesisCommand.Entry.commission(text) }
-    }
-
     @Test func `one mistake in very many accounts is twenty lines and a count`() throws {
         let folder = try Folder()
         let account = JSON.object([.init("address", .string("bob")), .init("balances", .array([]))])
@@ -477,13 +438,13 @@ import Testing
         }
     }
 
-    @Test(arguments: ["http://node.example.org:26656", "::1", "node.example.org", "a b:1"])
-    func `nobody signs an endpoint that peers cannot dial`(_ endpoint: String) throws {
-        let folder = try draft()
-        let error = folder.error(
-            "entry", "--home", folder.path, "--operator", "olga", "--self-bond", "100alt",
-            "--moniker", "olga", "--endpoint", endpoint, "--genesis", folder.genesis)
-        #expect(error?.code == "endpoint.invalid")
+    @Test(arguments: [
+        ("", false), ("localhost:1", false), ("127.0.0.1:1", false), ("172.31.0.1:1", false),
+        ("olga.example.org:1", false), ("[::1]:1", false), ("[fd00::1]:1", false),
+        ("172.32.0.1:1", true), ("10.harbour.coop:1", true), ("[2a01::1]:1", true),
+    ])
+    func `local and reserved endpoints are not public`(_ endpoint: String, _ isPublic: Bool) {
+        #expect(GenesisAdvice.isPublic(endpoint) == isPublic)
     }
 }
 

@@ -63,6 +63,9 @@ extension GenesisCommand {
             for line in Self.firstVotes(of: genesis) { Console.write(line) }
             Console.write("turnout     \(advice.turnout)")
             for line in electorate.trackTable { Console.write("            \(line)") }
+            let risk = genesis.treasuryRisk(stake: (genesis.bonds ?? []).clampedSum, "at launch")
+            FittedText.lines("risk        " + risk, width: Console.outputWidth).forEach(
+                Console.write)
             Console.write("hash        \(genesis.hash)")
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
@@ -81,7 +84,7 @@ extension GenesisCommand {
                         + "before launch that you have every link, with "
                         + "`althing genesis links --page URL`")
             }
-            guard links.isOutdated(for: genesis) else { return }
+            guard links.hasCompletedLinks, links.isOutdated(for: genesis) else { return }
             Console.note(
                 "warning: the links in \(path) have an earlier genesis hash; update them with "
                     + Shell.command(["genesis", "links", "--page", "URL"] + options.flag))
@@ -210,15 +213,33 @@ extension GenesisCommand {
             let lock = FileLock.editing(options.genesis)
             defer { lock.release() }
             let genesis = try options.read()
-            var entries: [(file: String, entry: GenesisEntry)] = []
-            var damaged: [String] = []
             // An operator who works in one folder has the draft among the entries.
             let draft = URL(fileURLWithPath: options.genesis).standardizedFileURL.path
             let found = Collect.files(
                 of: names.filter {
                     URL(fileURLWithPath: "\(folder)/\($0)").standardizedFileURL.path != draft
                 })
-            for name in found.entries {
+            let others = found.others.joined(separator: ", ")
+            let rest = others.isEmpty ? nil : "skipped: \(others)"
+            guard !found.entries.isEmpty else {
+                throw CommandError(
+                    "genesis.no_entries", "\(folder) contains no .json file",
+                    hint: rest, exit: .notFound)
+            }
+            let changed = try adding(found.entries, to: genesis)
+            let count = found.entries.count == 1 ? "1 entry" : "\(found.entries.count) entries"
+            try options.write(changed, "\(count); hash \(changed.hash)")
+            // A validator that is missing is seen by its operator alone, so it is said to scripts
+            // too.
+            if let rest {
+                Console.note("\(rest) (only .json files are read)")
+            }
+        }
+
+        func adding(_ names: [String], to genesis: Genesis) throws -> Genesis {
+            var entries: [(file: String, entry: GenesisEntry)] = []
+            var damaged: [String] = []
+            for name in names {
                 do {
                     entries.append(
                         (file: name, entry: try GenesisFile.readEntry("\(folder)/\(name)")))
@@ -230,21 +251,7 @@ extension GenesisCommand {
                 throw CommandError(
                     "genesis.entry", GenesisFile.list(damaged), hint: "nothing was added")
             }
-            let others = found.others.joined(separator: ", ")
-            let rest = others.isEmpty ? nil : "skipped: \(others)"
-            guard !entries.isEmpty else {
-                throw CommandError(
-                    "genesis.no_entries", "\(folder) contains no .json file",
-                    hint: rest, exit: .notFound)
-            }
-            let changed = try funding(genesis.adding(entries, replacing: replace))
-            let count = entries.count == 1 ? "1 entry" : "\(entries.count) entries"
-            try options.write(changed, "\(count); hash \(changed.hash)")
-            // A validator that is missing is seen by its operator alone, so it is said to scripts
-            // too.
-            if let rest {
-                Console.note("\(rest) (only .json files are read)")
-            }
+            return try funding(genesis.adding(entries, replacing: replace))
         }
 
         private func funding(_ draft: Genesis) throws -> Genesis {

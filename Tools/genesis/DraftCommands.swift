@@ -60,7 +60,7 @@ extension GenesisCommand {
             }
         }
 
-        func run() throws {
+        func draft() throws -> Genesis {
             guard let id = ChainID(chainID) else {
                 throw CommandError(
                     "genesis.chain_id", "--chain-id `\(chainID)` is not a valid chain ID",
@@ -80,10 +80,6 @@ extension GenesisCommand {
             guard decimals <= Asset.decimalsMax else {
                 throw CommandError(
                     "genesis.decimals", "--decimals: at most \(Asset.decimalsMax)", exit: .usage)
-            }
-            guard !FileManager.default.fileExists(atPath: output) else {
-                throw CommandError(
-                    "file.exists", "\(output) already exists; nothing was changed", exit: .refused)
             }
             var genesis = Genesis(
                 chainID: id, revision: revision, time: try startTime(), prefix: prefix,
@@ -107,16 +103,22 @@ extension GenesisCommand {
                 genesis.treasury = [AssetBalance(amount: amount)]
             }
             for change in set { try genesis.set(change) }
+            return genesis
+        }
+
+        func run() throws {
+            let genesis = try draft()
+            guard !FileManager.default.fileExists(atPath: output) else {
+                throw CommandError(
+                    "file.exists", "\(output) already exists; nothing was changed", exit: .refused)
+            }
             try GenesisFile.write(genesis, to: output)
             if !quiet {
                 Console.write(
-                    "\(output): a draft genesis for \(id) (\(kind.name)), with no accounts or "
-                        + "validators yet")
-            }
-            if !quiet, revision.isDraft, kind != .development {
-                Console.note(
-                    "warning: protocol \(revision.name) is a draft that later builds will not run; "
-                        + "for a lasting chain, pass a released version to --protocol-version")
+                    "\(output): a draft genesis for \(chainID) (\(genesis.kind.name)), with no "
+                        + "accounts or validators yet")
+                GenesisAdvice(genesis).draftWarning.map(Console.note)
+                Console.note("next: " + GenesisAdvice.validatorsHint)
             }
             if !quiet, prefix != Address.defaultPrefix {
                 // A key knows no chain, so that its address is printed with the usual prefix.
@@ -390,10 +392,13 @@ extension Genesis {
             guard let id = ParameterID(name: name) else {
                 let names =
                     ParameterID.allCases.map(\.name) + ["time", "treasury", "community.name"]
-                let near = nearest(to: name, in: names)
+                let near =
+                    nearest(to: name, in: names).map { [$0] }
+                    ?? names.filter { $0.lowercased().contains(name.lowercased()) }
+                let choices = near.prefix(9).map { "`\($0)`" }.joined(separator: ", ")
                 throw CommandError(
                     "parameter.unknown", "there is no parameter `\(name)`",
-                    hint: near.map { "did you mean `\($0)`?" }, exit: .usage)
+                    hint: near.isEmpty ? nil : "did you mean \(choices)?", exit: .usage)
             }
             do {
                 let value = try ParameterText.parse(

@@ -73,9 +73,36 @@ struct GenesisAdvice {
 
     /// One line each.
     var warnings: [String] {
-        accountWarnings + endpointWarnings + powerWarnings + feeWarnings + periodWarnings
-            + safeguardWarnings + genesis.committeeSummaries.flatMap(\.warnings)
-            + Electorate(genesis).warnings
+        [
+            treasuryWarnings, accountWarnings, endpointWarnings, reachabilityWarnings,
+            powerWarnings, feeWarnings, periodWarnings, safeguardWarnings,
+            genesis.committeeSummaries.flatMap(\.warnings), Electorate(genesis).warnings,
+        ].flatMap(\.self)
+    }
+
+    var treasuryWarnings: [String] {
+        guard genesis.kind == .main, genesis.treasury.isEmpty else { return [] }
+        return [
+            "the treasury is empty, so proposals can spend only its later share of inflation and "
+                + "fees; fund it with `genesis create --treasury` or `genesis set treasury=AMOUNT`"
+        ]
+    }
+
+    var draftWarning: String? {
+        guard genesis.revision.isDraft, genesis.kind != .development else { return nil }
+        return "warning: protocol \(genesis.revision.name) is a draft that later builds will not "
+            + "run; for a lasting chain, pass a released version to --protocol-version"
+    }
+
+    static let validatorsHint =
+        "each operator runs `genesis entry`; add their files with `genesis collect`"
+
+    /// The next step for an invalid draft.
+    func hint(for path: String) -> String? {
+        guard genesis.continuation == nil else { return nil }
+        if genesis.validators.isEmpty { return Self.validatorsHint }
+        let members = genesis.accounts.isEmpty ? "add the members with `genesis add-accounts`" : nil
+        return members ?? depositHint(for: path)
     }
 
     /// A base deposit that fits the supply, if the present one is too high.
@@ -162,6 +189,31 @@ struct GenesisAdvice {
         }
     }
 
+    /// No node runs before launch, so this judges the addresses without dialling them.
+    private var reachabilityWarnings: [String] {
+        guard genesis.kind == .main else { return [] }
+        let names = genesis.validators.filter { !Self.isPublic($0.endpoint) }.map {
+            printable("\($0.moniker) (\($0.endpoint.isEmpty ? "none" : $0.endpoint))")
+        }
+        guard !names.isEmpty else { return [] }
+        return [
+            "these validators have no public endpoint: \(names.joined(separator: ", ")). Unless "
+                + "they share a private network or set p2p.peers, ask for new entries"
+        ]
+    }
+
+    /// False for local and reserved addresses (RFC 6890) and names (RFC 6761).
+    static func isPublic(_ endpoint: String) -> Bool {
+        let host = endpoint.lowercased().replacing(/:\d+$/, with: "")
+        let reserved = [
+            /[^.:]*/, /.*\.(?:localhost|local|lan|internal|test|invalid|example)/,
+            /(?:.*\.)?example\.(?:com|net|org)/, /\[(?:::1?\]|f[c-f]..:.*)/,
+            /(?:0|10|127|169\.254|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+/,
+            /100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.[\d.]+/,
+        ]
+        return !reserved.contains { host.wholeMatch(of: $0) != nil }
+    }
+
     private var powerWarnings: [String] {
         guard staked > 0 else { return [] }
         var lines: [String] = []
@@ -192,6 +244,27 @@ struct GenesisAdvice {
 }
 
 extension Genesis {
+    /// The smallest stake that can spend from the treasury (<doc:AttackCosts#Votes>).
+    func treasuryRisk(stake: Amount, _ when: String) -> String {
+        func power(_ ratio: Ratio, dividedBy divisor: UInt64 = 1) -> UInt64 {
+            let denominator = divisor * UInt64(ratio.denominator)
+            return multiplyDividingUp(stake.value, UInt64(ratio.numerator), by: denominator) ?? 0
+        }
+        func needed(_ track: Track) -> UInt64 {
+            let row = parameters.row(track)
+            let hasSecondCall =
+                revision.hasSecondCall && parameters.allowsSecondCall
+                && (track < .spendLarge || !revision.restrictsSecondCalls)
+            return hasSecondCall
+                ? power(row.quorum, dividedBy: 3) : power(row.quorum.maximum(row.minYes))
+        }
+        let tracks: [Track] = [.spendSmall, .spendMedium, .spendLarge, .constitution]
+        let least = tracks.map(needed).min() ?? 0
+        return "If nobody else votes, \(PercentText.print(least, of: stake.value)) of the stake "
+            + "(\(print(Amount(least))) \(when)) can spend from the treasury, and "
+            + "\(PercentText.print(needed(.constitution), of: stake.value)) can empty it over time."
+    }
+
     var hasMainnetRules: Bool { kind != .development || parameters.isRehearsal }
 
     /// The minimum balance once the chain runs.

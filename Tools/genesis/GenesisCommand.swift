@@ -10,25 +10,33 @@ public struct GenesisCommand: ParsableCommand {
     public static let configuration = CommandConfiguration(
         commandName: "genesis",
         abstract: "Create, validate and compare genesis files.",
-        subcommands: [
-            NewGenesis.self, AddAccount.self, AddAccounts.self, AddVesting.self, RemoveAccount.self,
-            AddCommittee.self, RemoveCommittee.self, Entry.self, AddValidator.self,
-            RemoveValidator.self, SetValue.self, PublishKeys.self,
-            Check.self, Hash.self, Diff.self, Collect.self, Links.self,
-        ])
+        subcommands: [create] + reviewing + editing)
+
+    package static let create: any ParsableCommand.Type = Create.self
+    package static let reviewing: [any ParsableCommand.Type] = [
+        Check.self, Hash.self, Diff.self, Links.self,
+    ]
+    /// In the order of use.
+    package static let editing: [any ParsableCommand.Type] = [
+        NewGenesis.self, SetValue.self, Collect.self, AddValidator.self, AddAccounts.self,
+        AddAccount.self, AddVesting.self, AddCommittee.self, RemoveValidator.self,
+        RemoveAccount.self, RemoveCommittee.self, PublishKeys.self,
+    ]
 
     public init() {}
 }
 
 /// Where the genesis is that a command reads or changes.
-struct GenesisOptions: ParsableArguments {
+package struct GenesisOptions: ParsableArguments {
     @Option(help: "The genesis file.")
     var genesis = "genesis.json"
 
     @Flag(name: .shortAndLong, help: "Print only the requested value.")
     var quiet = false
 
-    func read() throws -> Genesis {
+    package init() {}
+
+    package func read() throws -> Genesis {
         try GenesisFile.read(genesis)
     }
 
@@ -78,7 +86,7 @@ public enum GenesisFile {
         let problems = genesis.check()
         guard problems.isEmpty else {
             throw invalid(
-                path, problems, hint: GenesisAdvice(genesis).depositHint(for: path),
+                path, problems, hint: GenesisAdvice(genesis).hint(for: path),
                 ProblemText(genesis).line)
         }
         return genesis
@@ -89,7 +97,7 @@ public enum GenesisFile {
     }
 
     /// Replaces the file as a whole: a stop in between leaves the old one.
-    static func write(_ text: String, to path: String) throws {
+    package static func write(_ text: String, to path: String) throws {
         do {
             try DurableFile.replace(path, with: Array(text.utf8), access: .shared)
         } catch {
@@ -114,7 +122,7 @@ public enum GenesisFile {
     private static let problemsShownMax = 20
 
     /// The first problems, a line each, and how many more there are.
-    static func list(_ problems: [String]) -> String { list(problems) { $0 } }
+    package static func list(_ problems: [String]) -> String { list(problems) { $0 } }
 
     private static func list<Problem>(_ problems: [Problem], _ line: (Problem) -> String) -> String
     {
@@ -126,7 +134,7 @@ public enum GenesisFile {
 
 extension Genesis {
     /// Base units of the native asset from `12.5alt`.
-    func amount(_ text: String, _ name: String) throws -> Amount {
+    package func amount(_ text: String, _ name: String) throws -> Amount {
         try AmountHint.parse(
             text, name, symbol: nativeAsset.symbol, decimals: nativeAsset.decimals)
     }

@@ -68,10 +68,35 @@ extension GenesisCommand {
             let lock = FileLock.editing(options.genesis)
             defer { lock.release() }
             var genesis = try options.read()
+            let list = try readList()
+            let (links, lines, notes) = try add(list, to: &genesis)
+            // The secrets are durable before the draft refers to them; a repeat reuses them.
+            try links?.save(for: genesis)
+            (list.summary.dropFirst(options.quiet ? 1 : 0) + notes).forEach(Console.note)
+            links?.warnings(for: genesis).forEach(Console.note)
+            try options.write(genesis, lines.joined(separator: "\n"))
+        }
+
+        func readList() throws -> AccountList {
             let list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
             if skipMissing, inviter == nil {
                 list.skip(because: "no address") { list.cell(.address, of: $0).isEmpty }
             }
+            return list
+        }
+
+        /// Each person's amount, for a draft that has no validators yet.
+        func amounts(in list: AccountList, _ genesis: Genesis) throws -> [Amount] {
+            let members = try entries(in: list, genesis).map(\.funds.amount)
+            let guests = try guests(in: list, genesis)
+            try checkArePeople(guests, beside: members, in: list)
+            return members + guests.map(\.amount)
+        }
+
+        /// Writes no file.
+        func add(_ list: AccountList, to genesis: inout Genesis) throws
+            -> (links: GenesisLinks?, lines: [String], notes: [String])
+        {
             let members = try members(in: list, genesis)
             let guests = try guests(in: list, genesis)
             let reserve = guests.map(\.amount).clampedSum
@@ -112,11 +137,7 @@ extension GenesisCommand {
             }
             try genesis.checkSizes()
             genesis = genesis.sorted
-            // The secrets are durable before the draft refers to them; a repeat reuses them.
-            try links?.save(for: genesis)
-            notes += links?.warnings(for: genesis) ?? []
-            (list.summary.dropFirst(options.quiet ? 1 : 0) + notes).forEach(Console.note)
-            try options.write(genesis, lines.joined(separator: "\n"))
+            return (links, lines, notes)
         }
 
         /// The draft does not record which import added an account, so the user must decide.
@@ -148,13 +169,22 @@ extension GenesisCommand {
         private func members(in list: AccountList, _ genesis: Genesis) throws -> [MemberAllocation]
         {
             let share = try stake.map { try PercentText.basisPoints($0, "--stake") } ?? 0
+            return try entries(in: list, genesis).compactMap { entry in
+                try list.attempt(entry.row) {
+                    try MemberAllocation(entry, in: list, share: share, genesis)
+                }
+            }
+        }
+
+        private func entries(in list: AccountList, _ genesis: Genesis) throws -> [AccountList.Entry]
+        {
             let keys = try keystore.keystore()
             // An operator's row replaces the balance that `collect --balance` gave it for fees.
             let funded = Set(genesis.accounts.map(\.address)).subtracting(
                 genesis.validators.map(\.operatorAddress))
             let existing = replace ? [] : funded.union(genesis.delegations.map(\.delegator))
             let modules = ModuleID.allCases.map(\.address)
-            let entries = try list.entries(
+            return try list.entries(
                 of: list.rows.filter { !list.cell(.address, of: $0).isEmpty }, beforeGuests: true
             ) { text in
                 let address = try keys.account(text, prefix: genesis.prefix).address
@@ -165,11 +195,6 @@ extension GenesisCommand {
                 return address
             } asset: { _ in
                 (.native, genesis.nativeAsset)
-            }
-            return try entries.compactMap { entry in
-                try list.attempt(entry.row) {
-                    try MemberAllocation(entry, in: list, share: share, genesis)
-                }
             }
         }
 
@@ -305,7 +330,11 @@ extension Genesis {
                 "a genesis holds at most \(limit) \(name), and this one would have \(count)",
                 hint: "fund the others after launch; nothing was changed", exit: .refused)
         }
-        guard supply != nil else {
+        try checkSupply(supply != nil)
+    }
+
+    func checkSupply(_ isWithinLimit: Bool) throws {
+        guard isWithinLimit else {
             throw CommandError(
                 "genesis.supply", "the supply would exceed \(print(Amount(Limits.supplyMax)))",
                 hint: "amounts are whole tokens, not base units; nothing was changed", exit: .usage)

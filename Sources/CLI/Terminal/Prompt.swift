@@ -14,6 +14,13 @@ extension Console {
         return isAnswerYes()
     }
 
+    /// Nil without a terminal, and at the end of input.
+    package static func ask(_ question: String) -> String? {
+        guard isInputTerminal else { return nil }
+        prompt(question + " ")
+        return readLine()?.trimmingInvisible
+    }
+
     private static func isAnswerYes() -> Bool {
         ["y", "yes"].contains(readLine()?.lowercased() ?? "")
     }

@@ -43,7 +43,9 @@ class FoundingTests(unittest.TestCase):
         self.assertEqual(int(report["supply"]), (sum(range(299)) + 100_050 + 4 * 5010) * 10**6)
         # The member with one token is below the minimum delegation.
         self.assertEqual((report["electorate"]["voters"], report["toleratedFailures"]), (303, 1))
-        self.assertEqual(report["warnings"], [])
+        treasury, endpoints = report["warnings"]
+        self.assertIn("the treasury is empty", treasury)
+        self.assertIn("no public endpoint", endpoints)
         start = ("node", "start", "--home", "w", "--genesis", "genesis.json")
         self.assertIn("has the hash", run(*start, "--genesis-hash", digest, code=6).stderr)
         self.assertFalse(Path("w/genesis.json").exists())

@@ -28,6 +28,9 @@ package struct InitCommand: ParsableCommand {
     @Option(help: "The genesis of the chain that the node joins.")
     var genesis: String?
 
+    @Option(help: "Accept the genesis only if it has this hash, from a trusted source.")
+    var genesisHash: String?
+
     @OptionGroup var options: NewHomeOptions
 
     @Option(
@@ -38,6 +41,12 @@ package struct InitCommand: ParsableCommand {
     var quiet = false
 
     package init() {}
+
+    package func validate() throws {
+        guard genesisHash == nil || genesis != nil else {
+            throw ValidationError("--genesis-hash needs --genesis")
+        }
+    }
 
     private static let newHomeHint =
         "published keys can only be installed in a new home: choose another --home"
@@ -55,7 +64,7 @@ package struct InitCommand: ParsableCommand {
             throw try hasGenesis(node)
         }
         // Everything is read and checked before anything is written.
-        let chain = try genesis.map { try GenesisFile.readChecked($0) }
+        let chain = try genesis.map { try LaunchOptions.read($0, hash: genesisHash) }
         guard isNew || validator == nil else {
             throw CommandError(
                 "home.no_published_key",
@@ -98,7 +107,7 @@ package struct InitCommand: ParsableCommand {
     /// Says how to take another genesis, if it is another.
     private func hasGenesis(_ node: NodeHome) throws -> CommandError {
         let own = try GenesisFile.read(node.genesis).hash
-        guard let genesis, try GenesisFile.readChecked(genesis).hash != own else {
+        guard let genesis, try LaunchOptions.read(genesis, hash: genesisHash).hash != own else {
             let start = Shell.command(["node", "start", "--home", node.path])
             return CommandError(
                 "home.has_genesis", "\(node.genesis) already exists; nothing was changed",
@@ -205,13 +214,15 @@ package struct InitCommand: ParsableCommand {
         else { return }
         Console.write("home     \(node.path)")
         Console.write("network  \(network)")
-        Console.write("signer   \(consensus)")
+        Console.write("signer   \(node.usesRemoteSigner ? "remote" : "\(consensus)")")
         if let chain {
             Console.write("genesis  \(chain.hash)")
             let moniker =
                 chain.continuation?.seats.first { $0.validator.key == consensus }?.moniker
                 ?? chain.validators.first { $0.consensusKey == consensus }?.moniker
-            let role = moniker.map { "the validator \(printable($0))" }
+            let role =
+                node.usesRemoteSigner
+                ? "assigned by the remote signer" : moniker.map { "the validator \(printable($0))" }
             Console.write("role     \(role ?? "a follower: the genesis does not name this signer")")
             Console.write("start    " + Shell.command(["node", "start", "--home", node.path]))
         }

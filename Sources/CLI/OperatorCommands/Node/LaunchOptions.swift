@@ -18,25 +18,28 @@ struct LaunchOptions: ParsableArguments {
         }
     }
 
-    func installGenesis(in home: NodeHome) throws {
-        guard let genesisHash else { return }
-        guard let expected = Digest(hex: genesisHash.trimmingInvisible.lowercased()) else {
+    /// - Parameter hash: the value of `--genesis-hash`, if any.
+    static func read(_ path: String, hash: String?) throws -> Genesis {
+        guard let hash else { return try GenesisFile.readChecked(path) }
+        guard let expected = Digest(hex: hash.trimmingInvisible.lowercased()) else {
             throw ValidationError("--genesis-hash must be 64 hexadecimal digits")
         }
-        func read(_ path: String) throws -> Genesis {
-            let chain = try GenesisFile.readChecked(path)
-            guard chain.hash == expected else {
-                throw CommandError(
-                    "genesis.other", "\(path) has the hash \(chain.hash), not \(expected)",
-                    hint: "compare the file and the hash with the other operators; nothing was "
-                        + "changed", exit: .refused)
-            }
-            return chain
+        let chain = try GenesisFile.readChecked(path)
+        guard chain.hash == expected else {
+            throw CommandError(
+                "genesis.other", "\(path) has the hash \(chain.hash), not \(expected)",
+                hint: "compare the file and the hash with the other operators; nothing was "
+                    + "changed", exit: .refused)
         }
+        return chain
+    }
+
+    func installGenesis(in home: NodeHome) throws {
+        guard let genesisHash else { return }
+        let chain = try Self.read(genesis ?? home.genesis, hash: genesisHash)
         let key = home.usesRemoteSigner ? nil : try home.readKey(.consensus).publicKey
-        let chain = try read(genesis ?? home.genesis)
         guard !home.exists(home.genesis) else {
-            _ = try read(home.genesis)
+            _ = try Self.read(home.genesis, hash: genesisHash)
             return
         }
         try GenesisFile.write(chain, to: home.genesis)

@@ -15,8 +15,15 @@ import Texts
 package struct GenesisCommands: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "genesis", abstract: GenesisCommand.configuration.abstract,
-        subcommands: GenesisCommand.configuration.subcommands + [
-            ContinueCommand.self, ReplaceKeyCommand.self, FollowCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Founding",
+                subcommands: [GenesisCommand.create, GenesisCommand.Entry.self]
+                    + GenesisCommand.reviewing),
+            CommandGroup(name: "Manual editing", subcommands: GenesisCommand.editing),
+            CommandGroup(
+                name: "Chain restart",
+                subcommands: [ReplaceKeyCommand.self, ContinueCommand.self, FollowCommand.self]),
         ])
 
     package init() {}

@@ -33,22 +33,22 @@ extension NodeHome {
     }
 
     /// Nil without a remote signer.
-    func signerStatus() throws -> SignerStatus? {
-        guard let reply = try askSigner(.status(session: nil)) else { return nil }
+    func signerStatus(on chain: ChainID? = nil) throws -> SignerStatus? {
+        guard let reply = try askSigner(.status(session: nil), on: chain) else { return nil }
         guard case .status(let status) = reply else { throw Self.refusal(reply) }
         return status
     }
 
     /// The network key under which this node votes.
-    func validatorNetworkKey() throws -> PublicKey {
-        try signerStatus()?.networkKey ?? readKey(.network).publicKey
+    func validatorNetworkKey(on chain: ChainID? = nil) throws -> PublicKey {
+        try signerStatus(on: chain)?.networkKey ?? readKey(.network).publicKey
     }
 
     /// Proves possession of the consensus key or, if `rotates`, of a new one.
     func provenKey(
         for account: Address, on chain: ChainID, rotates: Bool, makesMissing: Bool = true
     ) throws -> ProvenKey {
-        if let reply = try askSigner(.prove(operator: account, rotates: rotates)) {
+        if let reply = try askSigner(.prove(operator: account, rotates: rotates), on: chain) {
             guard case .proof(let key) = reply else { throw Self.refusal(reply) }
             if rotates { Console.note("the signer has generated a key; back up its keys again") }
             return key
@@ -65,11 +65,12 @@ extension NodeHome {
             "signer.remote", "\(path) uses a remote signer", hint: hint, exit: .refused)
     }
 
-    private func askSigner(_ request: SignerRequest) throws -> SignerReply? {
+    /// - Parameter chain: nil for that of the home's genesis, which a founder does not have yet.
+    private func askSigner(_ request: SignerRequest, on chain: ChainID?) throws -> SignerReply? {
         guard exists(configuration), let signer = try settings().operations.signer else {
             return nil
         }
-        let connection = try signerConnection(signer, chain: try checkedGenesis().chainID)
+        let connection = try signerConnection(signer, chain: chain ?? checkedGenesis().chainID)
         do {
             return try connection.send(request, timeoutMilliseconds: 10_000)
         } catch {

@@ -44,7 +44,7 @@ package struct SignerCommand: ParsableCommand {
                   althing signer init --home ~/signer --genesis genesis.json
                 """)
 
-        @Option(help: "The chain's genesis file.")
+        @Option(help: "The chain's genesis file, or its draft.")
         var genesis: String
 
         @Option(help: "The private address on which the signer accepts nodes.")
@@ -57,7 +57,7 @@ package struct SignerCommand: ParsableCommand {
         @OptionGroup var password: PasswordOptions
 
         func run() throws {
-            let (endpoint, chain) = (try listener(listen), try GenesisFile.readChecked(genesis))
+            let (endpoint, chain) = (try listener(listen), try GenesisFile.read(genesis))
             try checkUnused()
             var keys = SignerKeys()
             var secret: [UInt8] = []

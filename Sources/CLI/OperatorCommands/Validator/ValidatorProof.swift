@@ -89,7 +89,8 @@ extension ValidatorCommand {
             abstract: "Create a consensus key proof for an operator key on another machine.",
             discussion: """
                 Run this on the node's machine. Copy the file to the machine with the operator \
-                key, and pass it to `validator create` or `validator rotate-key` with --proof.
+                key, and pass it to `validator create`, `validator rotate-key` or `genesis entry` \
+                with --proof.
 
                 Examples:
                   althing validator prove --node-home ~/v5 --operator alth1… \\
@@ -109,14 +110,17 @@ extension ValidatorCommand {
         @Option(help: "The output file (default: standard output).")
         var writeTo: String?
 
+        @Option(help: "The genesis draft, if the chain has not launched.")
+        var genesis: String?
+
         @OptionGroup var profile: ProfileOptions
 
         func run() throws {
             let home = NodeHome(nodeHome)
-            let genesis = try GenesisFile.readChecked(home.genesis)
+            let genesis = try genesis.map(GenesisFile.read) ?? GenesisFile.readChecked(home.genesis)
             let account = try Keystore.open(home: nil)
                 .account(`operator`, prefix: genesis.prefix).address
-            let profile = try profile.profile(of: home)
+            let profile = try profile.profile(of: home, on: genesis.chainID)
             let proof = ValidatorProof(
                 key: try home.provenKey(for: account, on: genesis.chainID, rotates: next),
                 profile: profile)

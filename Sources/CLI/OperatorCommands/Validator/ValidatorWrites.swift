@@ -257,8 +257,8 @@ struct ProfileOptions: ParsableArguments {
             contact: contact ?? profile.contact)
     }
 
-    func profile(of home: NodeHome) throws -> ValidatorProfile {
-        let networkKey = try home.validatorNetworkKey()
+    func profile(of home: NodeHome, on chain: ChainID? = nil) throws -> ValidatorProfile {
+        let networkKey = try home.validatorNetworkKey(on: chain)
         let settings = try NodeSettings.load(home.configuration, environment: [:])
         // Where it listens says nothing if that is everywhere, or a port yet to be chosen.
         let listens = settings.listen

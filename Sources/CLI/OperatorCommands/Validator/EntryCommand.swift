@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Cryptography
 import Foundation
+import GenesisTool
 import HomeDirectory
 import KeyTool
 import Terminal
@@ -17,12 +18,22 @@ extension GenesisCommand {
                 to the genesis coordinator; it contains no secrets.
 
                 Example:
-                  althing genesis entry --home node --operator olga --self-bond 1000alt \\
-                    --moniker olga --endpoint node.example.org:26656
+                  althing genesis entry --home node --init --operator olga --new-key \\
+                    --self-bond 1000alt --moniker olga --endpoint node.example.org:26656 \\
+                    --output entry.json
                 """)
 
-        @Option(help: "The validator's home directory, created by `init`.")
-        var home: String
+        @Option(help: "The validator's home directory.")
+        var home: String?
+
+        @Flag(name: .customLong("init"), help: "Create the home directory, unless it exists.")
+        var initializes = false
+
+        @Option(help: "With --init, the block retention: archive, default or small.")
+        var keep: String?
+
+        @Option(help: "Take the node's keys from a file of `validator prove`, instead of --home.")
+        var proof: String?
 
         @Option(help: "The name of the operator's key.")
         var `operator`: String
@@ -63,6 +74,13 @@ extension GenesisCommand {
         @OptionGroup var password: PasswordOptions
 
         func validate() throws {
+            guard (home == nil) != (proof == nil) else {
+                throw ValidationError("pass either --home or --proof")
+            }
+            guard proof == nil || !newKey && !initializes else {
+                throw ValidationError("--proof cannot be used with --new-key or --init")
+            }
+            guard keep == nil || initializes else { throw ValidationError("--keep needs --init") }
             // The recovery phrase must not end up in a redirected entry.
             guard !newKey || output != nil else {
                 throw ValidationError("--new-key needs --output")
@@ -75,25 +93,25 @@ extension GenesisCommand {
             let (commission, warning) = try Entry.commission(commission)
             if let warning { Console.note("warning: " + warning) }
             try EndpointText.check(endpoint, "--endpoint")
-            let node = NodeHome(home)
-            let consensusKey = try node.readKey(.consensus)
-            let networkKey = try node.readKey(.network).publicKey
+            let (networkKey, prove) = try nodeKeys(genesis)
             let keystore = try Keystore.open(home: keys)
             if newKey, try keystore.names().contains(`operator`) {
                 throw CommandError(
                     "keys.exists", "the key \(`operator`) already exists",
                     hint: "to use it, omit --new-key", exit: .refused)
             }
-            let operatorKey =
-                try newKey
-                ? keystore.generate(`operator`, password: password)
-                : keystore.signingKey(named: `operator`, password: password)
-            let entry = GenesisEntry(
-                chainID: genesis.chainID,
-                operatorKey: operatorKey,
-                consensusKey: consensusKey, networkKey: networkKey, endpoint: endpoint,
-                moniker: moniker, website: website, contact: contact, commission: commission,
-                selfBond: bond)
+            let operatorKey = try signingKey(in: keystore)
+            let account = operatorKey.publicKey
+            let key = try prove(Address(account))
+            func signed(_ signature: Signature) -> GenesisEntry {
+                GenesisEntry(
+                    operatorKey: account, consensusKey: key.key, proofOfPossession: key.proof,
+                    networkKey: networkKey, endpoint: endpoint, moniker: moniker, website: website,
+                    contact: contact, commission: commission, selfBond: bond, signature: signature)
+            }
+            // The signed bytes omit the signature, so any placeholder will do.
+            let bytes = signed(key.proof).signBytes(chainID: genesis.chainID)
+            let entry = signed(operatorKey.sign(bytes))
             let problems = entry.problems(chainID: genesis.chainID, genesis.revision)
             guard problems.isEmpty else {
                 throw CommandError(
@@ -105,12 +123,59 @@ extension GenesisCommand {
                 let directory = URL(fileURLWithPath: output).deletingLastPathComponent()
                 try? DurableFile.createDirectory(directory.path, access: .shared)
                 try GenesisFile.write(text, to: output)
-                guard newKey else { return }
+                guard newKey || initializes || proof != nil else { return }
                 let address = entry.operatorAddress.text(prefix: genesis.prefix)
                 Console.note("\noperator \(address), with its key in \(keystore.folder)")
                 Console.note("send \(output) to the coordinator; it contains no secrets")
             } else {
                 Console.write(entry.json.pretty)
+            }
+        }
+
+        /// Reads the node's side first, so that a mistake there creates no operator key.
+        private func nodeKeys(_ genesis: Genesis) throws
+            -> (network: PublicKey, prove: (Address) throws -> ProvenKey)
+        {
+            let chain = genesis.chainID
+            if let file = try proof.map(ValidatorProof.init(file:)) {
+                func prove(_ account: Address) throws -> ProvenKey {
+                    try file.check(chainID: chain, account: account, prefix: genesis.prefix)
+                    return file.key
+                }
+                return (file.profile.networkKey, prove)
+            }
+            let node = NodeHome(Home.nodePath(home))
+            if initializes { try initialize(node) }
+            return (
+                try node.validatorNetworkKey(on: chain),
+                { try node.provenKey(for: $0, on: chain, rotates: false, makesMissing: false) }
+            )
+        }
+
+        private func initialize(_ node: NodeHome) throws {
+            guard !node.exists(node.configuration) else {
+                return Console.note("\(node.path) exists, and keeps its keys and settings")
+            }
+            var command = try InitCommand.parse(["--home", node.path, "--quiet"])
+            command.options.moniker = moniker
+            command.options.keep = keep
+            // A public address often belongs to a router, so only its port is used.
+            let any = endpoint.hasPrefix("[") ? "[::]" : "0.0.0.0"
+            command.options.peerAddress = endpoint.split(separator: ":").last.map {
+                endpoint.hasPrefix("127.") ? endpoint : "\(any):\($0)"
+            }
+            try command.run()
+        }
+
+        private func signingKey(in keystore: Keystore) throws -> SigningKey {
+            if newKey { return try keystore.generate(`operator`, password: password) }
+            do {
+                return try keystore.signingKey(named: `operator`, password: password)
+            } catch let error as CommandError where error.code == "keys.not_found" && proof == nil {
+                throw CommandError(
+                    error.code, error.message,
+                    hint: "pass --new-key to create it, or --keys for another keystore",
+                    exit: error.exit)
             }
         }
 

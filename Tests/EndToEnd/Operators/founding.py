@@ -1,0 +1,255 @@
+"""The founding ceremony of RunADAO.md, and its production layout."""
+
+import json
+import os
+import pty
+import re
+import select
+import socket
+import subprocess
+import time
+from datetime import UTC, datetime, timedelta
+
+from harness.expect import equal
+from harness.node import Node
+from signer_harness import Signer, assert_refused, wait_active, wait_standby
+from trials import trial
+
+CREATE = "genesis create"
+ANSWERS = (
+    "--name Harbour --members members.csv --treasury 50000 --turnout 30% --time now "
+    "--page https://dao.example.org"
+)
+LINKS = "genesis-invitations.csv"
+
+
+def read(cluster, name):
+    return (cluster.directory / name).read_text()
+
+
+def secrets(cluster):
+    """The links without their page and genesis hash."""
+    return re.findall(r"secret=([\w-]+)", read(cluster, LINKS))
+
+
+def write_members(cluster, alice=9000, guests=(1000,), titles="name,address,amount"):
+    if not cluster.accounts:
+        cluster.accounts["alice"] = cluster.run("keys new alice --unencrypted")["address"]
+    rows = [titles, f"Alice,{cluster.accounts['alice']},{alice}"]
+    rows += [f"Guest {n},,{amount}" for n, amount in enumerate(guests)]
+    (cluster.directory / "members.csv").write_text("\n".join(rows))
+
+
+def instructions(node):
+    """The two commands of operators.txt, as this node's operator would complete them."""
+    text = read(node.cluster, "operators.txt").replace("\\\n", "")
+    text = text.replace("NAME.json", "entries/NAME.json").replace("NAME", node.name)
+    return re.findall(r"^ +althing (.*)", text.replace("HOST:26656", node.peer), re.MULTILINE)
+
+
+def prepare(cluster, *names):
+    nodes = [Node(cluster, name) for name in names]
+    for node in nodes:
+        cluster.output(instructions(node)[0])
+    cluster.nodes += nodes
+    return nodes
+
+
+def launch(nodes, summary):
+    digest = re.search(r"^hash +(\w+)", summary, re.MULTILINE)[1]
+    for node in nodes:
+        flags = instructions(node)[1].removeprefix("node start").replace("HASH", digest)
+        node.start(f"{flags} --set api.listen={node.host} --set signer.watchMilliseconds=0", False)
+
+
+def converse(cluster, *dialogue):
+    """Answers each expected question at a terminal, and kills the command at the answer None."""
+    ours, theirs = pty.openpty()
+    process = subprocess.Popen(
+        [cluster.binary, *CREATE.split()],
+        stdin=theirs,
+        stdout=theirs,
+        stderr=theirs,
+        cwd=cluster.directory,
+        env=cluster.environment,
+    )
+    cluster.processes.append(process)
+    for question, answer in dialogue:
+        seen = b""
+        while question.encode() not in seen:
+            assert select.select([ours], [], [], 60)[0], (question, seen)
+            seen += os.read(ours, 4096)
+        if answer is None:
+            process.kill()
+        else:
+            os.write(ours, f"{answer}\n".encode())
+    process.wait(60)
+    os.close(ours)
+    os.close(theirs)
+
+
+@trial(gate=True)
+def ten_commands(cluster):
+    write_members(cluster)
+    converse(
+        cluster,
+        ("Community name", "Café Harbour"),
+        ("Token symbol", "HBR"),
+        ("Member list", "members.csv"),
+        ("Treasury", None),
+    )
+    converse(
+        cluster,
+        ("members' 10000 HBR", "50000"),
+        ("expect to vote", "3%"),
+        ("at least 6.25%", "30%"),
+        ("Launch time", "now"),
+        ("validators", ""),
+        ("URL", "https://dao.example.org"),
+        ("Next: send draft.json", ""),
+    )
+    nodes = prepare(cluster, "v1", "v2", "v3", "v4")
+    for endpoint in ["http://node.example.org:26656", "::1", "node.example.org", "'a b:1'"]:
+        command = f"{instructions(nodes[0])[0]} --endpoint {endpoint}"
+        cluster.expect_error(command, "endpoint.invalid")
+    summary = cluster.output(CREATE)
+    for text in ["cafe-harbour (main)", "5 % of the stake (455 HBR at launch)", "24 % can empty"]:
+        assert text in summary, summary
+    launch(nodes, summary)
+    nodes[0].wait_height(1)
+    link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
+    (cluster.directory / "link").write_text(link)
+    cluster.send("invite accept --link-file link --validator v1", "alice")
+    cluster.send("gov propose text Bylaws", "v1")
+    nodes[0].wait("the vote", lambda: nodes[0].get("gov/proposals/1")["status"] == "voting")
+    cluster.send("gov vote 1 yes", "alice")
+    assert '"yes":"8100000000"' in cluster.output("gov show 1")
+
+
+@trial
+def corrections(cluster):
+    write_members(cluster, titles="Who,Where,Granted")
+    columns = "--name-column Who --address-column 2 --amount-column Granted"
+    cluster.expect_error(CREATE, "--name is missing")
+    cluster.genesis.write_text("another chain")
+    cluster.expect_error(f"{CREATE} {ANSWERS}", "file.exists")
+    cluster.genesis.unlink()
+    cluster.output(f"{CREATE} {ANSWERS} {columns}")
+    for flag in ["--set quorum=9%", "--set gov.textQuorum=1%", "--validators 3", "--kind x"]:
+        assert cluster.attempt(f"{CREATE} {flag}").returncode in (1, 64), flag
+    node, *_ = prepare(cluster, "v1", "v2", "v3")
+    assert "3 of 4" in cluster.output(CREATE) and not cluster.genesis.exists()
+
+    entry, command = read(cluster, "entries/v1.json"), instructions(node)[0]
+    cluster.expect_error(command, "omit --new-key")
+    command = command.replace("--new-key", "")
+    cluster.output(f"{command} --self-bond 9999")
+    assert "v1 takes a self-bond of 9999 ALT" in cluster.attempt(CREATE).stderr
+    cluster.output(command)
+    equal(read(cluster, "entries/v1.json"), entry)
+
+    prepare(cluster, "v4")
+    cluster.output(CREATE)
+    before, (secret,) = read(cluster, "genesis.json") + read(cluster, LINKS), secrets(cluster)
+    assert_refused(cluster.attempt(f"{CREATE} --treasury 60000"), 6, "--replace")
+    assert_refused(cluster.attempt(f"{CREATE} --kind test --replace"), 6, "another genesis")
+    cluster.output(CREATE)
+    equal(read(cluster, "genesis.json") + read(cluster, LINKS), before)
+
+    cluster.output("genesis add-committee board --members alice,v1,v2 --threshold 2 --balance 5")
+    assert "earlier genesis hash" in cluster.attempt("genesis check").stderr
+    write_members(cluster, guests=(900, 100), titles="Who,Where,Granted")
+    assert "board" in cluster.output(f"{CREATE} --replace")
+    equal(secrets(cluster)[0], secret)
+    equal(read(cluster, LINKS).count(cluster.output("genesis hash")), 2)
+
+    # Links without a page cannot have been sent, so they are not stale.
+    for command in [f"add-accounts members.csv {columns}", "collect entries", "check"]:
+        result = cluster.attempt(f"genesis {command} --genesis draft.json", check=True)
+    assert "earlier genesis hash" not in result.stderr
+
+
+@trial
+def interruptions(cluster):
+    write_members(cluster, guests=[100] * 300)
+    cluster.output(f"{CREATE} {ANSWERS}")
+    prepare(cluster, "v1", "v2", "v3", "v4")
+    for name in ["draft.json", "operators.txt", LINKS, "genesis.json"]:
+        for output in [name, LINKS, "genesis.json"]:
+            (cluster.directory / output).unlink(missing_ok=True)
+        with cluster.background(CREATE) as process:
+            while process.poll() is None and not (cluster.directory / name).exists():
+                time.sleep(0.0005)
+            process.kill()
+        saved = secrets(cluster) if (cluster.directory / LINKS).exists() else None
+        assert "invitations 300 open" in cluster.output(CREATE)
+        assert saved in (None, secrets(cluster))
+        equal(len(secrets(cluster)), 300)
+        equal(read(cluster, LINKS).count("https://dao.example.org"), 300)
+        equal(read(cluster, LINKS).count(cluster.output("genesis hash")), 300)
+
+
+@trial
+def community_sizes(cluster):
+    nodes = []
+    for amount, treasury, turnout in [(1, 10, "6.25%"), (1000, 10**9, "100%"), (10**8, 1, "20%")]:
+        write_members(cluster, amount, [amount] * 11)
+        for entry in cluster.directory.glob("entries/*"):
+            entry.unlink()
+        cluster.output(f"{CREATE} {ANSWERS} --treasury {treasury} --turnout {turnout}")
+        for node in nodes:
+            cluster.output(instructions(node)[0].replace("--new-key", ""))
+        nodes = nodes or prepare(cluster, "v1", "v2", "v3", "v4")
+        cluster.output(f"{CREATE} --replace")
+        electorate = cluster.run("genesis check -o json")["electorate"]
+        equal(electorate["voters"], 5)
+        assert int(electorate["stakeCapacity"]) > int(electorate["unstakedAmount"])
+
+
+@trial
+def remote_signer_and_service(cluster):
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS} --set consensus.idleInterval=500ms")
+    others = prepare(cluster, "v2", "v3", "v4")
+    signer = Signer(cluster, "--genesis draft.json").start()
+    primary, standby = pair = [Node(cluster, "v1"), Node(cluster, "standby")]
+    cluster.nodes += pair
+    for node in pair:
+        node.init("")
+        signer.allow(node)
+    cluster.accounts["v1"] = operator = cluster.run("keys new v1 --home laptop")["address"]
+    cluster.output(
+        f"validator prove --node-home v1 --genesis draft.json --operator {operator} "
+        "--write-to proof.json"
+    )
+    entry = (
+        "genesis entry --genesis draft.json --proof proof.json --self-bond 250alt --moniker v1 "
+        f"--endpoint {primary.peer} --output entries/v1.json"
+    )
+    cluster.expect_error(f"{entry} --operator alice", "staking.bad_proof")
+    cluster.output(f"{entry} --operator v1 --keys laptop")
+    key = json.loads(read(cluster, "entries/v1.json"))["consensusKey"]
+    assert key not in read(cluster, "v1/signer/consensus.json")
+
+    summary = cluster.output(f"{CREATE} --time {datetime.now(UTC) + timedelta(seconds=30):%FT%TZ}")
+    install = "init --genesis genesis.json --genesis-hash"
+    assert_refused(primary.attempt(f"{install} {'0' * 64}"), 6, "genesis.other")
+    for node in pair:
+        node.output(f"{install} {cluster.output('genesis hash')}")
+    # The systemd unit passes only --home, and `systemctl start` waits for this message.
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+        primary.env["NOTIFY_SOCKET"] = str(cluster.directory / "notify")
+        manager.bind(primary.env["NOTIFY_SOCKET"])
+        manager.settimeout(60)
+        primary.start()
+        while b"READY=1" not in manager.recv(4096):
+            pass
+    equal(primary.height(), 0)
+    standby.start()
+    launch(others, summary)
+    primary.wait_height(1)
+    wait_active(primary)
+    wait_standby(standby)
+    signer.output("promote standby")
+    wait_active(standby)
+    cluster.assert_safe()

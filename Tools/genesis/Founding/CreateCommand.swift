@@ -1,0 +1,159 @@
+import ArgumentParser
+import Chain
+import Cryptography
+import Foundation
+import HomeDirectory
+import KeyTool
+import Terminal
+import Texts
+
+extension GenesisCommand {
+    /// Every run rebuilds the genesis from the answers, the list and the entries, so an interrupted
+    /// run leaves no progress to recover.
+    struct Create: ParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "create", abstract: "Found a chain from a member list. Start here.",
+            discussion: """
+                Asks for any missing option, derives deposits, self-bonds and quorums, and writes \
+                instructions for the validator operators to the current directory. Run it again \
+                to collect their entries and finish the genesis. It remembers your answers; pass \
+                a flag to change one.
+
+                The list's columns are name, email, address and amount. Members get an address \
+                from `althing keys new`; rows without one get an invitation link.
+
+                Example:
+                  althing genesis create
+                """)
+
+        private static let draft = "draft.json"
+        private static let instructions = "operators.txt"
+        private static let entries = "entries"
+        private static let genesis = "genesis.json"
+        private static let links = GenesisLinks.defaultPath(beside: genesis)
+
+        @Flag(help: "Change a finished genesis. Use this only before launch.")
+        var replace = false
+
+        @OptionGroup var flags: FoundingAnswers
+
+        func run() throws {
+            let saved = try FoundingAnswers.saved()
+            let outputs = [Self.genesis, Self.links, Self.draft, Self.instructions]
+            if saved == nil, let file = outputs.first(where: exists) {
+                throw CommandError(
+                    "file.exists", "\(file) already exists; nothing was changed",
+                    hint: "run this command in a new directory", exit: .refused)
+            }
+            var interview = try FoundingInterview(flags: flags, saved: saved)
+            let plan = try interview.plan()
+            var genesis = plan.draft
+            let names = (try? FileManager.default.contentsOfDirectory(atPath: Self.entries)) ?? []
+            let files = Collect.files(of: names)
+            if !files.entries.isEmpty {
+                var collect = try Collect.parse([Self.entries])
+                collect.balance = genesis.print(plan.operatorBalance)
+                genesis = try collect.adding(files.entries, to: genesis)
+            }
+            for name in files.others { Console.note("skipped \(Self.entries)/\(name): not .json") }
+            if genesis.validators.count < plan.validators {
+                try wait(with: genesis, plan, interview.answers)
+            } else {
+                try finish(genesis, plan, interview.answers)
+            }
+        }
+
+        private func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
+
+        private func wait(with genesis: Genesis, _ plan: FoundingPlan, _ answers: FoundingAnswers)
+            throws
+        {
+            try save(plan, answers)
+            plan.list.summary.forEach(Console.note)
+            show(plan.explanation)
+            review(genesis, plan)
+            GenesisAdvice(genesis).treasuryWarnings.forEach { Console.note("warning: " + $0) }
+            if exists(Self.genesis) { Console.note("warning: \(Self.genesis) was not updated") }
+            show([
+                "", "Next: send \(Self.draft) and \(Self.instructions) to the operators.",
+                "Put their entries in \(Self.entries)/, then run: "
+                    + Shell.command(["genesis", "create"]),
+            ])
+        }
+
+        private func finish(_ collected: Genesis, _ plan: FoundingPlan, _ answers: FoundingAnswers)
+            throws
+        {
+            let lock = FileLock.editing(Self.genesis)
+            defer { lock.release() }
+            var genesis = collected
+            let old = exists(Self.genesis) ? try GenesisFile.read(Self.genesis) : nil
+            // The importer refuses other links, so a rehearsal's secrets never get real funds.
+            if let old, old.chainID == genesis.chainID, old.kind == genesis.kind {
+                (genesis.invitations, genesis.committees) = (old.invitations, old.committees)
+                let committees = old.committees.map(\.committee)
+                genesis.accounts += old.accounts.filter { committees.contains($0.address) }
+            }
+            let links = try AddAccounts(founding: answers).add(plan.list, to: &genesis).links
+            let problems = genesis.check().map(ProblemText(genesis).line)
+            guard problems.isEmpty else { throw GenesisFile.invalid("the genesis", problems) }
+            if let old, old.hash != genesis.hash, !replace {
+                throw CommandError(
+                    "genesis.finished",
+                    "this would change the finished \(Self.genesis):\n  "
+                        + GenesisFile.list(differences(old.json, genesis.json)),
+                    hint: "if the chain has not launched, add --replace and send the new genesis "
+                        + "to the operators; nothing was changed", exit: .refused)
+            }
+            try save(plan, answers)
+            // Secrets come before the genesis that funds them, and complete links only after it.
+            try links?.save(for: genesis)
+            try GenesisFile.write(genesis, to: Self.genesis)
+            try links?.save(for: genesis, page: answers.page)
+            plan.list.summary.forEach(Console.note)
+            review(genesis, plan)
+            try Check.parse([]).run()
+            links?.warnings(for: genesis).forEach(Console.note)
+            show(["", "Next: send \(Self.genesis) to the operators, and tell them its hash."])
+            guard !genesis.invitations.isEmpty else { return }
+            show(["At launch, send each invited member their link from \(Self.links)."])
+        }
+
+        private func save(_ plan: FoundingPlan, _ answers: FoundingAnswers) throws {
+            try answers.save()
+            try GenesisFile.write(plan.draft, to: Self.draft)
+            try GenesisFile.write(plan.instructions, to: Self.instructions)
+            try? DurableFile.createDirectory(Self.entries, access: .shared)
+        }
+
+        private func review(_ genesis: Genesis, _ plan: FoundingPlan) {
+            let names = genesis.validators.map { ", " + printable($0.moniker) }.sorted()
+            show(["entries     \(names.count) of \(plan.validators)" + names.joined()])
+            // A self-bond is new tokens, and its operator chooses the amount.
+            for entry in genesis.validators where entry.selfBond != plan.selfBond {
+                Console.note(
+                    "warning: \(printable(entry.moniker)) takes a self-bond of "
+                        + "\(genesis.print(entry.selfBond)) instead of the planned "
+                        + genesis.print(plan.selfBond))
+            }
+            if genesis.hasMainnetRules, genesis.time.advanced(by: Milliseconds.hour) < .now {
+                Console.note("warning: the launch time has passed; --time changes it")
+            }
+            GenesisAdvice(genesis).draftWarning.map(Console.note)
+        }
+
+        private func show(_ lines: [String]) {
+            lines.flatMap { FittedText.lines($0, width: Console.outputWidth) }
+                .forEach(Console.write)
+        }
+    }
+}
+
+extension GenesisCommand.AddAccounts {
+    init(founding answers: FoundingAnswers, list path: String = "") throws {
+        self = try .parse(["list", "--replace", "--remove-unlisted"])
+        file = Home.expanded(path)
+        stake = answers.stakeShare
+        listOptions = answers.list
+    }
+}

@@ -1,0 +1,114 @@
+import ArgumentParser
+import Chain
+import Foundation
+import KeyTool
+import Terminal
+import Texts
+
+/// Asks at a terminal for each answer that neither a flag nor an earlier run gave.
+struct FoundingInterview {
+    var answers: FoundingAnswers
+    /// Only validated answers, so that a mistyped flag does not return in every later run.
+    private var accepted: FoundingAnswers
+
+    init(flags: FoundingAnswers, saved: FoundingAnswers?) throws {
+        accepted = try saved ?? .parse([])
+        answers = try .parse(accepted.arguments + flags.arguments)
+    }
+
+    mutating func plan() throws -> FoundingPlan {
+        var draft = try identity()
+        let (list, amounts) = try ask(\.members, "--members", "Member list (a CSV file)") {
+            [answers] path in
+            let importer = try GenesisCommand.AddAccounts(founding: answers, list: path)
+            let list = try importer.readList()
+            return (list, try importer.amounts(in: list, FoundingPlan.permissive(draft)))
+        }
+        (answers.list, accepted.list) = (list.options, list.options)
+        let total = draft.print(amounts.clampedSum)
+        try ask(\.treasury, "--treasury", "Treasury, in addition to the members' \(total)") {
+            try draft.set("treasury", to: $0)
+        }
+        let turnout = try ask(
+            \.turnout, "--turnout", "Share of all stake that you expect to vote, like 30%",
+            read: FoundingPlan.turnout)
+        let example = TimeText.print(Timestamp.now.advanced(by: 3 * Milliseconds.day)).prefix(10)
+        try ask(\.time, "--time", "Launch time, like \(example)T12:00:00Z") {
+            try draft.set("time", to: $0 == "now" ? TimeText.print(.now) : $0)
+        }
+        answers.time = TimeText.print(draft.time)
+        for change in answers.set { try draft.set(change) }
+        let (least, most) = (draft.parameters.minValidators, draft.parameters.maxValidators)
+        let count = try ask(\.validators, "--validators", "Number of validators", default: "4") {
+            guard let count = UInt8($0), count >= max(least, 1), count <= most else {
+                throw CommandError(
+                    "genesis.validators", "this chain needs \(least) to \(most) validators",
+                    exit: .usage)
+            }
+            return Int(count)
+        }
+        if list.rows.contains(where: { list.cell(.address, of: $0).isEmpty }) {
+            list.hasLinksFile = true
+            try ask(\.page, "--page", "Web app URL for invitations, like https://dao.example.org") {
+                try InvitationLink.check(page: $0)
+            }
+        }
+        return try FoundingPlan(
+            draft, list: list, amounts: amounts, turnout: turnout, validators: count, answers)
+    }
+
+    /// An empty genesis with the community's name, chain ID and token.
+    private mutating func identity() throws -> Genesis {
+        let name = try ask(\.name, "--name", "Community name") {
+            try PublicProfile(name: $0, statement: "", link: "").check()
+            return $0
+        }
+        let words = name.lowercased().decomposedStringWithCanonicalMapping.unicodeScalars
+        let slug = String(words.filter(\.isASCII)).split { !$0.isLetter && !$0.isNumber }
+        answers.chainID =
+            answers.chainID ?? ChainID(String(slug.joined(separator: "-").prefix(32)))?.text
+        var new = try GenesisCommand.NewGenesis.parse(["--chain-id=draft", "--kind=main"])
+        new.kind = answers.kind ?? new.kind
+        new.protocolVersion = answers.protocolVersion ?? new.protocolVersion
+        // No answer to the next questions could correct these flags.
+        try new.draft().requireCommunityFeatures()
+        _ = try PercentText.basisPoints(answers.stakeShare, "--stake")
+        try ask(\.chainID, "--chain-id", "Chain ID, like my-dao") {
+            new.chainID = $0
+            _ = try new.draft()
+        }
+        var draft = try ask(\.symbol, "--symbol", "Token symbol", default: "alt") {
+            new.symbol = $0.lowercased()
+            return try new.draft()
+        }
+        draft.community.name = name
+        return draft
+    }
+
+    private mutating func ask<Value>(
+        _ field: WritableKeyPath<FoundingAnswers, String?>, _ flag: String, _ question: String,
+        default standard: String? = nil, read: (String) throws -> Value
+    ) throws -> Value {
+        if let text = answers[keyPath: field] ?? (Console.isInputTerminal ? nil : standard) {
+            return try read(text)
+        }
+        while let line = Console.ask(question + (standard.map { " [\($0)]" } ?? "") + ":") {
+            guard let text = line.isEmpty ? standard : line else { continue }
+            let value: Value
+            do {
+                value = try read(text)
+            } catch {
+                Console.note(FoundingAnswers.message(for: error))
+                continue
+            }
+            answers[keyPath: field] = text
+            accepted[keyPath: field] = text
+            try accepted.save()
+            return value
+        }
+        throw CommandError(
+            "genesis.answer_missing", "\(flag) is missing (\(question))",
+            hint: "answer at a terminal, or pass --name, --members, --treasury, --turnout, --time "
+                + "and, for invitations, --page", exit: .usage)
+    }
+}

@@ -1,0 +1,129 @@
+import Chain
+import Terminal
+import Texts
+
+/// Parameters that fit a community's size and turnout (<doc:CLIReference#Founding>).
+struct FoundingPlan {
+    /// Has the rules and the treasury, but no validators or members.
+    private(set) var draft: Genesis
+    let list: AccountList
+    let validators: Int
+    let selfBond: Amount
+    private let amounts: [Amount]
+
+    /// Pays an operator's fees and one deposit.
+    var operatorBalance: Amount { draft.parameters.depositBase.advanced(by: Self.token) }
+
+    private static let token: UInt64 = 1_000_000
+    private static let delegationMin = token / 100
+
+    /// In basis points. Four fifths of it must reach the lowest possible quorum, 5%.
+    static func turnout(_ text: String) throws -> UInt32 {
+        let points = text.contains("%") ? try PercentText.basisPoints(text, "the turnout") : 0
+        guard points >= 625 else {
+            throw CommandError(
+                "genesis.turnout", "the turnout must be a percentage of at least 6.25%",
+                hint: "write it like 30%; no quorum can be below 5%", exit: .usage)
+        }
+        return UInt32(points)
+    }
+
+    /// For reading the list from which the minimum delegation is then derived.
+    static func permissive(_ draft: Genesis) throws -> Genesis {
+        var genesis = draft
+        try genesis.parameters.set(.general(.minDelegation), to: .integer(delegationMin))
+        return genesis
+    }
+
+    init(
+        _ empty: Genesis, list: AccountList, amounts: [Amount], turnout: UInt32, validators: Int,
+        _ answers: FoundingAnswers
+    ) throws {
+        (draft, self.list, self.amounts, self.validators) = (empty, list, amounts, validators)
+        let (total, treasury) = (amounts.clampedSum, empty.treasury.map(\.amount).clampedSum.value)
+        let supply = total.advanced(by: treasury).value
+        try empty.checkSupply(supply <= Limits.supplyMax)
+        // A tenth in all leaves capacity for nearly twice the members' tokens.
+        let share = max(total.value / UInt64(10 * validators), 1)
+        let bond = share - share % Self.powerOfTen(atMost: share / 10)
+        let sorted = amounts.map(\.value).sorted()
+        let unstaked = UInt64(10_000 - (try PercentText.basisPoints(answers.stakeShare, "--stake")))
+        let liquid = (sorted.dropFirst(sorted.count / 2).first ?? 0) / 10_000 * unstaked
+        // The largest deposit, 20 times the base, must stay under a thousandth of the supply.
+        let deposit = min(max(liquid / 2, supply / 1_000_000), supply / 25_000)
+        let delegation = max(Self.powerOfTen(atMost: (sorted.first ?? 0) / 2), Self.delegationMin)
+        let usual = empty.parameters
+        let values: [(ParameterID, UInt64)] = [
+            (.general(.depositBase), Self.powerOfTen(atMost: deposit)),
+            (.general(.minSelfBond), min(usual.minSelfBond.value, bond / 2)),
+            (.general(.minDelegation), min(usual.minDelegation.value, delegation)),
+            // The default floors would lift the outflow limits of a small treasury.
+            (.general(.outflowFloorSmall), min(usual.outflowFloorSmall.value, treasury / 100 * 3)),
+            (.general(.outflowFloorLarge), min(usual.outflowFloorLarge.value, treasury / 10)),
+        ]
+        for (id, value) in values { try draft.parameters.set(id, to: .integer(max(value, 1))) }
+        try Self.capQuorums(of: &draft.parameters, for: turnout)
+        for change in answers.set { try draft.set(change) }
+        selfBond = max(Amount(bond), draft.parameters.minSelfBond)
+        let bonds = [Amount](repeating: selfBond, count: validators).clampedSum
+        let problems = draft.parameters.validate(
+            supply: bonds.advanced(by: supply), draft.revision,
+            decimals: draft.nativeAsset.decimals)
+        guard problems.isEmpty else {
+            let text = ProblemText(draft)
+            throw GenesisFile.invalid(
+                "the plan", problems.map { text.line(GenesisProblem($0.parameter, $0.message)) })
+        }
+    }
+
+    /// Lowers only what the turnout cannot reach, because each cut makes an attack cheaper.
+    private static func capQuorums(of parameters: inout Parameters, for turnout: UInt32) throws {
+        let (quorum, minYes) = (Ratio(turnout * 4 / 500, 100), Ratio(turnout / 200, 100))
+        for track in Track.allCases where track != .fast {
+            let row = parameters.row(track)
+            if quorum.isLess(than: row.quorum) {
+                try parameters.set(.track(track, .quorum), to: ParameterValue(quorum))
+            }
+            if minYes.isLess(than: row.minYes) {
+                try parameters.set(.track(track, .minYes), to: ParameterValue(minYes))
+            }
+        }
+    }
+
+    private static func powerOfTen(atMost limit: UInt64) -> UInt64 {
+        var power: UInt64 = 1
+        while power <= limit / 10 { power *= 10 }
+        return power
+    }
+
+    var explanation: [String] {
+        func needed(_ track: Track) -> String {
+            let row = draft.parameters.row(track)
+            let ratio = row.quorum.maximum(row.minYes)
+            return PercentText.print(UInt64(ratio.numerator), of: UInt64(ratio.denominator))
+        }
+        func deposit(_ track: Track) -> String {
+            let parameters = draft.parameters
+            return draft.print(Amount(parameters.depositBase.value * parameters.row(track).deposit))
+        }
+        let invited = list.rows.count { list.cell(.address, of: $0).isEmpty }
+        let bonds = [Amount](repeating: selfBond, count: validators).clampedSum
+        let held = amounts.clampedSum.advanced(by: bonds.value)
+        let extremes = amounts.extremes(draft.print).map { "; " + $0 }.joined()
+        return [
+            "chain       \(draft.chainID) (\(draft.kind.name)), from \(TimeText.print(draft.time))",
+            "members     \(amounts.count), of whom \(invited) by invitation, hold "
+                + draft.print(amounts.clampedSum) + extremes,
+            "treasury    \(draft.print(draft.treasury.map(\.amount).clampedSum))",
+            "self-bonds  Each operator gets \(draft.print(selfBond)) of new stake. Together they "
+                + "have \(PercentText.print(bonds.value, of: held.value)) of the votes if members "
+                + "stake everything, and more until then.",
+            "deposits    Proposing locks \(deposit(.text)) for a poll, and "
+                + "\(deposit(.constitution)) for a change to the voting rules.",
+            "quorums     \(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
+                + "on a large spend and \(needed(.constitution)) to change the voting rules. An "
+                + "emergency action needs \(needed(.fast)).",
+            "risk        " + draft.treasuryRisk(stake: held, "if members stake everything"),
+        ]
+    }
+}
