@@ -22,7 +22,8 @@ class ImportTests(unittest.TestCase):
         text = self.load("no-addresses", "name,amount", "Ann,5", code=64)
         self.assertIn("none if you invite people", text)
         run(
-            "genesis add-accounts no-addresses.csv --genesis no-addresses.json --address-column none"
+            "genesis add-accounts no-addresses.csv --genesis no-addresses.json",
+            "--address-column=none",
         )
 
     def test_the_summary_tells_accounts_from_invitations(self) -> None:
