@@ -42,6 +42,7 @@ class Cluster(Sandbox):
         self.accounts: dict[str, str] = {}  # Addresses by key name.
         self.hashes: dict[int, str] = {}  # The blocks that `assert_safe` has seen.
         self.clock_offset = 0
+        self.places: list[Json] = []  # Network conditions by node, from the next `warp` on.
         self.environment["ALTHING_HOME"] = str(self.directory / "wallet")
         self.environment["ALTHING_PASSWORD"] = PASSWORD
 
@@ -54,6 +55,7 @@ class Cluster(Sandbox):
         parameters: Json | None = None,
         settings: Json | None = None,
         protocol: int | str | None = None,
+        treasury: int = 0,
     ) -> list[Node]:
         """Creates the genesis and returns the validators v1, v2, ... without starting them.
 
@@ -68,6 +70,7 @@ class Cluster(Sandbox):
         flags = ["--kind dev --rules mainnet" if kind == "rehearsal" else f"--kind {kind}"]
         flags += [f"--set {k}={v}" for k, v in (PARAMETERS | (parameters or {})).items()]
         flags += [f"--protocol-version {protocol}"] if protocol else []
+        flags += [f"--treasury {treasury}alt"] if treasury else []
         self.output(f"genesis new --chain-id operators --time {launch:%FT%TZ} {' '.join(flags)}")
         self.validators = [Node(self, f"v{n + 1}") for n in range(len(stakes))]
         self.nodes += self.validators
@@ -114,7 +117,7 @@ class Cluster(Sandbox):
         conditions = {
             "since": int(1000 * time.time()),
             "clockOffsetMilliseconds": self.clock_offset,
-            "places": [],
+            "places": self.places,
         }
         draft = self.directory / "conditions.new"
         draft.write_text(json.dumps(conditions))
