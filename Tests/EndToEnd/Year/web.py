@@ -102,8 +102,7 @@ def rank(net: Community, proposal: int, ranking: str) -> None:
 
 def vote_yes(net: Community, proposal: int) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
-        browser.fill("Yes", " ")
-        browser.press("Review vote")
+        browser.press("Yes")
         sign(browser, "Yes", "Vote recorded")
 
 

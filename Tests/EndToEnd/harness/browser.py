@@ -55,6 +55,15 @@ return [...document.querySelectorAll('body *')].filter((element) =>
   element.getBoundingClientRect().right > width + 1 && !element.closest('.hear, thead, .skip'))
   .map((element) => element.outerHTML.slice(0, 120)).slice(0, 3);
 """
+HEIGHT_WITHOUT_USER_TEXT = """
+const texts = [...document.querySelectorAll('.said, .thread')];
+for (const each of texts) each.hidden = true;
+const height = document.body.offsetHeight;
+for (const each of texts) each.hidden = false;
+return height;
+"""
+BOTTOM = "return document.querySelector(arguments[0]).getBoundingClientRect().bottom + scrollY"
+PHONE_HEIGHT = 740
 
 
 class Browser:
@@ -151,6 +160,15 @@ class Browser:
     def check_width(self):
         wide = self.run(TOO_WIDE)
         assert not wide, f"{self.run('return location.hash')} is too wide: {wide}"
+
+    def check_height(self, limit):
+        height = self.run(HEIGHT_WITHOUT_USER_TEXT)
+        assert height <= limit, f"{self.driver.current_url} is {height} px long, not {limit}"
+
+    def check_first_screen(self, selector="main form button"):
+        """A phone must show this element without scrolling. The default is the sign button."""
+        bottom = self.run(BOTTOM, selector)
+        assert 0 < bottom <= PHONE_HEIGHT, f"{self.driver.current_url}: {selector} ends at {bottom}"
 
     # Going
 

@@ -601,7 +601,7 @@ def stop_thief(world, owner):
     world.press("Accept these keys now")
     browser.wait("fee.cannot_pay")
     browser.fill("Fee payer", "f")
-    browser.wait("The dry run succeeded")
+    browser.wait("Details and fee")
     sign(browser, "Keys changed")
     assert world.account(owner)["authority"]["publicKey"] == fresh
     world.act_for("laptop", owner, "owner")

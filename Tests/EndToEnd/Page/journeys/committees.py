@@ -48,6 +48,13 @@ class Crew:
             self.browser.run(f"document.getElementById('{field}').value = arguments[0]", text)
         self.press("Restore", "is ready")
 
+    def check_payroll(self, name: str) -> None:
+        """The total and the outlier are on a phone's first screen."""
+        self.browser.wait("dave", "[aria-labelledby=largest]")
+        self.browser.screenshot(name)
+        self.browser.check_first_screen("[aria-labelledby=largest]")
+        self.browser.check_height(3_500)
+
     def create(self) -> None:
         """a member creates a committee"""
         browser = self.browser
@@ -88,6 +95,7 @@ class Crew:
         browser.driver.find_element("id", "list").send_keys(str(file))
         browser.fill("Public note", "March")
         self.press("Review payments", "Motion deposit")
+        self.check_payroll("payroll-review")
         self.press("Open motion", "Motion opened")
         assert "paid in full" not in browser.text()
 
@@ -138,7 +146,7 @@ class Crew:
         browser.wait("alice", "#switcher summary")
         browser.go("#/", "Motion to approve")
         self.press("Review as bob: Motion to approve", PAYROLL)
-        browser.wait("dave", "[aria-labelledby=largest]")
+        self.check_payroll("payroll-motion")
         self.press("Approve and execute", "Motion executed")
         latest = self.net.items(f"accounts/{self.net.address('bob')}/history")[0]
         equal(latest["actions"], ["approveMotion", "executeMotion"])

@@ -165,6 +165,7 @@ class Story:
         self.see("grant", "Next milestone")
         browser.press("Approve milestone")
         self.see("approve", "only if it has paid 0 ALT so far")
+        browser.press("Details and fee")
         assert browser.text().count(f"“Dave” {short(self.dave)} 20 ALT") == 1, browser.text()
         sign(browser, "Milestone approved")
         assert self.get("streams/2")["claimed"] == "20000000"
@@ -228,6 +229,7 @@ class Story:
         self.see("budget", "Pay from this budget")
         self.put({"to": self.dave, "amount": "5"})
         browser.press("Review payment")
+        browser.press("Details and fee")
         browser.wait(f"crew {short(self.crew)} paid “Dave” {short(self.dave)} 5 ALT from")
         self.review_payroll("#/payroll?stream=1", "March")
         browser.press("Sign and share")
@@ -345,7 +347,7 @@ class Story:
         self.see("tasks", "1 vote to cast")
         browser.wait("crew", "#switcher summary")
         browser.press("Vote as alice")
-        browser.wait("Review vote")
+        browser.wait("Your voting power")
         browser.go("#/do/vote?id=6&answer=yes", "Vote Yes")
         sign(browser, "Vote recorded")
         assert self.get(f"gov/proposals/6/votes/{self.alice}")["ballot"]

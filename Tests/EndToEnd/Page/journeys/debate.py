@@ -105,7 +105,7 @@ class Debate(Story):
         browser.wait("Why <b>not</b>\ufffd 300?")
         browser.type(".")
         browser.press("Reply to comment 1")
-        browser.open(f"{self.net.page}/#/proposals/1", "7 of 4,096 bytes.")
+        browser.open(f"{self.net.page}/#/proposals/1", "Your reply to comment 1")
         browser.wait("Cost: 0.01 ALT for this comment")
         self.click("Review comment")
         self.confirm("review-comment", "Agreed.", "Comment posted")
@@ -220,6 +220,7 @@ class Debate(Story):
         assert "Who joined" not in browser.text() and "Cheaper." not in browser.text()
         browser.press(collapsed)
         browser.press("Unmute the author of comment 1")
+        browser.press("Votes")
         browser.wait("Cheaper.", ".voices")
 
     def export_ballots(self):

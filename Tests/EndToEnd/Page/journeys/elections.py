@@ -31,7 +31,7 @@ class Election(Debate):
         self.browser.leave()
         self.net.skip(days)
         wait_for(status, lambda: self.get("gov/proposals/1")["status"] == status)
-        self.browser.open(f"{self.net.page}/#/proposals/1", "Candidates: 5")
+        self.browser.open(f"{self.net.page}/#/proposals/1", "“Carol”")
 
     def call_the_election(self) -> None:
         self.cli("stake delegate validator1 200000alt --from alice")
@@ -44,7 +44,8 @@ class Election(Debate):
         self.browser.wait_for_mistake("from 2 to 3")
         self.browser.replace("Required approvals", "2")
         self.click("Review proposal")
-        self.confirm("election-review", "“people” track", "Proposal submitted")
+        self.browser.press("Details and fee")
+        self.confirm("election-review", "“membership” track", "Proposal submitted")
 
     def nominate(self) -> None:
         browser = self.browser
@@ -111,6 +112,7 @@ class Election(Debate):
         self.see("appointment-form", "Members")
         self.put({"title": "Fill a vacancy", "0.members.2.": self.net.address("erin")})
         self.click("Review proposal")
+        self.browser.wait("fills a vacancy")
         self.confirm("appointment-review", "stays 2 of 3", "Proposal submitted")
         wait_for("the vote", lambda: self.get("gov/proposals/2")["status"] == "voting")
         proposal = self.get("gov/proposals/2")
@@ -133,13 +135,47 @@ class Election(Debate):
         for account in "bob", "carol", "dave":
             self.cli(f"gov stand 3 --from {account}")
         browser.go("#/proposals/3", "See proposal 2")
+        browser.wait("also being decided")
         self.see("restructuring", "Vote No to keep the present structure")
         browser.leave()
         self.net.skip(1)
         wait_for("the vote", lambda: self.get("gov/proposals/3")["status"] == "voting")
         browser.open(f"{self.net.page}/#/proposals/3", "Review vote")
         assert browser.text("#ballot").startswith("This election restructures")
-        browser.go("#/do/vote?id=3&answer=no", "This election restructures")
+        browser.tap("No")
+        browser.wait("Vote No", "h1")
+        browser.wait("This election restructures", ".note b .unsure")
+
+    def delegate_to_the_board(self) -> None:
+        """delegating votes to an elected committee gets a warning"""
+        board = self.get("committees?elected=1")["items"][0]["address"]
+        path = f"#/do/represent?topic=treasury&account={board}&weight=10000"
+        self.browser.go(path, "pass to its next election's winners")
+
+    def choose_five_of_nine(self) -> None:
+        """a large ballot stays short, and lists each candidate once"""
+        browser = self.browser
+        browser.leave()
+        plan = "council --seats 5 --threshold 3 --term 365d --nominations 1d"
+        self.cli(f"gov propose election {plan} --title 'Council election' --from alice")
+        names = ["Ada", "Ben", "Cleo", "Dora", "Emil", "Fatima", "Goran", "Hana", "Ivo"]
+        for name in names:
+            key, profile = name.lower(), f"--name '{name} Lindberg' --statement 'Open books.'"
+            self.cli(f"keys new {key} --unencrypted")
+            self.cli(f"send {key} 200alt --from alice")
+            self.cli(f"gov stand 4 {profile} --from {key}")
+        self.net.skip(1)
+        wait_for("the vote", lambda: self.get("gov/proposals/4")["status"] == "voting")
+        self.cli("gov vote 4 --for ada,ben,cleo,dora,emil --from validator1")
+        browser.open(f"{self.net.page}/#/proposals/4", "Choose up to 5 of 9")
+        equal(browser.text().count("Lindberg"), 9)
+        for name in names[1:6]:
+            browser.tap(f"“{name}", "input")
+        self.see("five-of-nine", "20% of your votes")
+        browser.check_height(2_500)
+        browser.tap("Review vote")
+        self.see("five-of-nine-review", "Signing account")
+        browser.check_first_screen()
 
 
 def tell() -> None:
@@ -153,6 +189,8 @@ def tell() -> None:
                 story.seat_the_winners,
                 story.reappoint,
                 story.restructure,
+                story.delegate_to_the_board,
+                story.choose_five_of_nine,
             )
         )
         equal(story.audit.faults, [])

@@ -112,7 +112,7 @@ def forge_validators(node, net):
     forged = {"commission": 123, "selfBond": "77000000"}
     node.show("validators", "validators", item(0, **forged))
     node.accepted("1.23%")
-    node.marked("1.23%")
+    node.marked("this table")
     node.browser.screenshot("validators")
     route = f"validators/{net.get('validators')['items'][0]['operator']}"
     node.show(route, route, lambda response: response.update(forged))

@@ -59,8 +59,8 @@ def hold_poll(browser, net, sign):
     browser.press("Vote")
     browser.wait("Quorum: 0%")
     check_markdown(browser)
-    order = ["If this passes", "Proposer\u2019s description", "Results"]
-    assert values(browser, "h2", "innerText")[:3] == order
+    order = ["If this passes", "Your voting power", "Proposer\u2019s description", "Results"]
+    assert values(browser, "h2", "innerText")[:4] == order
     browser.go("#/", "Deposit refund")
     browser.press("Claim")
     sign(browser, "Claimed")

@@ -44,8 +44,7 @@ def vote(browser: Browser, net: Cooperative, page: str, member: str) -> None:
     net.send(f"gov comment {number} 'Soup, please.'", "nora")
     browser.wait("Soup, please.")  # The event stream passes through nginx.
     browser.check_width()
-    browser.fill("Yes", " ")
-    browser.press("Review vote")
+    browser.press("Yes")
     sign(browser, "Vote recorded")
     (ballot,) = net.node.get(f"gov/proposals/{number}/votes")["items"]
     equal(ballot["voter"], member)

@@ -88,13 +88,14 @@ class Records(Debate):
             "Executed in",
             "Quorum",
             "2 voters",
-            "Voting opened",
             "2 revisions, verified",
             "Better.",
             "Overdue.",
         )
         assert "Missing" not in self.browser.text()
-        assert "Yes" in self.browser.text("[aria-labelledby=voices] .unsure")
+        for section, text in ("Votes", "Unverified: ballots"), ("Timeline", "Voting opened"):
+            self.browser.press(section)
+            self.browser.wait(text)
         assert self.download("Download", "quote.txt") == b"A quote."
         self.show("archived-ranked", "proposals/2", verified, "“Crew” won", "Head to head")
         self.show("search", "proposals?q=pier", payment)
@@ -168,9 +169,11 @@ class Records(Debate):
             "treasury",
             "Spending\n700 ALT",
             "not yet paid\n5,000 ALT",
-            "Budgets\n387.875 ALT",
+            "Budgets\n387 ALT",
             "Budget 1: Upkeep",
         )
+        self.browser.press("Outflow limits")
+        self.browser.press("Executed proposals")
         assert "700 ALT" in self.browser.text("[data-name=Used]")
         assert "300 ALT" in self.browser.text("[aria-labelledby=paid]")
         self.browser.press("Chart data")

@@ -127,8 +127,7 @@ class Member:
         self.browser.open(f"{self.page}/#/proposals/{proposal}", title)
         self.browser.wait("Verified against block", "footer")
         assert "Could not verify" not in self.browser.text("footer")
-        self.browser.fill("Yes", " ")
-        self.click("Review vote")
+        self.browser.press("Yes")
         self.click("Sign and send")
         self.browser.wait("Vote recorded")
 

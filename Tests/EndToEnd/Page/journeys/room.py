@@ -14,7 +14,6 @@ from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import wait_for
 from harness.steps import step
-from selenium.webdriver.common.keys import Keys
 from story import visit
 
 # Requests that were in flight together form a wave.
@@ -103,12 +102,10 @@ def record(browser: Browser, story: Story) -> dict[str, Any]:
     browser.driver.get(story.net.page)
     home = recorder.live_screen("1 vote to cast")
     browser.press("Vote")
-    proposal = recorder.live_screen("Review vote")
+    proposal = recorder.live_screen("Your voting power")
     assert "/v1/gov/proposals/1" in paths(proposal["gov"]), proposal
     assert paths(proposal["block"]) <= {"/v1/status"}, proposal
-    browser.focus("Yes", "input")
-    browser.type(Keys.SPACE)
-    browser.press("Review vote")
+    browser.press("Yes")
     browser.wait("Signing account")
     review = {"load": recorder.take()}
     browser.press("Sign and send")

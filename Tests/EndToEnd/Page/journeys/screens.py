@@ -171,7 +171,7 @@ class Tour:
                 f"do/refunds?ids={BUDGET},{GRANT}": "Website",
                 f"do/execute?id={TIMELOCKED}": "Retry execution",
                 f"do/petition?id={TIMELOCKED}&kind=cancel": "Petition to cancel",
-                f"proposals/{COUNCIL}": "Vote for candidates",
+                f"proposals/{COUNCIL}": "Choose up to 2",
                 f"do/elect?id={COUNCIL}&shares=<nora>-10000": "Sign and send",
             }
         )
@@ -256,6 +256,31 @@ class Tour:
             }
         )
 
+    def decide_on_a_phone(self) -> None:
+        """a vote takes three taps from Home, and everyday reviews need no scrolling"""
+        browser = self.browser
+        self.go("")
+        browser.tap("Fix the pier")
+        browser.wait("Oak costs more.")
+        browser.check_height(1_800)
+        browser.check_first_screen(".votes a")
+        browser.tap("Yes")
+        browser.wait("Signing account")
+        browser.check_first_screen()
+        browser.tap("Sign and send")
+        browser.wait("Vote recorded")
+        self.go("do/send?to=<nora>&amount=5&memo=Lunch")
+        browser.check_first_screen()
+        self.go(f"proposals/{DRAFT}")
+        self.submit("Review comment", {"Your comment": "Is the boat included?"})
+        browser.wait("Signing account")
+        browser.check_first_screen()
+
+    def warn_of_a_short_term(self) -> None:
+        election = "election brief --seats 1 --threshold 1 --term 6d --nominations 6d"
+        self.go("proposals/" + self.net.output(f"gov propose {election} --from alice -y -q"))
+        self.browser.wait("term lasts less than a week", ".note")
+
     def review_forms(self) -> None:
         nora, paul = self.net.accounts["nora"], self.net.accounts["paul"]
         for route, button, fields in (
@@ -323,9 +348,11 @@ CHAPTERS = {
         Tour.open_wallet_forms,
         Tour.open_proposal_forms,
         Tour.review_links,
+        Tour.decide_on_a_phone,
         Tour.review_forms,
         Tour.pick_payee,
         Tour.measure_home,
+        Tour.warn_of_a_short_term,
     ),
     "dev": (Tour.restore_wallet, Tour.read_books),
 }

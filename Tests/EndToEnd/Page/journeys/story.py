@@ -133,6 +133,7 @@ def warm_up(browser, net):
         if words.startswith("text"):
             browser.wait("No votes yet.")
             browser.press("All thresholds")
+        browser.press("Timeline")
         for text in texts:
             browser.wait(text)
         assert "If the deposit is incomplete" not in browser.text(), browser.text()
@@ -141,7 +142,7 @@ def warm_up(browser, net):
     check_proposal("text Early", "Your voting power\n\nNone", WARM_UP, "can get a second call",
                    "of the supply outside the treasury", "No invitations are still open")
     check_proposal("param staking.minDelegation=3alt", "cannot open before about",
-                   "The deposit is complete", "Come back when the vote opens")
+                   "The deposit is complete", "Voting has not opened yet")
     browser.check()
     # An open page reloads its data during a warp, which slows the warp down.
     browser.leave()
@@ -159,6 +160,7 @@ def decide(browser, net, name, value, period, timelock):
     browser.fill("Title", f"Use {value}")
     browser.press("Review proposal")
     browser.wait("Submit proposal")
+    browser.press("Details and fee")
     browser.wait("Yes also needs")
     sign(browser, "Proposal submitted")
     browser.press("See the proposal")
@@ -166,11 +168,10 @@ def decide(browser, net, name, value, period, timelock):
     browser.press("All thresholds")
     browser.wait("Minimum support: 0%")
     assert "can get a second call" not in browser.text(), browser.text()
-    browser.focus("Yes", "input")
-    browser.type(Keys.SPACE)
-    browser.wait("With your Yes vote, it would")
-    browser.press("Review vote")
+    browser.press("Yes")
     browser.wait("Vote Yes")
+    browser.press("Details and fee")
+    browser.wait("With your Yes vote, it would")
     proposal = browser.run("return location.hash").split("id=")[1].split("&")[0]
     sign(browser, "Vote recorded")
     net.output("gov", "vote", proposal, "yes", "--from", "@validators", "-y")

@@ -84,5 +84,9 @@ const withoutTags = (source) => source.replace(/<[^>]*>/g, '').replace(/\s+/g, '
 export const fullText = (template) => withoutTags(markup(template));
 
 /** @returns {string} what a user reads without expanding anything */
-export const mainText = (template) =>
-  withoutTags(markup(template).replace(/<details.*?<\/details>/gs, ''));
+export function mainText(template) {
+  const innermost = /<details(?:(?!<details).)*?<\/details>/s;
+  let source = markup(template);
+  while (innermost.test(source)) source = source.replace(innermost, '');
+  return withoutTags(source);
+}

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module } from '../support/app.mjs';
+import { fullText, module } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
 const { contentHash } = await module('client/transactions/actions');
@@ -64,7 +64,7 @@ test('a bare receipt verifies, but cannot pass for an empty poll', async () => {
 });
 
 const screen = (proposal) =>
-  mainText(
+  fullText(
     view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { count: 0 } } }),
   );
 
@@ -74,7 +74,8 @@ test('unprovable parts are marked, even if the node vouches for them', () => {
     /keeps no hash: timeline, effects, ballots/,
     /Changes from this node’s archive \(unverified\)/,
     /Steps from this node’s archive \(unverified\)/,
-    /required \(unverified\)/,
+    /Unverified: this count.*required/,
+    /All fields.*title: "Upkeep"/,
   ])
     assert.match(screen(ranked), pattern);
 });

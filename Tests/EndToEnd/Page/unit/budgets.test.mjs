@@ -99,10 +99,7 @@ test('a payroll keeps its names, which do not make it another list', async () =>
 test('a review points out the largest payments of each asset, and every outlier', () => {
   const text = (list) => mainText(largestPayments(list));
   const wages = Array(39).fill(310.5);
-  assert.match(
-    text(rows([...wages, 4_000])),
-    /Line 41.*12 times the median.*310.5 ALT.*4,000 ALT$/,
-  );
+  assert.match(text(rows([...wages, 4_000])), /4,000 ALT Line 41.*12 times the median.*310.5 ALT$/);
   assert.equal(
     text(rows([...wages, 400, 402, 401, 399]))
       .match(/Line \d+|times/g)

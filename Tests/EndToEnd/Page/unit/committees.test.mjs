@@ -394,20 +394,25 @@ test('a dry run shows only the effects of the actions, as simulated', async () =
     ...dryRun,
     events: [moved('9000000'), ended, moved('1000000')],
   };
-  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'May', actions: [pay(1)] });
-  const text = mainText(rows.at(-1)[1]);
+  const { details } = await reviewMotion({
+    id: 7,
+    committee: crew,
+    title: 'May',
+    actions: [pay(1)],
+  });
+  const text = mainText(details);
   assert.match(text, /Simulated result.*1 ALT/);
-  assert.doesNotMatch(text, /9 ALT|executed/);
+  assert.doesNotMatch(text, /9 ALT|as executed/);
 });
 
 test('a payroll cannot hide another action or a large payment, and its hash is computed', async () => {
   const actions = Array.from({ length: 40 }, (_, at) => pay(at, at === 30 ? 500e6 : 0));
   actions[20] = { type: 'setMembers', members: [impostor], threshold: 1 };
   const motion = { id: 7, committee: crew, title: 'March', actions, contentHash: '00'.repeat(32) };
-  const { rows, largest, details, contentHash } = await reviewMotion(motion);
+  const { rows, largest, list, contentHash } = await reviewMotion(motion);
   assert.match(mainText(terms(rows)), new RegExp(`500 ALT in 39 payments.*Replaces.*${impostor}`));
-  assert.match(mainText(largest), new RegExp(`Action 31.*${address(30)}`));
-  for (const { to = '' } of actions) assert.ok(mainText(details).includes(to));
+  assert.match(mainText(largest), new RegExp(`500 ALT 31.*${address(30)}`));
+  for (const { to = '' } of actions) assert.ok(mainText(list).includes(to));
   assert.equal(contentHash, await motionHash(motion));
 });
 
@@ -490,4 +495,37 @@ test('every committee event has a sentence', () => {
     candidacyEnded: /was displaced/,
   }))
     assert.match(mainText(eventText({ ...fields, type })), expected);
+});
+
+test('the queue marks motions that cannot succeed, as unverified', async () => {
+  const screen = await module('screens/committee');
+  const motion = {
+    id: 7,
+    title: 'May',
+    author: sender,
+    status: 'open',
+    approvals: [],
+    threshold: 2,
+  };
+  const queue = (run) => {
+    const data = {
+      committee: { address: crew, name: 'crew', members, threshold: 2 },
+      queue: {
+        motions: [{ ...motion, expiresMs: Date.now() + 1e8 }],
+        dryRuns: new Map([[7, run]]),
+      },
+      history: { items: [] },
+      account: { address: crew, balances: [] },
+      streams: [],
+    };
+    return mainText(screen.view({ data, query: new URLSearchParams() }));
+  };
+  assert.doesNotMatch(queue(dryRun), /Would fail|Cannot succeed/);
+  assert.match(queue({ code: 'bank.insufficient_funds' }), /Unverified: .*Would fail now.* left/);
+  const late = queue({
+    code: 'gov.not_voting',
+    deadline: { passed: true, cause: 'vote', timeMs: 1 },
+  });
+  assert.match(late, /Unverified: .*Cannot succeed: the vote has ended/);
+  assert.doesNotMatch(late, /Would fail| left/);
 });

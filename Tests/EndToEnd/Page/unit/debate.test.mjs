@@ -136,7 +136,7 @@ test('missing history, hidden texts and newer comments are not forgeries', async
 
 test('a thread is unverified without a proven proposal, and its text stays text', async () => {
   const view = await thread();
-  assert.match(mainText(view), /3 comments, unverified.*staked \(unverified\)/);
+  assert.match(mainText(view), /3 comments, unverified.*Unverified: authors’ stake/);
   assert.match(markup(view), /Why &lt;b&gt;not&lt;\/b&gt;� 300/);
 });
 

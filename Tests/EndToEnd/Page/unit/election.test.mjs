@@ -151,7 +151,7 @@ test('an election discloses a restructuring under either version', async () => {
   assert.match(await notice(undefined, { threshold: 3 }), /from 3 of 3 seats to 2 of 3.*Vote No/);
   assert.match(await notice(true, { appointed: true }), /term early.*Vote No/);
   // The proven flag decides, whatever the node says about the committee.
-  assert.match(await notice(true, { name: 'other' }), /restructures.*Vote No/);
+  assert.match(await notice(true, { name: 'other' }), /committee\. \(unverified\)Vote No/);
   assert.equal(await notice(false, { seats: 2 }), '');
   assert.equal(await notice(undefined, {}), '');
 });
@@ -164,6 +164,24 @@ test('an appointment shows who joins, who leaves and both thresholds', async () 
   assert.match(markup(rosters), new RegExp(`Joins.*${people[5]}.*Leaves.*${people[2]}`, 's'));
   assert.ok(!markup(rosters).includes(people[0]));
   assert.match(mainText(rosters), /from 3 of 3 to 2 of 3/);
+});
+
+test('an appointment says that it fills a vacancy, from version 5', async (context) => {
+  context.after(() => {
+    chain.protocolVersion = undefined;
+  });
+  const says = async (version, committee) => {
+    chain.protocolVersion = version;
+    responses.committees = { items: [board(committee)] };
+    const members = [people[0], people[1], people[5]];
+    const actions = [{ type: 'appointCommittee', name: 'board', members, threshold: 2 }];
+    const { rosters } = await seatingNotices({ status: 'voting', actions });
+    return mainText(rosters).includes('fills a vacancy. (unverified)');
+  };
+  assert.deepEqual(
+    [await says(5), await says(4), await says(5, { appointed: true })],
+    [true, false, false],
+  );
 });
 
 test('a result leads with the winners, and a failure offers an appointment', () => {

@@ -164,9 +164,9 @@ test('a form states its cost, and what its payer lacks', async () => {
   const cost = { amount: 20_000_000n, text: '20 ALT' };
   assert.match(await notice(holding(21), cost), /^Cost: 20 ALT, plus.*21 ALT available\.$/);
   assert.match(await notice(holding(20), cost), /about 0.0041 ALT more.*at least 21 days/);
-  assert.match(await notice(holding(0), { payer: erin.address }), /Erin.* has 0 ALT.*You need/);
-  assert.doesNotMatch(await notice(holding(0.0001)), /You need/);
-  assert.equal(await notice(null), 'Cost: a network fee, usually under 0.001 ALT.');
+  assert.match(await notice(holding(0), { payer: erin.address }), /You need.*Erin.* has 0 ALT/);
+  assert.equal(await notice(holding(0.0001)), '');
+  assert.equal(await notice(null, cost), 'Cost: 20 ALT, plus a fee.');
   useParameters({ 'contracts.byteDeposit': undefined });
   assert.doesNotMatch(await notice(holding(20.001), cost), /You need/);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module, responses } from '../support/app.mjs';
+import { fullText, mainText, module, responses } from '../support/app.mjs';
 import { recorded } from '../support/recorded.mjs';
 
 const { ballotCSV } = await module('client/governance/ballot-csv');
@@ -16,7 +16,7 @@ const { view } = await module('screens/proposal');
 const executed = recorded('executed');
 const ballots = recorded('votes').items;
 const screen = (proposal) =>
-  mainText(
+  fullText(
     view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { items: [] } } }),
   );
 const poll = (rest) =>

@@ -12,7 +12,7 @@ const { chain } = await module('client/session');
 const { userText } = await module('components/parts');
 const wire = await module('client/wire');
 const { encoded } = await module('client/codec');
-const { flatten } = await module('components/details');
+const { flatten, proposalDetails } = await module('components/details');
 const { contractWarning } = await module('components/recipients');
 const { fileText, readFile } = await module('client/accounts/signers');
 const [sign, review, proposal] = await Promise.all(
@@ -61,7 +61,9 @@ function pages(transaction) {
   return {
     signing: signingPage(transaction),
     review: review.view({ state: {}, data: { deed, transaction, simulation, isWhole: true } }),
-    ...(actions[0].conditions && { proposal: proposal.effect({ proposal: actions[0] }) }),
+    ...(actions[0].conditions && {
+      proposal: [proposal.effect({ proposal: actions[0] }), proposalDetails(actions[0])],
+    }),
   };
 }
 
@@ -194,4 +196,13 @@ test('a queued file says what it waits for, and can still collect signatures', (
   const text = (state) => mainText(signingPage(envelope, { state }));
   assert.match(text('queued'), /Queued.*must be submitted first.*Copy link/);
   assert.doesNotMatch(text('expired'), /Copy link/);
+});
+
+test('a dry run folds away, unless only it shows who receives how much', () => {
+  const shown = (action) => {
+    const { signing, review: own } = pages({ ...envelope, memo: '', actions: [action] });
+    return [signing, own].map((each) => mainText(each).includes('Simulated result'));
+  };
+  assert.deepEqual(shown({ type: 'transfer', to: sender, asset: 0, amount: 1 }), [false, false]);
+  assert.deepEqual(shown({ type: 'claimStake' }), [true, true]);
 });

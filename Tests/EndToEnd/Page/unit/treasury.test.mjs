@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, markup, module, responses } from '../support/app.mjs';
+import { fullText, mainText, markup, module, responses } from '../support/app.mjs';
 
 const { cashFlow, outflowsOf, remainingLimit } = await module('client/treasury/treasury');
 const { cashFlowCharts } = await module('components/cash-flow');
@@ -77,7 +77,7 @@ test('an older node still shows the treasury', async () => {
   responses.treasury.balances = [{ asset: 0, amount: '5', symbol: 'alt', decimals: 0 }];
   Object.assign(responses, { streams: { items: [] }, 'gov/proposals': { items: [] } });
   const data = await load({ query: new URLSearchParams(), recall: (_, request) => request() });
-  assert.match(mainText(view({ data })), /5 ALT.*not report the treasury’s history.*not report/);
+  assert.match(fullText(view({ data })), /5 ALT.*not report the treasury’s history.*not report/);
 });
 
 test('genesis vesting is not counted as the treasury’s', async () => {

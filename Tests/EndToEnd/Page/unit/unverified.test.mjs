@@ -2,19 +2,20 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module } from '../support/app.mjs';
+import { fullText, mainText, module } from '../support/app.mjs';
 import { recorded } from '../support/recorded.mjs';
 
 const { ProvenState } = await module('client/light/blocks');
 const { changes, proposalList } = await module('components/proposals');
 const { effects } = await module('components/say');
+const { markedOnce, sure } = await module('components/verification');
 const { view } = await module('screens/proposal');
 
 test('the end of a timelock is marked wherever it appears', () => {
   const forged = { isReceipt: false, status: 'queued', etaMs: Date.now() + 9.5 * 86_400_000 };
   const proposal = { ...recorded('archived').items[1], ...forged };
   const data = { proposal, votes: [], documents: [], revisions: { count: 0 } };
-  const screen = mainText(view({ state: {}, data }));
+  const screen = fullText(view({ state: {}, data }));
   assert.match(screen, /Executes in 9 days \(unverified\)/);
   assert.match(screen, /\(unverified\) Execution/);
   assert.match(mainText(proposalList([proposal])), /Executes in 9 days \(unverified\)/);
@@ -33,4 +34,10 @@ test('the node’s wording of a dry run is marked', () => {
 
 test('a record cannot count twice under two spellings of its key', () => {
   assert.deepEqual(new ProvenState('', [{ key: '04ab' }, { key: '04AB' }]).keys('04'), ['04ab']);
+});
+
+test('a section has one mark for all its unverified values', () => {
+  const sums = markedOnce('sums', () => [sure(null, 1), sure(null, 2)]);
+  assert.equal(mainText([sums, sure(null, 3)]), 'Unverified: sums.123 (unverified)');
+  assert.equal(mainText(markedOnce('sums', () => 'None')), 'None');
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import { markup, module } from '../support/app.mjs';
+import { mainText, markup, module } from '../support/app.mjs';
 
 const [{ decoded }, { actions }, { intents }] =
   await Promise.all(['client/codec', 'client/wire', 'components/intents'].map(module));
@@ -36,4 +36,25 @@ test('the words have the numbers of the bytes, and addresses in full', () => {
   assert.equal(words('redelegate'), 'Redelegates all from ADDRESS to ADDRESS');
   assert.match(words('callContract'), /“swap” of ADDRESS with the bytes 0102, and pays 9 units/);
   assert.match(words('streamTranches'), /The treasury sets 11 units of asset 3 aside/);
+});
+
+test('an error keeps its advice, without CLI commands', async () => {
+  const { trouble } = await module('components/parts');
+  for (const [hint, expected] of [
+    ['`gov show` lists the candidates.', ''],
+    ['Use a smaller amount. `stream show` shows the schedule.', 'Use a smaller amount.'],
+    ['Unbond them with `stake undelegate`, and claim.', 'Unbond them, and claim.'],
+    ['Open its link, or use `althing invite accept`.', 'Open its link.'],
+    ['Check `committee motion`, or you may pay twice.', 'Check its page, or you may pay twice.'],
+    ['Use no `,`, `=` or `none` as a label.', 'Use no `,`, `=` or `none` as a label.'],
+  ]) assert.equal(mainText(trouble({ hint })), expected);
+});
+
+test('months stay months, and activity names actions in words', async () => {
+  const [{ exactDuration }, { parsePeriod }, { happened }] =
+    await Promise.all(['client/text/format', 'client/text/numbers', 'components/say'].map(module));
+  for (const text of ['13 months', '1 month', '365 days', '395 days 9 hours']) {
+    assert.equal(exactDuration(parsePeriod(text)), text);
+  }
+  assert.equal(mainText(happened({ code: 'ok', actions: ['executeMotion'] })), 'Execute motion');
 });

@@ -24,7 +24,7 @@ import {
   time,
   who,
 } from './parts.js';
-import { archiveStatus, sure } from './verification.js';
+import { archiveStatus, markedOnce, sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -71,18 +71,20 @@ function commentForm(page) {
   const edit = ({ target }) => update(page, { text: target.value });
   const amount = commentCharge(size || 1);
   const cost = costNotice(page, { amount, text: `${chain.exact(amount)} for this comment` });
+  const limit = `${grouped(size)} of ${grouped(COMMENT_BYTES_MAX)} bytes. Shorten the text.`;
   const notice =
     text &&
     startedOn !== contentHash &&
     caution('care', 'The draft was revised while you were writing.', 'Read the changes first.');
-  return html`<form class="stack" @submit="${submit}">${cost}<div class="field">
+  return html`<form class="stack" @submit="${submit}"><div class="field">
       <label for="comment">${replyTo ? `Your reply to comment ${replyTo}` : 'Your comment'}</label>
-      <textarea id="comment" name="comment" rows="4" dir="auto" aria-describedby="comment-more"
-        aria-invalid="${isTooLong}" .value="${text}" @input="${edit}"></textarea>
-      <span id="comment-more" class="${isTooLong ? 'wrong' : 'hint'}">${grouped(size)} of
-        ${grouped(COMMENT_BYTES_MAX)} bytes. ${isTooLong && 'Shorten the text.'}</span></div>
-    ${notice}<p class="row"><button class="button plain">Review comment</button>
-      ${replyTo && button('Cancel reply', () => startReply(page, null))}</p></form>`;
+      <textarea id="comment" name="comment" rows="${text ? 4 : 1}" dir="auto"
+        aria-describedby="comment-more" aria-invalid="${isTooLong}"
+        .value="${text}" @input="${edit}"></textarea>
+      <span id="comment-more" class="wrong">${isTooLong && limit}</span></div>
+    <div class="stack" ?hidden="${!text && !replyTo}">${cost}${notice}
+      <p class="row"><button class="button plain">Review comment</button>
+      ${replyTo && button('Cancel reply', () => startReply(page, null))}</p></div></form>`;
 }
 /** @import { Post } from '../client/governance/thread.js' */
 
@@ -205,7 +207,7 @@ export function discussion(page) {
     'Discussion',
     [
       commentForm(page),
-      postList(shown, page),
+      markedOnce('authors’ stake and votes', () => postList(shown, page)),
       (comments.hasMore || shown.length < roots.length) && button('Older comments', older),
     ],
     archiveStatus(proposal, comments, 'comment'),

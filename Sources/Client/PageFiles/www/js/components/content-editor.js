@@ -60,7 +60,11 @@ export function revisionForm(draft, data) {
       const { type } = original;
       const kind = types.find(({ action }) => action === type);
       if (!kind)
-        throw pageProblem('unsupported', `The web app cannot edit “${type}”.`, 'Use the CLI.');
+        throw pageProblem(
+          'unsupported',
+          `The web app cannot edit “${type}”.`,
+          'Submit a new proposal instead.',
+        );
       const texts = { [`${path}.${index}.type`]: type };
       prefill(kind.fields, original, `${path}.${index}.${type}`, {
         typed: texts,

@@ -5,7 +5,7 @@ import { protocolVersion } from '../client/protocol.js';
 import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
 import { duration } from '../client/text/format.js';
 import { atPrice } from '../client/transactions/fees.js';
-import { bold, caution, paragraph } from './parts.js';
+import { bold, caution, paragraph, small } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**
@@ -14,11 +14,10 @@ import { bold, caution, paragraph } from './parts.js';
  * @property {string} [text] describes that amount, such as “a deposit of 100 ALT”
  * @property {string} [payer] by default, the active account
  * @property {string} [remedy] a cheaper alternative, offered on a shortfall
- * @property {boolean} [isFeeOpen] whether the fee depends too much on the input to estimate
  */
 
-/** The range of gas limits in everyday transactions. Only a dry run gives the exact fee. */
-const [GAS_LOW, GAS_HIGH] = [60_000, 1_000_000];
+/** The gas limit of the cheapest everyday transaction. Only a dry run gives the exact fee. */
+const GAS_LOW = 60_000;
 const MINIMUM_BALANCE_GAS = 4_000_000;
 
 /** @param {number} gas */
@@ -60,38 +59,26 @@ function balanceOf(page, address) {
 
 /**
  * Comes first in every form that leads to a transaction. It never blocks the form, because the
- * review's dry run has the exact cost.
+ * review's dry run has the exact cost. A fee alone is mentioned only if the payer cannot afford it.
  * @type {(page: Fields, cost?: Cost) => unknown}
  */
 export function costNotice(page, cost = {}) {
-  const { amount = 0n, text, payer = me?.address, remedy = '', isFeeOpen } = cost;
-  const fee =
-    isFeeOpen || !priceOf(GAS_HIGH)
-      ? 'a network fee, shown before you sign'
-      : `a network fee, usually under ${chain.exact(priceOf(GAS_HIGH))}`;
+  const { amount = 0n, text, payer = me?.address, remedy = '' } = cost;
   const balance = payer ? balanceOf(page, payer) : undefined;
   const isMotion = Boolean(membershipIn(payer));
   // A fee alone may drain an account, but a payment must leave the minimum balance.
   const needed = (isMotion ? 0n : priceOf(GAS_LOW)) + (amount && amount + minimumBalance());
   const owner = isMotion || (payer && payer !== me?.address) ? `${whoText(payer)} has` : 'You have';
+  const available = balance !== undefined && ` ${owner} ${chain.has(balance)} available.`;
   return [
-    paragraph(
-      [
-        bold('Cost: '),
-        text && `${text}, plus `,
-        `${fee}.`,
-        isMotion && ' This opens a motion: you pay the fee and a refundable deposit yourself.',
-        balance !== undefined && ` ${owner} ${chain.has(balance)} available.`,
-      ],
-      'small',
-    ),
+    text && paragraph([bold('Cost: '), `${text}, plus a fee.`, available], 'small'),
+    isMotion && small('This opens a motion: you pay the fee and a refundable deposit yourself.'),
     balance !== undefined &&
       balance < needed &&
-      caution(
-        'care small',
-        `You need about ${chain.lacks(needed - balance)} more.`,
-        `${fundingAdvice()} ${remedy}`,
-      ),
+      caution('care small', `You need about ${chain.lacks(needed - balance)} more.`, [
+        !text && available,
+        ` ${fundingAdvice()} ${remedy}`,
+      ]),
   ];
 }
 

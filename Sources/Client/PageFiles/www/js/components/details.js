@@ -55,6 +55,6 @@ export function proposalDetails(proposal) {
     return allFields(struct(fields), proposal);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    return caution('care', 'The web app cannot decode this proposal.', 'Review it with the CLI.');
+    return caution('care', 'The web app cannot decode this proposal.', 'Try a newer node.');
   }
 }

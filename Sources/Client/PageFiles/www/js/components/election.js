@@ -8,7 +8,6 @@ import {
   candidateIdentity,
   minimumDeposit,
   sharesFrom,
-  sharesText,
   spreadWarning,
   withBallot,
 } from '../client/governance/election.js';
@@ -39,16 +38,13 @@ import {
   paragraph,
   quoted,
   section,
-  senderFlags,
   small,
   soft,
-  terminal,
-  userText,
 } from './parts.js';
 import { profileStatement } from './profile.js';
-import { rosterChange } from './proposals.js';
+import { rosterChange, voteLinks } from './proposals.js';
 import { series } from './say.js';
-import { sure } from './verification.js';
+import { markedOnce, sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {ReturnType<typeof countElection>} Count */
@@ -75,15 +71,20 @@ function standing(proposal, count, { account, seated, votes, deposit }) {
       bold(proposal.status === 'voting' ? 'Projected winner' : 'Elected'),
     ];
   }
-  if (count.leaders.includes(account)) return 'Leading, without a mandate';
+  if (count.leaders.includes(account)) return 'Leading, but too little support';
   if (!BigInt(votes)) return 'No votes';
-  return BigInt(votes) < count.minimum ? 'Below the minimum share' : 'No seat';
+  return BigInt(votes) < count.minimum ? 'Too few votes' : 'No seat';
+}
+
+/** @param {Fields} candidate */
+function statementOf({ profile = {} }) {
+  const statement = profileStatement(profile);
+  return statement && html`<blockquote class="said">${statement}</blockquote>`;
 }
 
 /** @type {(proposal: Fields, count: Count | null, candidate: Fields) => unknown} */
 function row(proposal, count, candidate) {
-  const { account, votes, profile = {} } = candidate;
-  const statement = profileStatement(profile);
+  const { account, votes } = candidate;
   const { yes } = proposal.tally;
   const support = count &&
     yes !== '0' && [
@@ -92,7 +93,7 @@ function row(proposal, count, candidate) {
     ];
   return html`<p class="threshold"><b>${accountTag(candidateIdentity(proposal, account))}</b>
     <span>${sure(proposal, standing(proposal, count, candidate))}</span></p>${support}
-    ${statement && html`<blockquote class="said">${statement}</blockquote>`}`;
+    ${statementOf(candidate)}`;
 }
 
 /** @type {(proposal: Fields, count: Count) => unknown} */
@@ -167,18 +168,12 @@ export function electionResult({ proposal, seating: { sitting } }) {
   ]);
 }
 
-/** @type {(proposal: Fields, count: Count) => unknown} */
-function countingRules(proposal, { winners }) {
-  const { seats, threshold } = proposal.election;
-  const mark = proposal.tally.yes === '0' ? '' : ', marked on each bar';
-  return [
-    proposal.status === 'voting' &&
-      paragraph(`Projected: ${winners.length} of ${seats} seats filled, if the election passes.`),
-    small(`A winner needs the minimum share${mark}: ${percent(1, 4 * seats)} of the Yes votes.
-      Any ${threshold} of the winners can approve a motion, so their combined votes must reach
-      the minimum support. This is the mandate. Without it, the weakest seats stay empty.`),
-  ];
-}
+/** @param {Fields} proposal */
+export const countingRules = ({ election: { seats, threshold } }) =>
+  seats &&
+  small(`A winner needs the minimum share: ${percent(1, 4 * seats)} of the Yes votes. Any
+    ${threshold} winners can approve a motion, so together they need the minimum support, or the
+    weakest seats stay empty. Candidates can change their names and statements.`);
 
 /** @param {Fields} proposal */
 export function candidateList(proposal) {
@@ -190,16 +185,11 @@ export function candidateList(proposal) {
   return section(
     'candidates',
     `Candidates: ${ranked.length}`,
-    [
+    markedOnce('the count', () => [
       count && tieNotice(proposal, count),
       count && (isLive(proposal) || status === 'executed') && unanimityNotice(proposal, count),
       listed('stack support candidates', ranked, row.bind(null, proposal, count)),
-    ],
-    [
-      count && countingRules(proposal, count),
-      ranked.length > 0 &&
-        small('Names and statements come from current profiles, which candidates can change.'),
-    ],
+    ]),
   );
 }
 
@@ -365,7 +355,6 @@ export function nominationPanel(page) {
 /** @typedef {import('../client/governance/election.js').Share} Share */
 /** @typedef {{points: Record<string, string>, isUneven?: boolean}} Selection */
 
-const CHOICES = { yes: 'Vote for candidates', no: 'No', abstain: 'Abstain', veto: 'Veto' };
 const POINTS_PROBLEM = 'Give each chosen candidate 1 to 100 points.';
 
 /** @param {Fields} page */
@@ -398,7 +387,9 @@ function readSelection(proposal, { points, isUneven }) {
 }
 
 /** @type {(page: Fields, shares: Share[], candidate: Fields) => unknown} */
-function candidateChoice(page, shares, { account, profile }) {
+function candidateChoice(page, shares, candidate) {
+  const { proposal } = page.data;
+  const { account, votes } = candidate;
   const {
     isUneven,
     points: { [account]: own, ...others },
@@ -409,16 +400,19 @@ function candidateChoice(page, shares, { account, profile }) {
   /** @param {{target: HTMLInputElement}} event */
   const edit = ({ target }) => give(target.value);
   const isChosen = own !== undefined;
-  const name = candidateNames(page.data.proposal, [account]);
-  const share = shares.find(({ candidate }) => candidate === account);
+  const name = candidateNames(proposal, [account]);
+  const share = shares.find((each) => each.candidate === account);
+  const status = counted(proposal, [
+    standing(proposal, countOf(proposal), candidate),
+    votes !== '0' && `, ${percent(votes, proposal.tally.yes)}`,
+  ]);
   const points = html`<div class="field points"><label for="points.${account}">Points<span
     class="hear"> for ${name}</span></label><input id="points.${account}" inputmode="numeric"
     autocomplete="off" .value="${own}" @input="${edit}"></div>`;
   return html`<div class="answers"><label><input type="checkbox" name="${account}"
       .checked="${isChosen}" @change="${() => give(isChosen ? null : '1')}">${name}
-      ${profile?.statement && html`<small class="excerpt">${userText(profile.statement)}</small>`}
-      <small>${share ? bold(`${share.weight / 100}% of your votes`) : '\u00a0'}</small></label>
-    </div>${isUneven && isChosen && points}`;
+      <small>${share ? bold(`${share.weight / 100}% of your votes`) : status}</small></label>
+    ${isUneven && isChosen && points}${statementOf(candidate)}</div>`;
 }
 
 /** @type {(page: Fields, shares: Share[]) => unknown} */
@@ -426,31 +420,23 @@ function candidateChoices(page, shares) {
   const { seats, candidates } = page.data.proposal.election;
   const { points, isUneven } = page.state.selection;
   const toggle = () => select(page, { points, isUneven: !isUneven });
-  return html`<fieldset class="stack"><legend>Choose up to ${seats}</legend>
-    ${small(`Your votes are split ${isUneven ? 'in proportion to the points' : 'evenly'}.`)}
-    ${candidates.map(candidateChoice.bind(null, page, shares))}
-    ${seats > 1 && button(isUneven ? 'Split evenly' : 'Split unevenly', toggle)}</fieldset>`;
+  const label = isUneven ? 'Split evenly' : 'Split unevenly';
+  return html`<fieldset class="candidates"><legend>Choose up to ${seats} of ${candidates.length}
+    candidates</legend>${candidates.map(candidateChoice.bind(null, page, shares))}</fieldset>
+    ${(isUneven || shares.length > 1) && button(label, toggle, 'plain slim')}`;
 }
 
-/** @type {(data: Fields, answer: string, shares: Share[]) => unknown} */
-function preview({ proposal, weight }, answer, shares) {
+/** @type {(data: Fields, shares: Share[]) => unknown} */
+function preview({ proposal, weight }, shares) {
   const projected = withBallot(proposal, weight, shares);
   const [before, after] = [proposal, projected].map(countElection);
   const gaining = after.winners.filter((each) => !before.winners.includes(each));
   const losing = before.winners.filter((each) => !after.winners.includes(each));
-  const staying = after.winners.filter((each) => before.winners.includes(each));
-  const groups = {
-    'Would gain a seat': gaining,
-    'Would lose a seat': losing,
-    'Would still win': staying,
-  };
-  const { failing } = verdict(projected, weight, answer);
-  const warning = answer === 'yes' && spreadWarning(proposal.election, shares);
+  const groups = { 'Would gain a seat': gaining, 'Would lose a seat': losing };
+  const { failing } = verdict(projected, weight, 'yes');
+  const warning = spreadWarning(proposal.election, shares);
   return [
     warning && note('care', 'alert', warning),
-    !gaining.length &&
-      !losing.length &&
-      paragraph('This vote would not change the projected winners.'),
     Object.entries(groups).map(
       ([label, addresses]) =>
         addresses.length > 0 &&
@@ -468,38 +454,27 @@ function preview({ proposal, weight }, answer, shares) {
 }
 
 /**
+ * For a voter, this is also the only list of the candidates.
  * @param {Fields} page
- * @param {Record<string, string>} remarks help for Abstain and Veto
  */
-export function electionBallot(page, remarks) {
+export function electionBallot(page) {
   const { data, state, id } = page;
   state.selection ??= JSON.parse(sessionStorage.getItem(storageKey(page)) ?? '{"points":{}}');
-  const { answer = 'yes' } = state;
-  const isFor = answer === 'yes';
   const { shares, problem, field } = readSelection(data.proposal, state.selection);
   const submit = reading(() => {
-    if (!isFor) return goTo('do/vote', { id, answer });
     if (problem) throw new Mistake(field, problem);
     return goTo('do/elect', {
       id,
       shares: shares.map(({ candidate, weight }) => `${candidate}-${weight}`),
     });
   });
-  /** @type {Record<string, string>} */
-  const help = { ...remarks, yes: 'Counts as Yes', no: 'Seat nobody. Any sitting members stay' };
-  const choices = Object.entries(CHOICES).map(
-    ([value, name]) =>
-      html`<label class="${value}"><input type="radio" name="answer" value="${value}"
-      .checked="${answer === value}" @change="${() => page.set({ answer: value })}">
-      <span>${name}</span><small>${help[value]}</small></label>`,
-  );
-  const outlook =
-    isFor && problem ? paragraph(problem) : preview(data, answer, isFor ? shares : []);
-  const argument = `--for ${problem ? 'CANDIDATES' : sharesText(shares)}`;
-  return html`<form class="stack" novalidate @submit="${submit}">${costNotice(page)}
-      <fieldset class="answers"><legend class="hear">Your vote</legend>${choices}</fieldset>
-      ${isFor && candidateChoices(page, shares)}
+  const count = countElection(data.proposal);
+  const outlook = problem
+    ? [paragraph(problem), tieNotice(data.proposal, count), unanimityNotice(data.proposal, count)]
+    : preview(data, shares);
+  return html`<form class="stack" novalidate @submit="${submit}">${candidateChoices(page, shares)}
       <div class="preview stack" aria-live="polite">${outlook}</div>
       <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${isFor ? argument : answer} ${senderFlags()}`)}`;
+    ${small('Or vote No to seat nobody. Any sitting members then stay.')}
+    ${voteLinks(id, ['no', 'abstain', 'veto'])}`;
 }

@@ -11,7 +11,7 @@ import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, untranslated,
-  userText } from './parts.js';
+  userText, whoAt } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
   whileUnbonding } from './say.js';
@@ -210,11 +210,10 @@ export function openingRows(motions) {
   const [{ committee, threshold, expires, executesAtOnce }] = motions;
   const total = motions.reduce((all, { deposit }) => all + BigInt(deposit), 0n);
   return [
-    ['Committee', inFull(committee), executesAtOnce
+    ['Committee', whoAt(committee, null), executesAtOnce
       ? 'Your approval is enough. A second transaction, with its own fee, executes the motion.'
-      : `This opens a motion with your approval. It must reach the threshold of ${threshold} within
-        ${exactDuration(expires)}.`],
-    ['Motion deposit', `${chain.exact(total)} at most`, 'You get it back when the motion ends.'],
+      : `Needs ${threshold} approvals, including yours, within ${exactDuration(expires)}.`],
+    ['Motion deposit', `${chain.exact(total)} at most, refunded`],
   ];
 }
 

@@ -1,7 +1,7 @@
 // The rows of a payment list in its review, and the largest payments among them.
 
 import { html } from './dom.js';
-import { bdi, icon, inFull, listed, section, small, untranslated, userText } from './parts.js';
+import { bdi, icon, inFull, listed, section, untranslated, userText } from './parts.js';
 import { amountOf } from './say.js';
 
 /** @import { BulkRow } from '../client/bulk/journal.js' */
@@ -15,9 +15,9 @@ const sizeOf = ({ action }) => BigInt(action.amount);
 
 /** @type {(row: BulkRow, remark?: unknown) => unknown} */
 export const rowView = ({ label, name, action: { to, amount, asset } }, remark) =>
-  html`<span class="soft">${bdi(label)}${name && [': ', untranslated(userText(name))]}</span>
-    <div><p>${to && inFull(to)}</p>${remark}</div>
-    <span>${amountOf(amount, asset)}</span>`;
+  html`<b class="amount">${amountOf(amount, asset)}</b>
+    <span class="soft">${bdi(label)}${name && [': ', untranslated(userText(name))]}</span>
+    ${to && inFull(to)}${remark}`;
 
 /** @param {BulkRow[]} rows of one asset */
 function aboveMedian(rows) {
@@ -44,8 +44,7 @@ export function largestPayments(rows) {
     section(
       'largest',
       'Largest payments',
-      listed('voices small', views, (/** @type {unknown} */ view) => view),
-      small('Check these first.'),
+      listed('payees', views, (/** @type {unknown} */ view) => view),
     )
   );
 }

@@ -22,12 +22,13 @@ import {
   paragraphs,
   section,
   small,
+  terms,
   trouble,
   userText,
 } from './parts.js';
 import { changes, rosterChange } from './proposals.js';
 import { contractWarning } from './recipients.js';
-import { eventText, fill, totals } from './say.js';
+import { eventText, fill, needsDryRun, totals } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -40,7 +41,7 @@ export const unverifiedProblem = () =>
   pageProblem(
     'unverified_motion',
     'Cannot verify this motion, so its actions are hidden and you cannot sign it.',
-    'Use another node over HTTPS, or review it with the CLI.',
+    'Use another node over HTTPS.',
   );
 
 /** @param {Fields} action */
@@ -75,7 +76,7 @@ function describe(actions) {
     bold([totals(payments), ` in ${payments.length} payments`]),
   ];
   const rows = actions
-    .map((action, index) => ({ label: `Action ${index + 1}`, action }))
+    .map((action, index) => ({ label: `${index + 1}.`, action }))
     .filter(({ action }) => isPlainPayment(action));
   if (rows.length <= INLINE_MAX) return { total, sentences: intents(actions) };
   const sources = [...new Set(rows.map(({ action }) => action.stream))];
@@ -85,12 +86,12 @@ function describe(actions) {
   return {
     total,
     sentences: [
-      ['Paid from', paragraphs(sources.map(sourceText)), 'Every payment is listed below.'],
+      ['Paid from', paragraphs(sources.map(sourceText))],
       repeatedRecipients(payments),
       ...intents(actions.filter((action) => !isPlainPayment(action))),
     ],
     largest: largestPayments(rows),
-    list: section('payments', 'All payments', listed('voices small', rows, view)),
+    list: section('payments', 'All payments', listed('payees', rows, view)),
   };
 }
 
@@ -156,7 +157,8 @@ export async function describeEnded(content) {
   const { total, sentences, list } = describe(content.actions);
   return {
     rows: [total, ...sentences],
-    details: [list, allFields(motionContent, content, 'Raw motion content')],
+    list,
+    details: allFields(motionContent, content, 'Raw motion content'),
   };
 }
 
@@ -181,6 +183,8 @@ export async function reviewMotion(content, executor) {
     learnNames(actions),
   ]);
   const { total, sentences, largest, list } = describe(actions);
+  const dryRun = ['If executed now', dryRunView(run, actions)];
+  const isDryRunShown = run.code !== 'ok' || needsDryRun(actions);
   return {
     contentHash: await motionHash(content),
     succeeds: run.code === 'ok',
@@ -202,10 +206,14 @@ export async function reviewMotion(content, executor) {
       ...rankings.flat(),
       ...alike,
       deadlineRow(run),
-      ['If executed now', dryRunView(run, actions)],
+      isDryRunShown && dryRun,
     ],
     largest,
-    details: id && [list, allFields(motionContent, content, 'Raw motion content')],
+    list: id && list,
+    details: [
+      !isDryRunShown && terms([dryRun]),
+      id && allFields(motionContent, content, 'Raw motion content'),
+    ],
   };
 }
 

@@ -6,7 +6,17 @@ import { lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { localized } from '../client/text/format.js';
 import { html } from './dom.js';
-import { bold, caution, instant, link, note, numbered, paragraphs, small } from './parts.js';
+import {
+  bold,
+  caution,
+  instant,
+  link,
+  note,
+  numbered,
+  paragraphs,
+  small,
+  withoutCommands,
+} from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -162,7 +172,8 @@ export function receipt(result, deed) {
       : note(
           'bad',
           'cross',
-          html`<h2>Failed</h2><p>${localized(result.error)} ${localized(result.hint)}</p>
+          html`<h2>Failed</h2><p>${localized(result.error)}
+      ${localized(withoutCommands(result.hint))}</p>
       ${place}${small(result.code)}`,
         )
   }</div>`;

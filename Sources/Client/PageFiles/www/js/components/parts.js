@@ -174,11 +174,21 @@ export function nodeWarnings({ warnings = [] }) {
 }
 
 /**
+ * A node's hints name CLI commands, which a phone cannot run. The advice around them stays.
+ * @param {string} [hint]
+ */
+export const withoutCommands = (hint) => (hint ?? '')
+  .replace(/Check `\w+ [^`]+`/g, 'Check its page')
+  .replace(/( with|,? or( run| use)?) `\w+ [^`]+`/g, '')
+  .split(/(?<=\.)\s+/).filter((sentence) => !/`[\w-]+ [^`]+`/.test(sentence)).join(' ');
+
+/**
  * What went wrong, whether anything happened, and what can be done; the code last.
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
 export const trouble = ({ message, hint, code }, consequence = '') =>
-  caution('bad', localized(message), localized(`${consequence} ${hint ?? ''}`.trim()), small(code));
+  caution('bad', localized(message), localized(`${consequence} ${withoutCommands(hint)}`.trim()),
+    small(code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
@@ -204,6 +214,14 @@ export const heading = (title, lead, above, below) =>
 
 export const section = (id, title, content, lead, tone) => html`<section aria-labelledby="${id}">
   <div class="head"><h2 id="${id}" class="${tone}">${title}</h2>${lead}</div>${content}</section>`;
+
+/**
+ * A `section` that shows only its title until it is opened.
+ * @type {(id: string, title: unknown, content: unknown, lead?: unknown) => unknown}
+ */
+export const foldedSection = (id, title, content, lead) => html`<section class="fold"
+  aria-labelledby="${id}"><details><summary><h2 id="${id}">${title}</h2></summary>
+  <div class="stack">${lead}${content}</div></details></section>`;
 
 /**
  * A table that becomes a list of cards where the window is narrow.

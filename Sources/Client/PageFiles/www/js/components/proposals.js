@@ -1,9 +1,10 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
 import { chainNow } from '../client/clock.js';
-import { date, duration, exact, grouped, left, ratioPercent } from '../client/text/format.js';
-import { canCastBallot, expectsSecondCall, hasPart, isLive, isSeating, outflowWaitEnd, seatsOf }
-  from '../client/governance/governance.js';
+import { capital, date, duration, exact, grouped, left, ratioPercent }
+  from '../client/text/format.js';
+import { canCastBallot, expectsSecondCall, hasPart, hasVacancyFilledBy, isLive, isSeating,
+  outflowWaitEnd, seatsOf } from '../client/governance/governance.js';
 import { units } from '../client/light/seal.js';
 import { get, list } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
@@ -12,11 +13,12 @@ import { accounts, chain, me } from '../client/session.js';
 import { streamFundings } from '../client/treasury/streams.js';
 import { answerText, verdict } from '../client/governance/tally.js';
 import { html } from './dom.js';
-import { bdi, bold, caution, futureAccount, icon, link, listed, nodeWarnings, paragraph, paragraphs,
-  prose, rankingText, small, soft, time, untranslated, userText, who } from './parts.js';
+import { asked, bdi, bold, caution, folded, futureAccount, icon, link, listed, nodeWarnings,
+  paragraph, paragraphs, prose, rankingText, small, soft, time, untranslated, userText, who }
+  from './parts.js';
 import { voteBar, voterCount } from './results.js';
-import { amountOf, effects, series } from './say.js';
-import { sure } from './verification.js';
+import { amountOf, effects, needsDryRun, series } from './say.js';
+import { markedOnce, sure } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -116,22 +118,26 @@ export function rosterChange(sitting, { members, threshold }) {
   };
   const [old, next] =
     [`${sitting.threshold} of ${before.length}`, `${threshold} of ${members.length}`];
-  return paragraphs([line('Joins: ', members, before), line('Leaves: ', before, members),
-    [bold('Threshold: '), sure(sitting, old === next ? `stays ${old}` : `from ${old} to ${next}`)]]);
+  return markedOnce('the sitting members', () => paragraphs([
+    line('Joins: ', members, before), line('Leaves: ', before, members),
+    [bold('Threshold: '), sure(sitting, old === next ? `stays ${old}` : `from ${old} to ${next}`)],
+  ]));
 }
 
 /**
  * Under the rules of protocol version 4, only the sitting committee reveals a change.
  * @type {(proposal: Fields, sitting?: Fields) => unknown}
  */
-function restructuringNotice({ election: { seats, threshold, restructures } }, sitting) {
+function restructuringNotice(proposal, sitting) {
+  const { seats, threshold, restructures } = proposal.election;
   const isResized = sitting && (sitting.threshold !== threshold || seatsOf(sitting) !== seats);
   if (!(restructures ?? isResized)) return null;
   const change = isResized
     ? `The threshold goes from ${sitting.threshold} of ${seatsOf(sitting)} seats to ${threshold} of
       ${seats}. `
     : sitting && 'It ends the members’ term early. ';
-  return caution('care', 'This election restructures the committee.', [change && sure(null, change),
+  const head = sure(restructures ? proposal : null, 'This election restructures the committee.');
+  return caution('care', head, [change && sure(null, change),
     'Vote No to keep the present structure: a vote for any candidate counts as Yes.']);
 }
 
@@ -151,8 +157,12 @@ export async function seatingNotices(proposal) {
   }
   const heading = (action) => seatings.length > 1 && small(['With ',
     series(action.members.map(who)), ` on ${action.name}:`]);
+  const vacancy = (action) => protocolVersion(chain) >= 5
+    && hasVacancyFilledBy(sittingFor(action), action)
+    && paragraph([sure(null, 'This appointment fills a vacancy.'),
+      ' The committee stays elected, and any election under way continues.']);
   return { rosters: seatings.filter(sittingFor).map((action) =>
-    [heading(action), rosterChange(sittingFor(action), action)]) };
+    [heading(action), vacancy(action), rosterChange(sittingFor(action), action)]) };
 }
 
 /**
@@ -237,6 +247,13 @@ export function secondCallNotice(proposal) {
     Not voting will not stop it.`,
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
+
+/**
+ * Each link opens the review of that vote.
+ * @type {(id: string, answers: string[]) => unknown}
+ */
+export const voteLinks = (id, answers) => paragraph(answers.map((answer) =>
+  link(asked('do/vote', { id, answer }), untranslated(capital(answer)), 'button plain')), 'votes');
 
 /** What the reader's own stake does in a vote. */
 function mine({ mine: weight, options, election }) {
@@ -353,4 +370,10 @@ export function changes(dryRun, actions = []) {
   return [shown.length > 0 && html`<dl class="changes">${rows}</dl>`,
     dryRun?.changesOmitted > 0 && small(`The dry run omits ${dryRun.changesOmitted} more changes.
       The actions above are complete.`)];
+}
+
+/** @type {(dryRun: Fields | undefined, actions: Fields[]) => unknown} */
+export function foldedChanges(dryRun, actions) {
+  const shown = changes(dryRun, actions);
+  return needsDryRun(actions) ? shown : shown.some(Boolean) && folded('Simulated changes', shown);
 }

@@ -1,45 +1,23 @@
 // The ballot of a ranked proposal. It uses native menus rather than dragging, because menus allow
 // ties and work with a keyboard, a screen reader and touch.
 
-import {
-  rankArgument,
-  rankedResult,
-  rankingProblem,
-  rejectingRest,
-} from '../client/governance/ranking.js';
-import { costNotice } from './costs.js';
+import { rankedResult, rankingProblem, rejectingRest } from '../client/governance/ranking.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
 import { rankingRows } from './options.js';
-import {
-  bold,
-  button,
-  goTo,
-  paragraph,
-  quoted,
-  select,
-  senderFlags,
-  soft,
-  terminal,
-  userText,
-} from './parts.js';
+import { bold, button, goTo, paragraph, select, soft, userText } from './parts.js';
+import { voteLinks } from './proposals.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-const CHOICES = { rank: 'Rank the options', abstain: 'Abstain', veto: 'Veto' };
-
-/** @type {(data: Fields, answer: string, ranks: number[]) => unknown} */
-function preview({ proposal, weight }, answer, ranks) {
+/** @type {(data: Fields, ranks: number[]) => unknown} */
+function preview({ proposal, weight }, ranks) {
   const { options } = proposal;
-  const isRanking = answer === 'rank';
-  const problem = isRanking && rankingProblem(ranks, options.length);
-  if (problem) return paragraph(problem);
-  const { leader } = rankedResult(proposal, isRanking ? { weight, ranks } : { weight, answer });
+  const { leader } = rankedResult(proposal, { weight, ranks });
   const outcome =
     leader == null ? 'no option would qualify' : [userText(options[leader].label), ' would lead'];
   return [
-    isRanking &&
-      rankingRows(ranks, options).map(([name, value]) => paragraph([bold(`${name}: `), value])),
+    rankingRows(ranks, options).map(([name, value]) => paragraph([bold(`${name}: `), value])),
     soft(['With this vote, ', outcome, '.']),
   ];
 }
@@ -59,40 +37,25 @@ function rankMenus({ data: { proposal }, set }, ranks) {
       choose,
     );
   });
-  return html`<fieldset class="ranks stack"><legend class="small soft">Rank 1 is your first choice.
-    Options can tie. You accept those that you rank above None, and reject the others.</legend>
+  return html`<fieldset class="ranks stack"><legend class="small soft">Rank the options, with 1
+    for your first choice. Ties are allowed. You accept only those above None.</legend>
     ${menus}${button('Reject unranked options', () => set({ ranks: rejectingRest(ranks) }))}
     </fieldset>`;
 }
 
-/**
- * @param {Fields} page
- * @param {Record<string, string>} remarks help for Abstain and Veto
- */
-export function rankingForm(page, remarks) {
+/** @param {Fields} page */
+export function rankingForm(page) {
   const { data, state, id } = page;
   const { options } = data.proposal;
-  const { answer = 'rank', ranks = Array(options.length + 1).fill(0) } = state;
+  const { ranks = Array(options.length + 1).fill(0) } = state;
   const problem = rankingProblem(ranks, options.length);
   const submit = reading(() => {
-    if (answer !== 'rank') return goTo('do/vote', { id, answer });
     if (problem)
       throw new Mistake(`rank${ranks.includes(0) ? ranks.indexOf(0) : options.length}`, problem);
     return goTo('do/rank', { id, ranks });
   });
-  const choices = Object.entries(CHOICES).map(
-    ([value, name]) =>
-      html`<label class="${value}"><input type="radio" name="answer" value="${value}"
-      .checked="${answer === value}" @change="${() => page.set({ answer: value })}">
-      <span>${name}</span>${remarks[value] && html`<small>${remarks[value]}</small>`}</label>`,
-  );
-  const ranking = quoted(`--rank=${problem ? 'RANKING' : rankArgument(ranks, options)}`);
-  const argument = answer === 'rank' ? ranking : answer;
   // Without `novalidate`, an error that the reject button has fixed would still block the form.
-  return html`<form class="stack" novalidate @submit="${submit}">${costNotice(page)}
-      <fieldset class="answers"><legend class="hear">Your vote</legend>${choices}</fieldset>
-      ${answer === 'rank' && rankMenus(page, ranks)}
-      <div class="preview" aria-live="polite">${preview(data, answer, ranks)}</div>
-      <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${argument} ${senderFlags()}`)}`;
+  return html`<form class="stack" novalidate @submit="${submit}">${rankMenus(page, ranks)}
+    <div class="preview" aria-live="polite">${paragraph(problem) || preview(data, ranks)}</div>
+    <button class="button">Review vote</button></form>${voteLinks(id, ['abstain', 'veto'])}`;
 }

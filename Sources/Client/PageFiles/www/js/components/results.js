@@ -67,7 +67,6 @@ export function results(proposal, { votes, lines }, explanation) {
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
-  const mandate = thresholds.at(-1)?.id === 'mandate' && others.pop();
   const shares = [...SIDES, 'abstain'].map(
     (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
       ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
@@ -81,7 +80,6 @@ export function results(proposal, { votes, lines }, explanation) {
     voteBar(votes, thresholds),
     html`<dl class="shares">${shares}</dl>`,
     quorum,
-    mandate,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
   ];
 }
@@ -131,10 +129,9 @@ function headToHead(proposal, { matrix }) {
     const name = row < none ? [`${row + 1}. `, prose(proposal.options[row].label)] : 'None';
     return html`<tr><th scope="row">${name}</th>${all.map((column) => cell(row, column))}</tr>`;
   });
-  return html`<h3 id="pairs">Head to head</h3>
-    <p class="small soft">The share of ranking stake that prefers the row to the column. Wins are
-      bold. The Schulze method picks the winner among the qualified options.</p>
-    <div class="scroll pairs" tabindex="0" role="region" aria-labelledby="pairs"><table>
+  return html`<p class="small soft">The share of ranking stake that prefers the row to the column.
+      Wins are bold. The Schulze method picks the winner among the qualified options.</p>
+    <div class="scroll pairs" tabindex="0" role="region" aria-label="Head to head"><table>
       <thead><tr><th scope="col">Option</th>${heads}</tr></thead><tbody>${rows}</tbody>
     </table></div>`;
 }
@@ -163,7 +160,7 @@ export function rankedResults(proposal, explanation) {
   const row = supportRow.bind(null, proposal, result);
   return html`${tieNotice(proposal, result)}
     ${listed('stack support', [...proposal.options.keys()], row)}
-    ${headToHead(proposal, result)}
+    ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
     ${small('Ranking an option above None counts as Yes, and below None as No.')}
     ${results(proposal, verdict(proposal), explanation)}`;

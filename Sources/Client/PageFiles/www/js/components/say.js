@@ -21,6 +21,14 @@ export const topics = {
     people: 'Validators and staking', default: 'Other topics',
 };
 
+const TRACK_NAMES = {
+  text: 'poll', fast: 'emergency', 'spend-S': 'small payment', 'spend-M': 'medium payment',
+  'spend-L': 'large payment', param: 'parameter change', people: 'membership',
+};
+
+/** @param {string} track */
+export const trackName = (track) => TRACK_NAMES[track] ?? track;
+
 export const refund = `Deposits are refundable after the vote. You lose a fifth if the quorum is not
   met, and everything if the proposal is heavily opposed.`;
 export const whileUnbonding = () => `Unbonding stake earns no rewards. It still counts in votes with
@@ -44,6 +52,21 @@ export function amountOf(amount, asset = 0) {
   learnUnit(asset);
   return html`${grouped(amount)} units of ${numbered('asset', asset)}`;
 }
+
+/**
+ * For overviews only: a review never rounds.
+ * @type {(amount: bigint | string, asset?: number) => unknown}
+ */
+export const roundedAmount = (amount, asset = 0) =>
+  (Number(asset) ? amountOf(amount, asset) : chain.has(amount));
+
+/**
+ * Whether only a dry run can tell who receives how much. Any other dry run is folded away.
+ * @type {(actions: Record<string, any>[]) => boolean}
+ */
+export const needsDryRun = (actions) => actions.some(({ type, amount, actions: nested = [] }) =>
+  /^(claim|execute|closeStream|recallStream|returnStake|(create|call|migrate)Contract)/.test(type)
+  || amount === 'all' || needsDryRun(nested));
 
 /** `a, b and c`. Never truncated, because signers and voters rely on it. */
 export function series(items) {
@@ -360,7 +383,7 @@ export function effects(proposal) {
   }
   return actions.map((action) => {
     const words = decisions[action.type]
-      ?? 'Unsupported action: {type}. Review it with the CLI.';
+      ?? 'Unsupported action: {type}. Read this proposal on a newer node.';
     return typeof words === 'string' ? fill(words, action) : words(action);
   });
 }
@@ -458,11 +481,15 @@ function sentenceFor({ type, from, to }) {
 export const eventText = (event) =>
   (sentences[event.type] ? fill(sentenceFor(event), event) : byField(event));
 
+/** @param {string[]} types such as `executeMotion` */
+const actionNames = (types) => types.map((type) =>
+  type.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)).join(', ').replace(/^./, capital);
+
 export function happened({ code, actions, events: all, sender }) {
   const events = withoutStreamTransfers(all ?? []);
   if (code !== 'ok') return html`<p>${who(sender)} sent a transaction that failed
-    <span class="small soft">${actions.join(', ')}, ${code}</span></p>`;
-  if (!events.length) return soft(actions.join(', '));
+    <span class="small soft">${actionNames(actions)}, ${code}</span></p>`;
+  if (!events.length) return soft(actionNames(actions));
   return [paragraphs(events.slice(0, 5).map(eventText)),
     events.length > 5 && small(`and ${events.length - 5} more`)];
 }

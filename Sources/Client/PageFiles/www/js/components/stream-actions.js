@@ -185,7 +185,7 @@ function closeSection(stream, sender) {
       },
       { type: 'closeStream' },
     );
-  return section('close', 'Return unspent funds', paragraph(button(title, close)));
+  return paragraph(button(title, close, 'plain slim'));
 }
 
 /** @param {{data: {stream: Stream, unit: Unit, validators: Validator[]}}} page */

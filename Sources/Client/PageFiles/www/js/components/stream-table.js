@@ -4,7 +4,7 @@ import { percent } from '../client/text/format.js';
 import { loadLabels, lookUp } from '../client/text/labels.js';
 import { streamKind } from '../client/treasury/streams.js';
 import { link, streamName, table, who } from './parts.js';
-import { amountOf } from './say.js';
+import { roundedAmount } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {import('../client/treasury/streams.js').Stream} Stream */
@@ -20,9 +20,9 @@ export function streamTable(streams) {
     [
       ['Stream', (each) => link(`streams/${each.id}`, streamName(streamKind(each), each.id))],
       ['For', ({ recipient }) => who(recipient)],
-      ['Total amount', (each) => sure(each, amountOf(each.total, each.asset)), 'n'],
+      ['Total amount', (each) => sure(each, roundedAmount(each.total, each.asset)), 'n'],
       ['Paid', ({ claimed, total }) => percent(claimed, total), 'n'],
-      ['Unpaid', (each) => sure(each, amountOf(unpaid(each), each.asset)), 'n'],
+      ['Unpaid', (each) => sure(each, roundedAmount(unpaid(each), each.asset)), 'n'],
     ],
     streams,
   );

@@ -4,7 +4,10 @@ import { hasCrypto } from '../client/bytes.js';
 import { hasPart } from '../client/governance/governance.js';
 import { found, isProven, known, lie, verdictOf } from '../client/light/seal.js';
 import { html } from './dom.js';
-import { bold, caution, icon, note, paragraphs, small } from './parts.js';
+import { bold, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
+
+/** @type {{hasMarks: boolean} | null} the section that `markedOnce` is rendering */
+let group = null;
 
 /**
  * @param {object | null} answer the response that the value comes from; null if unprovable
@@ -16,9 +19,26 @@ export function sure(answer, number) {
   // A node can delay a check by withholding the epoch proofs that it needs.
   if (verdict === 'pending')
     return html`<span class="verifying" title="Not verified yet">${number}</span>`;
-  found.hasMarks = true;
+  (group ?? found).hasMarks = true;
+  if (group) return number;
   return html`<span class="unsure" title="Unverified">${number}<span
     class="hear"> (unverified)</span></span>`;
+}
+
+/**
+ * Replaces the marks of a section's unverified values with one line above it. Any proof can be
+ * missing, so `what` must cover every value in the section.
+ * @type {(what: string, render: () => unknown) => unknown}
+ */
+export function markedOnce(what, render) {
+  const outer = group;
+  group = { hasMarks: false };
+  try {
+    const content = render();
+    return [group.hasMarks && paragraph(`Unverified: ${what}.`, 'small soft unsure'), content];
+  } finally {
+    group = outer;
+  }
 }
 
 /**

@@ -15,9 +15,9 @@ import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, 
 import { among, keyText } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { act, answered, avatarAndName, bold, button, column, copy, field, figures, folded, form,
-  heading, icon, instant, link, listed, lookalikeWarning, more, paragraph, paragraphs, prose, quiet,
-  section, small, soft, table, terminal, terms, userText, who, whoAt }
+import { act, answered, avatarAndName, bold, button, column, copy, field, figures, folded,
+  foldedSection, form, heading, icon, instant, link, listed, lookalikeWarning, more, paragraph,
+  paragraphs, prose, quiet, section, small, soft, table, terminal, terms, userText, who, whoAt }
   from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
@@ -67,11 +67,6 @@ export function load({ id, query, recall, data }) {
 export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
-/** A `section` that shows only its title until it is opened. */
-export const foldedSection = (id, title, content, lead) => html`<section class="fold"
-  aria-labelledby="${id}"><details><summary><h2 id="${id}">${title}</h2></summary>
-  <div class="stack">${lead}${content}</div></details></section>`;
-
 /** @param {{stake: Record<string, any>, representation: {topics: {received: string}[]}}} data */
 function powerRemark({ stake: { bonded, votingPower }, representation }) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
@@ -93,8 +88,7 @@ export function possessions(data, mine) {
   const claim = [sure(null, chain.staked(maturedStake(stake))), ' ready. ',
     mine && link('do/collect', 'Claim unbonded stake')];
   return html`${figures([
-    ['Available', sure(account, chain.has(nativeOf(account))), mine
-      ? html`${link('send', 'Send')} or ${link('validators', 'stake')}` : 'To send or stake'],
+    ['Available', sure(account, chain.has(nativeOf(account))), 'To send or stake'],
     ['Staked', sure(stake, chain.staked(stake.bonded)),
       ['Earns ', link(`accounts/${account.address}?kind=rewards`, 'rewards')]],
     ['Voting power', sure(null, chain.staked(stake.votingPower)), powerRemark(data)],
@@ -142,7 +136,7 @@ function stakes({ stake, staking }, mine, frame) {
 
 function representatives({ representation }, mine, frame) {
   const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
-    html`${who(account)} ${sure(null, `(${weight / 100}%)`)}`))}</span>`
+    html`${who(account)} (${weight / 100}%)`))}</span>`
     : html`<span class="soft">None</span>`);
   return frame('reps', 'Vote delegation',
     table([
@@ -155,9 +149,9 @@ function representatives({ representation }, mine, frame) {
       or delegate its votes further. This list is unverified.`));
 }
 
-function membership(address, profile, mine) {
+function membership(address, profile, mine, frame) {
   const card = profileCard(address, profile);
-  return mine ? section('community', 'Community', [card, paragraph(links({
+  return mine ? frame('community', 'Community', [card, paragraph(links({
     profile: 'Edit your profile', delegates: 'Find a representative', invitations: 'Invite members',
     ...(hasCommittees(chain) && { committees: 'Committees' }),
   }), 'row')]) : card;
@@ -265,7 +259,9 @@ export function view(page, wallet) {
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
       ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
-    <div class="stack">${possessions(data, mine)}${formerKeyWarning(data.formerKeys)}
+    <div class="stack">${mine
+    && paragraph([link('send', 'Send', 'button'), link('validators', 'Add stake', 'button plain')],
+      'row')}${possessions(data, mine)}${formerKeyWarning(data.formerKeys)}
       ${wallet?.notices}
       ${mine && account.exists && !module && !guardians && set.keys.length < 2
         && html`<p class="soft">One key
@@ -274,8 +270,8 @@ export function view(page, wallet) {
     ${isFiltered && past(data, address)}
     ${claimList(data.claims)}
     ${data.streams.length > 0 && section('streams', 'Streams', streamTable(data.streams))}
-    ${data.profile && membership(address, data.profile, mine)}
     ${aftermath(data, address)}${wallet && !isFiltered && recentActivity(data, address)}
+    ${data.profile && membership(address, data.profile, mine, frame)}
     ${stakes(data, mine, frame)}${representatives(data, mine, frame)}
     ${!module && keys(data, mine, frame)}${ballots('Votes', data.votes, frame)}
     ${wallet ? wallet.settings : !isFiltered && past(data, address)}

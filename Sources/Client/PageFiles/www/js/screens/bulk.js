@@ -28,13 +28,13 @@ import {
   caution,
   column,
   copy,
+  folded,
   heading,
   icon,
-  inFull,
   link,
   listed,
-  note,
   nodeWarnings,
+  note,
   numbered,
   paragraph,
   paragraphs,
@@ -45,6 +45,7 @@ import {
   streamName,
   terms,
   userText,
+  whoAt,
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
 import { totals } from '../components/say.js';
@@ -284,12 +285,9 @@ function controls(page) {
   const label = plans.some(({ isWhole }) => !isWhole)
     ? 'Sign and share'
     : (openingLabel(motions?.[0]) ?? 'Sign and send');
-  return [
-    html`<p><button class="button" @click="${() => sendAll(page)}"
-      ?disabled="${state.progress || needsLinks || contact.isLost || lie}">
-      ${state.progress ?? label}</button></p>`,
-    small('If you are interrupted, continue in this browser: it remembers which rows are paid.'),
-  ];
+  return html`<p><button class="button" @click="${() => sendAll(page)}"
+    ?disabled="${state.progress || needsLinks || contact.isLost || lie}">
+    ${state.progress ?? label}</button></p>`;
 }
 
 /** @type {(run: Run, batch: Batch, status: BatchStatus) => unknown} */
@@ -394,13 +392,11 @@ export function view(page) {
         paid > 0 && ['Paid so far', `${paid} of ${actions.length} rows`],
         stream && ['Paid from', link(`streams/${stream}`, streamName('Budget', stream))],
         run.memo && ['Public note', userText(run.memo)],
-        rowsOf(run.batches).some(({ name }) => name) && [
-          'Names',
-          'The names from your file stay in this browser. Only the addresses decide who is paid.',
-        ],
         ...alike,
+      ]),
+      !expires && largestPayments(rowsOf(run.batches)),
+      terms([
         ...openingRows(motions),
-        fee && ['Fees', `${chain.exact(fee)} at most`],
         deposit > 0n && ['Storage deposits', chain.exact(deposit)],
         expires
           ? [
@@ -408,23 +404,31 @@ export function view(page) {
               exactDuration(expires),
               'You can cancel an invitation until it is accepted.',
             ]
-          : ['Irreversible', 'Check every row below. Only the recipients can return the tokens.'],
+          : ['Irreversible', 'Check every address below.'],
         [
           run.batches[0].motion && !motions.length ? 'Committee' : 'Signing account',
-          inFull(motions[0]?.member ?? run.sender),
+          whoAt(motions[0]?.member ?? run.sender, null),
         ],
       ]),
-      expires ? linkDownload(page) : largestPayments(rowsOf(run.batches)),
+      expires && linkDownload(page),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
         ${statuses.map(({ stage }, at) => stage === 'blocked' && unprovenNotice(page, at))}
         ${page.state.problem && !page.data.problem && listTrouble(page.state.problem)}
         ${controls(page)}</div>`,
+      folded(
+        `Details${fee ? ` and fees (at most ${chain.exact(fee)})` : ''}`,
+        small(`If you are interrupted, continue in this browser: it remembers which rows are paid.
+          Names from your file stay in this browser. Only the addresses decide who is paid.`),
+        run.batches.map((batch, at) =>
+          allFields(wire.actions, actionsOf([batch]), `All fields of transaction ${at + 1}`),
+        ),
+      ),
     ),
     run.batches.map((batch, at) =>
       section(
         `batch${at}`,
         `Transaction ${at + 1} of ${statuses.length}`,
-        [listed('voices small', batch.rows, rowView), allFields(wire.actions, actionsOf([batch]))],
+        listed('payees', batch.rows, rowView),
         batchStatus(run, batch, statuses[at]),
       ),
     ),

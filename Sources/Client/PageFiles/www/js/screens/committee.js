@@ -36,9 +36,10 @@ import {
   who,
   whoAt,
 } from '../components/parts.js';
+import { trackName } from '../components/say.js';
 import { streamTable } from '../components/stream-table.js';
 import { requireCommittees } from '../components/unavailable.js';
-import { sure } from '../components/verification.js';
+import { markedOnce, sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -211,8 +212,8 @@ function memberRows(committee) {
     elected && ['Term', sure(committee, termText(committee))],
     elected && [
       'Membership votes',
-      [...new Set(['people', ...tracks])].join(', '),
-      'A vote on the members takes the strictest rules of these tracks.',
+      [...new Set(['people', ...tracks])].map(trackName).join(', '),
+      'A vote on the members takes the strictest rules of these kinds of vote.',
     ],
     creator && ['Created by', who(creator), `Dissolving refunds ${chain.exact(deposit)}.`],
   ]);
@@ -309,7 +310,9 @@ export function view(page) {
       ],
     ),
     section('queue', 'Open motions', [
-      queue.motions.length ? listed('voices', queue.motions, row) : soft('No motions are open.'),
+      queue.motions.length
+        ? markedOnce('these summaries', () => listed('voices', queue.motions, row))
+        : soft('No motions are open.'),
       small(html`Follow its motions with the <a href="v1/gov/feed.atom?account=${address}">feed</a>
       or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
       membership &&

@@ -171,7 +171,7 @@ function methodForm(page, method) {
   });
   const deposit = 1000n * BigInt(chain.parameter('contracts.byteDeposit'));
   const typed = { '0.depositMax': `${inputText(deposit, chain.decimals)} ${chain.symbol}` };
-  const cost = costNotice(page, { text: 'any payments and storage deposit', isFeeOpen: true });
+  const cost = costNotice(page, { text: 'any payments and storage deposit' });
   return [form(act, 'Review call', html`${cost}${inputs(fields, '0',
     { typed, assets, redraw, counts: state.counts ??= {} })}<button class="button plain"
     name="ask">Query</button> `),

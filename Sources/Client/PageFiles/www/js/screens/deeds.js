@@ -17,14 +17,14 @@ import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
 import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
-import { answers, ballot } from '../client/governance/tally.js';
+import { answers, ballot, verdict } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
 import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
-import { bdi, bold, caution, inFull, paragraph, paragraphs, plainText, quoted, time, userText, who }
-  from '../components/parts.js';
+import { accountTag, bdi, bold, caution, inFull, mono, paragraph, paragraphs, plainText, quoted,
+  time, userText, who } from '../components/parts.js';
 import { depositLoss, exclusionText, openingNotices, proposalWarnings, rosterChange, seatingNotices,
   titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
@@ -58,7 +58,6 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
   const { exists, authority } = await get(`accounts/${to}`);
   return {
     back: ['send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
-    lead: html`to ${who(to)}.`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">This account has never been used. Check the address.</p>`}`],
     await likeness(me.address, to),
@@ -282,7 +281,7 @@ function caveat(all) {
 }
 
 /** What the reviews of all ballots share. */
-async function voting(proposal, id, { isInFavour, rows = [], fields }) {
+async function voting(proposal, id, { isInFavour, rows = [], fields, answer }) {
   const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
@@ -299,24 +298,31 @@ async function voting(proposal, id, { isInFavour, rows = [], fields }) {
       await contractWarning(proposal.actions)],
     terms: [
       ...rows,
-      [isRanked(proposal) ? 'Options' : 'If it passes',
-        [sentences(proposal), rosters, proposalDetails(proposal)]],
+      [isRanked(proposal) ? 'Options' : 'If it passes', [sentences(proposal), rosters]],
       unread && ['Before you sign', unread],
-      isOpen && ['Voting power', bold(chain.exact(weight.cappedPower ?? weight.power)),
-        !weight.ballot && followers(weight)],
       isOpen && exclusionText(weight) && ['Not counted', exclusionText(weight)],
     ],
     costRemark,
-    after: [
-      isOpen && ['Changeable', html`until <b>${time(proposal.endsAtMs)}</b>`,
-        proposal.rules.endsEarly ? 'The vote ends early if the proposal passes.'
-          : 'Your latest vote counts.'],
-      ['Public', html`The vote of ${bdi(whoText(me.address))} is permanently public.`],
+    after: [isOpen && ['Public vote', ['Changeable until ', time(proposal.endsAtMs)],
+      proposal.rules.endsEarly && 'The vote ends early if the proposal passes.']],
+    details: [
+      isOpen && ['Voting power', sure(null, chain.exact(weight.cappedPower ?? weight.power)),
+        !weight.ballot && followers(weight)],
+      isOpen && answer && !isRanked(proposal) && !proposal.election
+        && ['If voting ended now', sure(null, verdict(proposal, weight, answer).fact)],
+      proposal.election && !restructuring && ['Restructures the committee', sure(null, 'No')],
+      ['Proposal', proposalDetails(proposal)],
     ],
     reason: 280,
     fields: { contentHash: hash, ...fields }, done: 'Vote recorded',
   };
 }
+
+const MEANINGS = {
+  abstain: 'Counts toward the quorum only.',
+  veto: `For harmful proposals. More than a third of non-abstaining votes blocks the proposal and
+    may burn its deposit.`,
+};
 
 export const vote = about('castBallot', async (proposal, { id, answer }) => {
   if (!answers.includes(answer)) {
@@ -324,8 +330,9 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
       'Open the proposal and choose one.');
   }
   const fields = { weights: ballot(answer) };
+  const rows = [MEANINGS[answer] && [capital(answer), MEANINGS[answer]]];
   return {
-    ...await voting(proposal, id, { isInFavour: answer === 'yes', fields }),
+    ...await voting(proposal, id, { isInFavour: answer === 'yes', rows, fields, answer }),
     title: html`Vote <span class="${answer}" translate="no">${capital(answer)}</span>`,
     command: `gov vote ${id} ${answer}`,
   };
@@ -353,11 +360,11 @@ export const elect = about('castAllocation', async (proposal, { id, shares: text
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
   const problem = allocationProblem(proposal, shares);
   if (problem) throw pageProblem('ballot', 'The ballot in this link is invalid.', problem);
-  const rows = shares.map(({ candidate, weight }) => {
-    const { warning: imitation } = candidateIdentity(proposal, candidate);
-    return [`${weight / 100}%`,
-      [inFull(candidate), imitation && caution('care', `${imitation}.`, 'Check the address.')]];
-  });
+  const rows = [['Your votes', shares.map(({ candidate, weight }) => {
+    const identity = candidateIdentity(proposal, candidate);
+    return paragraph([`${weight / 100}% `, accountTag(identity, null),
+      identity.warning && [' ', mono(candidate)]], 'small');
+  })]];
   const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
   const warning = spreadWarning(proposal.election, shares);
   const review = await voting(proposal, id, { isInFavour: true, rows, fields });
@@ -376,9 +383,8 @@ export function comment() {
   return about('comment', () => ({
     title: replyTo ? `Reply to comment ${replyTo}` : 'Post a comment', fields, formKey,
     terms: [['Text', plainText(text)],
-      ['Charge', bold(chain.exact(commentCharge(utf8(text).length))),
-        `The treasury receives ${chain.exact(commentCharge(1))} for each started KiB.`]],
-    after: [['Public', 'You cannot edit or delete a comment.']],
+      ['Charge', `${chain.exact(commentCharge(utf8(text).length))} to the treasury`]],
+    after: [['Public', 'You cannot edit or delete it.']],
     command: `gov comment ${id} ${quoted(text)}${replyTo ? ` --reply-to ${replyTo}` : ''}`,
     done: 'Comment posted',
   }))({ id });

@@ -102,7 +102,6 @@ function creation(page) {
     costNotice(page, {
       amount: BigInt(chain.parameter('staking.minDelegation')),
       text: 'the amount of every invitation',
-      isFeeOpen: true,
     }),
     location.protocol !== 'https:' &&
       caution(

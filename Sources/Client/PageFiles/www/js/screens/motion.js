@@ -7,7 +7,7 @@ import { RENAMED } from '../client/light/result.js';
 import { isProven } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
-import { capital, date, left } from '../client/text/format.js';
+import { capital, date } from '../client/text/format.js';
 import { motionContent } from '../client/wire.js';
 import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
@@ -16,8 +16,8 @@ import {
   button,
   caution,
   column,
+  folded,
   heading,
-  inFull,
   link,
   numbered,
   paragraph,
@@ -27,6 +27,7 @@ import {
   trouble,
   userText,
   who,
+  whoAt,
 } from '../components/parts.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
@@ -75,7 +76,7 @@ function deedOf(step, { id, title, committee }, contentHash) {
     sender: personalAddress(),
     actions: verbs.map((verb) => ({ type: `${verb}Motion`, motion: id, contentHash })),
     memo: executes ? title : '',
-    after: [executes && ['Irreversible', 'This transaction executes the motion.']],
+    after: [executes && ['Irreversible', 'This executes the motion.']],
     hasOwnDryRun: true,
     command: `committee ${verbs[0]} ${id}`,
     back: ['', 'Back to Home'],
@@ -153,26 +154,17 @@ export async function load(page) {
 }
 
 /** @param {Fields} motion */
-function statusRow({ status, approvals, threshold, expiresMs, endedHeight, endedAtMs }) {
-  if (status === 'open') {
-    const expiry = `Expires on ${date(expiresMs)} (${left(expiresMs)}).`;
-    return [
-      'Status',
-      [bold('Open'), `, with ${approvals.length} of ${threshold} approvals`],
-      expiry,
-    ];
-  }
+function statusText({ status, approvals, threshold, expiresMs, endedHeight, endedAtMs }) {
+  if (status === 'open')
+    return [bold(`${approvals.length} of ${threshold} approvals.`), ` Expires ${date(expiresMs)}.`];
   const place = endedHeight != null && [
     ` on ${date(endedAtMs)}, in `,
     numbered('block', endedHeight),
   ];
   return [
-    'Status',
-    [bold(capital(status)), place],
-    status !== 'executed' && [
-      status === 'voided' && 'The committee’s members or threshold changed. ',
-      'None of its actions took effect.',
-    ],
+    [bold(capital(status)), place, '. '],
+    status === 'voided' && 'The committee’s members or threshold changed. ',
+    status !== 'executed' && 'None of its actions took effect.',
   ];
 }
 
@@ -226,26 +218,21 @@ export function view(page) {
   if (!record) return column(heading('Motion'), trouble(unverifiedProblem()));
   const { id, title, committee, author } = record;
   return column(
-    heading(
-      `Motion ${id}`,
-      [userText(title), ', opened by ', who(author)],
-      link(`committees/${committee}`, 'Back to the committee'),
-    ),
+    heading(`Motion ${id}`, userText(title), [
+      'Committee ',
+      whoAt(committee, `committees/${committee}`),
+    ]),
     isUnproven &&
       caution('care', 'Unverified.', 'This record comes from the node’s archive, without a proof.'),
+    paragraph(statusText(record)),
     review?.warning,
-    terms([
-      ['Committee', inFull(committee)],
-      statusRow(record),
-      ...(review?.rows ?? []),
-      ...(deed ? signingRows(page) : []),
-    ]),
+    review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    deed && signingControls(page),
+    deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
-    terms(voteRows(record)),
-    review?.details,
-    deed && signingDetails(page),
+    terms([['Opened by', who(author)], ...voteRows(record)]),
+    deed ? signingDetails(page, review?.details) : review && folded('Details', review.details),
+    review?.list,
   );
 }

@@ -7,7 +7,7 @@ import { protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { act, heading, small, table, terminal } from '../components/parts.js';
-import { settingText } from '../components/say.js';
+import { settingText, trackName } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
 export const load = ({ recall }) => recall('parameters', () =>
@@ -18,7 +18,8 @@ const units = { ms: (value) => exactDuration(value) || '0', baseUnits: chain.exa
 const bound = (value, unit) => (units[unit] ?? grouped)(value);
 
 /** @param {{name: string, track: string}} parameter */
-function trackOf({ name, track }) {
+function trackOf({ name, track: id }) {
+  const track = trackName(id);
   if (name === 'staking.maxValidators' && protocolVersion(chain) >= 3) {
     return `${track} to raise, constitution to lower`;
   }

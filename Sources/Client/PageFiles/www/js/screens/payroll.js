@@ -67,7 +67,7 @@ export function view(page) {
     ),
     unfinishedRuns(sender),
     form(submit, 'Review payments', [
-      costNotice(page, { payer: sender, text: stream ? '' : 'the list’s total', isFeeOpen: true }),
+      costNotice(page, { payer: sender, text: stream ? '' : 'the list’s total' }),
       listFields(
         `With an address and an amount per row, in ${assets[0].symbol.toUpperCase()} by default.`,
         true,

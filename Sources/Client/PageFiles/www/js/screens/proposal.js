@@ -1,10 +1,10 @@
-// One proposal: what will happen if it passes, whether it will, what the reader can do, and when.
+// One proposal: what it asks and what the reader can do, then its results and discussion.
 
 import { held } from '../client/governance/attachments.js';
 import { rightsOf } from '../client/accounts/authority.js';
 import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
-import { capital, date, duration, left, ratioPercent } from '../client/text/format.js';
+import { date, duration, left, ratioPercent } from '../client/text/format.js';
 import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart,
   isLive, isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
   from '../client/governance/governance.js';
@@ -23,21 +23,20 @@ import { documentList } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
-import { answered, asked, button, caution, goTo, heading, icon, instant, link, listed, numbered,
-  paragraph, prose, section, senderFlags, small, soft, terminal, times, userText, who }
+import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
+  link, listed, numbered, paragraph, prose, section, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
 import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
   petitionSizes, phaseOf, proposalWarnings, reducedTestText, seatingNotices, secondCallNotice,
-  titleOf }
-  from '../components/proposals.js';
+  titleOf, voteLinks } from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
 import { rankedResults, results, voterCount } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
-import { effects, particulars, refund } from '../components/say.js';
+import { effects, needsDryRun, particulars, refund } from '../components/say.js';
 import { loadUpgradePreviews, upgradePreview } from '../components/upgrades.js';
-import { archiveNotice, archived, sure } from '../components/verification.js';
+import { archiveNotice, archived, markedOnce, sure } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
 
@@ -94,8 +93,8 @@ export function load({ id, recall, state }) {
 
 const top = ({ proposal }) => heading(prose(titleOf(proposal)), '',
   html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
-      <span>${phaseOf(proposal).name}</span>
-      ${proposal.status === 'voting' && html`<span>${left(proposal.endsAtMs)}</span>`}
+      <span>${phaseOf(proposal).name}${proposal.status === 'voting'
+    && ` until ${date(proposal.endsAtMs)} (${left(proposal.endsAtMs)})`}</span>
       ${proposal.revisions?.count > 1
     && html`<a href="#revisions">Revision ${proposal.revisions.count}</a>`}
       ${proposal.comments
@@ -119,9 +118,15 @@ const dryRunReport = (proposal) => [
   proposal.dryRun?.changes.length > 0 && unproven(proposal, 'Changes'),
   // An executed proposal's streams exist, so their accounts have labels of their own.
   changes(proposal.dryRun, proposal.status === 'executed' ? [] : proposal.actions),
-  small(tried(proposal)),
-  proposal.dryRun?.unknownRecipients.length > 0 && caution('care', 'Check these unused addresses.',
-    proposal.dryRun.unknownRecipients.map((address) => [who(address), ' ']))];
+  small(tried(proposal))];
+
+/** An executed proposal's changes link to the streams that it created. */
+const showsDryRun = ({ dryRun, actions, status, election }) =>
+  (status === 'executed' && !election) || Boolean(dryRun?.error ?? dryRun?.falseGuard)
+  || needsDryRun(actions);
+
+const unusedAddresses = (dryRun) => dryRun?.unknownRecipients.length > 0 && caution('care',
+  'Check these unused addresses.', dryRun.unknownRecipients.map((address) => [who(address), ' ']));
 
 function slate(account) {
   const { address, authority, change, recovery } = account;
@@ -140,7 +145,9 @@ const optionDetails = ({ proposal, slates = [] }) => ({ index, actions }) => {
   const dryRun = hasRun ? proposal.dryRun : proposal.optionDryRuns?.[index];
   const own = slatesIn(actions);
   const reported = proposal.slates?.filter(({ account }) => own.includes(account));
-  return [dryRunReport({ ...proposal, actions, dryRun }),
+  const option = { ...proposal, actions, dryRun };
+  return [showsDryRun(option) ? dryRunReport(option)
+    : tried(option) && folded('Dry run', dryRunReport(option)), unusedAddresses(dryRun),
     !proposal.isReceipt && slateWarning({ slates: reported }),
     slates.filter(({ address }) => own.includes(address)).map(slate)];
 };
@@ -153,9 +160,8 @@ export function effect(data) {
     : isLive(proposal) ? 'If this passes' : 'If it had passed';
   return section('effect', cards ? 'Options' : head,
     [warning, cards, particulars(proposal), data.seating?.rosters,
-      !cards && dryRunReport(proposal),
-      !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`),
-      proposalDetails(proposal)],
+      !cards && [showsDryRun(proposal) && dryRunReport(proposal), unusedAddresses(proposal.dryRun)],
+      !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`)],
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
 }
 
@@ -215,7 +221,7 @@ function next(proposal, canReopen) {
   }
 }
 
-function when({ proposal, canReopen }) {
+function details({ proposal, canReopen, electionViews }) {
   const past = proposal.history.map(({ status, timeMs, reason, code }, index, all) => {
     const { name, past: text = name, remark } = phaseOf(proposal, status);
     if (status === 'queued' && code === 'gov.outflow_wait') {
@@ -233,8 +239,11 @@ function when({ proposal, canReopen }) {
     }
     return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
   });
-  return section('when', 'Timeline', times([...past, ...next(proposal, canReopen)]),
-    past.length > 1 && unproven(proposal, 'Steps'));
+  return foldedSection('when', 'Timeline and details', [
+    times([...past, ...next(proposal, canReopen)]), electionViews?.countingRules(proposal),
+    !isRanked(proposal) && !showsDryRun(proposal) && dryRunReport(proposal),
+    proposalDetails(proposal), terminal(`gov show ${proposal.id}`),
+  ], past.length > 1 && unproven(proposal, 'Steps'));
 }
 
 function voice(vote, { options }, muted) {
@@ -255,8 +264,8 @@ function ballots({ data: { proposal, votes, ballotsMax }, state, reload }) {
     state.ballotsMax = ballotsMax + BALLOTS_PER_PAGE;
     reload();
   };
-  return (votes.length > 0 || isIncomplete) && section('voices', 'Votes',
-    [listed('voices', votes, (vote) => voice(vote, proposal, muted)),
+  return (votes.length > 0 || isIncomplete) && foldedSection('voices', 'Votes',
+    [markedOnce('ballots', () => listed('voices', votes, (vote) => voice(vote, proposal, muted))),
       votes.length >= ballotsMax && button('More votes', extend)],
     [isIncomplete && small(`This node lacks ${votes.length ? 'some of ' : ''}the ballots.`),
       votes.length > 0 && small(link(`ballots/${proposal.id}`, 'All ballots and CSV export'))]);
@@ -268,7 +277,7 @@ const depositText = ({ sum, required, missing }) => (missing === '0' ? 'The depo
 
 function waits({ deposit, depositUntilMs }, delay) {
   if (deposit.missing === '0') return ['Voting has not opened yet.', delay ??
-    `Each track has a limited number of open votes, and the largest deposit goes first. On a new
+    `Only a few votes of each kind run at once, and the largest deposit goes first. On a new
     chain, most votes also wait until members’ stake has warmed up.`];
   return [`${chain.lacks(deposit.missing)} more deposit is needed.`,
     html`${depositText(deposit)} ${refund} Without a full deposit, the proposal expires on
@@ -283,11 +292,14 @@ function story(proposal, canReopen, delay) {
       `${absent > 0 ? `${absent} more must stand, or the election expires.` : ''}
       ${depositText(proposal.deposit)}`];
   }
+  if (result?.code === 'gov.by_restart') {
+    return ['Cancelled by a chain restart.', depositLoss(proposal)];
+  }
   if (status === 'executed' && election) return ['The winners were seated.'];
   switch (status) {
     case 'draft': return [`Open for discussion until ${date(proposal.discussion.untilMs)}.`,
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
-      ${depositText(proposal.deposit)} Only the proposer can deposit on a draft.`];
+      ${depositText(proposal.deposit)}`];
     case 'deposit': return waits(proposal, delay);
     case 'queued': return failure ? [failure.error.message, html`No action took effect. Execution
       is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
@@ -315,31 +327,25 @@ function requirement(proposal, { failing, isReduced }) {
     failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
 }
 
-function outcome({ data: { proposal, weight, canReopen, opening }, state }) {
+function outcome({ data: { proposal, canReopen, opening } }) {
   const { status, totalPower, tally: { ranked } } = proposal;
   const isVoting = status === 'voting';
-  const answer = isVoting && !ranked && !proposal.election && state.answer;
-  const result = verdict(proposal, weight, answer);
+  const result = verdict(proposal);
   const voters = voterCount(proposal);
   const explanation = isVoting && requirement(proposal, result);
   const [head, text] = isVoting
-    ? [ranked ? leaderText(proposal) : result.fact, answer && 'Preview: this vote is not cast yet.']
+    ? [ranked ? leaderText(proposal) : result.fact]
     : story(proposal, canReopen, opening?.delay);
   return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
-      && (ranked && isRanked(proposal) ? rankedResults(proposal, explanation)
-        : results(proposal, result, explanation)),
-    [paragraph(head, 'lead'), soft(text), voters && paragraph(archived(proposal, voters))]);
+      && markedOnce('this count', () => (ranked && isRanked(proposal)
+        ? rankedResults(proposal, explanation) : results(proposal, result, explanation))),
+    [paragraph([bold(head), voters && [' ', archived(proposal, voters), '.']]), soft(text)]);
 }
 
-const remarks = {
-  abstain: 'Counts toward the quorum only',
-  veto: `For harmful proposals. More than a third of non-abstaining votes blocks the proposal and
-    may burn its deposit`,
-};
-
-const weighs = (name, weight, remark, action) => html`<div><h2 class="small soft">${name}</h2>
-  <p class="weight">${weight}</p></div>${small(remark)}${action}`;
+const weighs = (name, weight, remark, action) => html`<div class="power">
+  <h2 class="small soft">${name}</h2><p class="weight">${weight}</p></div>
+  ${small(remark)}${action}`;
 
 /** Why somebody without a key, or without stake, cannot vote. */
 function bystander({ proposal, weight, staking }) {
@@ -366,30 +372,14 @@ const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weigh
   ({ representative, power, votes, ranks, allocation }) => html`<span><b>${who(representative)}</b>
     ${votes ? html`voted ${castBy(representative, { weights: votes, ranks, allocation }, data)}`
     : 'has not voted'} with your ${chain.staked(power)}</span>`),
-small('Your own vote overrides your representatives.')];
+small('Your own vote overrides theirs.')];
 
 const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power)),
   exclusionText(data.weight)),
   data.weight.ballot ? paragraph(['You voted ', castBy(me.address, data.weight.ballot, data),
     '. You can change it until voting ends.'], 'small') : lent(data)];
 
-function ballotForm(page) {
-  const { data: { proposal, weight }, state, id } = page;
-  const choose = ({ target }) => page.set({ answer: target.value });
-  const go = (typed) => goTo('do/vote', [['id', id], ...typed]);
-  return html`<form class="stack" @submit="${go}">${costNotice(page)}
-    <fieldset class="answers"><legend class="hear">Your
-      vote</legend>${answers.map((answer) => html`<label class="${answer}"><input type="radio"
-        name="answer" value="${answer}" required .checked="${state.answer === answer}"
-        @change="${choose}"><span>${capital(answer)}</span>
-        ${remarks[answer] && html`<small>${remarks[answer]}</small>`}</label>`)}</fieldset>
-      <p class="preview" aria-live="polite">${state.answer
-    ? `${verdict(proposal, weight, state.answer).fact} This assumes that voting ends now.
-        Your vote is not cast yet.`
-    : 'Choose an option to preview the result.'}</p>
-      <button class="button">Review vote</button></form>
-    ${terminal(`gov vote ${id} ${state.answer ?? 'yes'} ${senderFlags()}`)}`;
-}
+const ballotLinks = ({ id }) => voteLinks(id, answers);
 
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit, canReopen }) {
@@ -425,8 +415,8 @@ function actionPanel(page) {
   const { data, id } = page;
   if (data.proposal.status === 'voting') {
     const form = data.electionViews?.electionBallot
-      ?? (isRanked(data.proposal) ? rankingForm : ballotForm);
-    return [bystander(data) ?? [data.seating?.restructuring, ownVote(data), form(page, remarks)],
+      ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
+    return [bystander(data) ?? [ownVote(data), costNotice(page), form(page)],
       data.proposal.proposer === me?.address && !data.proposal.election
       && !data.proposal.tally.secondCall?.started
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
@@ -436,31 +426,26 @@ function actionPanel(page) {
     all.unshift(data.electionViews?.nominationPanel(page)
       ?? html`<a class="button" href="#discussion">Join the discussion</a>`);
   }
-  const idle = data.proposal.status === 'deposit' ? 'Come back when the vote opens.'
-    : 'Voting is closed.';
-  return html`<h2 class="small soft">Actions</h2>${all.length ? all
-    : html`<p>${idle}</p>${link('proposals?status=voting', 'See open votes',
-      'button plain')}`}${terminal(`gov show ${id}`)}`;
+  return all.length > 0 && html`<h2 class="small soft">Actions</h2>${all}`;
 }
 
 export function view(page) {
-  const { data } = page;
-  const { weight, proposal } = data;
-  const canVote = proposal.status === 'voting' && weight && weight.power !== '0';
-  return html`<div class="two">
-    <div class="main">${top(data)}${data.electionViews?.electionResult(data)}
-      ${data.seating?.restructuring}${data.related}${archiveNotice(proposal)}
+  const { data, data: { proposal, electionViews } } = page;
+  const isVoting = proposal.status === 'voting';
+  const electsNow = isVoting && proposal.election && !bystander(data);
+  const actions = actionPanel(page);
+  return html`<div class="two decision ${electsNow ? 'even' : ''}">
+    <div class="main">${top(data)}${electionViews?.electionResult(data)}
+      ${data.related}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
-      ${effect(data)}${data.upgrades?.map(upgradePreview)}
-      ${proposal.body && proposalText(proposal.body)}${documentList(page)}
-      ${outcome(page)}${data.electionViews?.candidateList(proposal)}
-      ${canVote && html`<p class="jump"><a class="button" href="#ballot">Vote with
-        ${chain.staked(weight.power)}</a></p>`}
-      ${proposal.election && proposal.status === 'draft' && html`<p class="jump"><a class="button"
-        href="#ballot">Your candidacy</a></p>`}</div>
-    <aside class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}" id="ballot"
-      aria-label="Actions">${actionPanel(page)}</aside>
-    <div class="main">${when(data)}${!proposal.election && revisionHistory(page)}
-      ${discussion(page)}${ballots(page)}</div></div>`;
+      ${!electsNow && data.seating?.restructuring}
+      ${effect(data)}${data.upgrades?.map(upgradePreview)}${!isVoting && outcome(page)}</div>
+    ${actions && html`<aside id="ballot" aria-label="Actions"
+      class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}">
+      ${electsNow && data.seating?.restructuring}${actions}</aside>`}
+    <div class="main">${proposal.body && proposalText(proposal.body)}${documentList(page)}
+      ${!electsNow && electionViews?.candidateList(proposal)}${isVoting && outcome(page)}
+      ${!proposal.election && revisionHistory(page)}
+      ${discussion(page)}${ballots(page)}${details(data)}</div></div>`;
 }

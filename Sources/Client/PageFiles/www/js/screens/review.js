@@ -1,5 +1,5 @@
-// The moment of signing: what will happen, what it costs, until when it can be changed and what can
-// not be undone, in this order, every time.
+// The review before signing: what will happen and what cannot be undone, then the sign button. The
+// dry run and the raw fields are folded below it.
 
 import { choose, readFile } from '../client/accounts/signers.js';
 import { createdAccount } from '../client/address.js';
@@ -26,10 +26,9 @@ import { clearDraft, formPath } from '../components/drafts.js';
 import { linkTo, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
-import { button, caution, field, folded, goTo, icon, inFull, instant, link, note,
-  paragraph, paragraphs, select, senderFlags, small, terminal, trouble }
-  from '../components/parts.js';
-import { previewText } from '../components/say.js';
+import { button, caution, field, folded, goTo, icon, instant, link, note, paragraph, paragraphs,
+  select, senderFlags, small, terminal, terms, trouble, whoAt } from '../components/parts.js';
+import { needsDryRun, previewText } from '../components/say.js';
 
 /** Matches `MotionContent.titleBytesMax`. */
 const TITLE_BYTES_MAX = 256;
@@ -188,7 +187,7 @@ function payer({ section, id, query, data: { deed, problem } }) {
 }
 
 function signer({ sender }) {
-  if (sender || me.member || accounts.length < 2) return inFull(signerOf({ sender }));
+  if (sender || me.member || accounts.length < 2) return whoAt(signerOf({ sender }), null);
   const choose = async ({ target }) => {
     const id = target.value;
     // The menu must name the account that signs, even if the choice cannot be stored.
@@ -254,18 +253,21 @@ function form(page) {
     value: state.texts?.title ?? suggestedTitle(deed), required: true, isProse: true,
     disabled: isBusy,
     hint: 'Anyone can read it. It becomes the public note when the motion executes.' })}
-    ${deed.reason && field({ name: 'reason', label: 'Reason', max: deed.reason, isProse: true,
-    value: state.texts?.reason, disabled: isBusy, hint: 'Optional. Anyone can read it.' })}
+    ${deed.reason && html`<details class="terminal" ?open="${state.reason != null}">
+      <summary>Add a reason</summary>${field({ name: 'reason', label: 'Reason', max: deed.reason,
+    isProse: true, value: state.texts?.reason, disabled: isBusy, hint: 'Anyone can read it.' })}
+    </details>`}
     ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
     state.signed ? '' : 'Nothing was sent.')}</div>`}
     ${isHarmless && small(['You sent the same transaction on ', instant(earlier.attempt.atMs), '. ',
     link(`sent/${earlier.attempt.id}`, 'See its result')])}
     <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
     ? 'Waiting for finality…' : isWhole ? label : useful(keyring, sets)[0]
-      ? 'Sign and share' : 'Request signatures'}</button>${!isBusy && back}</p>
+      ? 'Sign and share' : 'Request signatures'}</button></p>
     ${state.isSilent && silence()}
-    ${small(isWhole ? 'Your private key never leaves this browser.'
-    : 'More signatures are required. You get a file and a link for the other signers.')}</form>`;
+    ${!isWhole
+    && small('More signatures are required. You get a file and a link for the other signers.')}
+    </form>`;
 }
 
 /** By the events of the dry run: what the chain does, and not what this page believes. */
@@ -274,10 +276,9 @@ const tried = ({ events }, deed) => ['Dry run',
     paragraphs(events.slice(0, deed.eventsMax).map((each) => previewText(each, deed)))],
   [icon('seal', 'good'), ' The dry run succeeded.']];
 
-const costs = ({ deed, transaction, simulation, isFeeCapped }, storage) => [
-  ['Fee', html`<b>${chain.exact(feeCeiling(transaction))}</b> at most`, deed.costRemark],
+const costs = ({ simulation, isFeeCapped }, storage) => [
   isFeeCapped && ['Fee cap', 'The node asks for a higher fee than this wallet offers.',
-    'The transaction may be delayed or rejected. To offer more, use the CLI with --fee.'],
+    'The transaction may be delayed or rejected. If so, try again later.'],
   !isFeeCapped && simulation.congestion && ['Congestion',
     'Blocks are full, so the minimum fee is not enough.',
     'This fee outbids the gas price of recent blocks by an eighth.'],
@@ -293,14 +294,20 @@ function earlyExpiry({ isShortened, transaction, head, pace }) {
     `This file reuses a lane, so it must be submitted by block ${validUntil}.`];
 }
 
+/** @param {Record<string, any>} data */
+const storageOf = ({ transaction, simulation, motion }) => simulation && splitStorageCosts(
+  simulation.events, { ...transaction, sender: motion?.committee ?? transaction.sender }, chain);
+
+/** @param {Record<string, any>} data */
+const dryRunRow = (data) =>
+  data.simulation && !data.deed.hasOwnDryRun && tried(storageOf(data), data.deed);
+
 /** @param {Record<string, any>} page */
 export function signingRows(page) {
-  const { deed, transaction, simulation, session, motion } = page.data;
-  const acting = { ...transaction, sender: motion?.committee ?? transaction?.sender };
-  const storage = simulation && splitStorageCosts(simulation.events, acting, chain);
-  return [...openingRows(motion ? [motion] : []), ...(storage ? costs(page.data, storage) : []),
-    payer(page), earlyExpiry(page.data), ...(deed.after ?? []),
-    storage && !deed.hasOwnDryRun && tried(storage, deed),
+  const { data, data: { deed, simulation, session, motion } } = page;
+  return [...openingRows(motion ? [motion] : []), ...simulation ? costs(data, storageOf(data)) : [],
+    payer(page), earlyExpiry(data), ...(deed.after ?? []),
+    needsDryRun(shownActions(page)) && dryRunRow(data),
     ['Signing account', signer(deed), session && 'With a session key.']];
 }
 
@@ -311,16 +318,19 @@ export function signingControls(page) {
   return receipt(result, openedMotion(result) ? { ...deed, done: 'Motion opened' } : deed);
 }
 
-/** @param {Record<string, any>} page */
-export function signingDetails(page) {
+/** @type {(page: Record<string, any>, more?: unknown) => unknown} */
+export function signingDetails(page, more) {
   const { deed, transaction, isWhole } = page.data;
   const from = senderFlags(deed.sender);
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
-  return [
+  const fee = transaction ? ` and fee (at most ${chain.exact(feeCeiling(transaction))})` : '';
+  const rows = [...deed.details ?? [], !needsDryRun(shownActions(page)) && dryRunRow(page.data)];
+  return folded(`Details${fee}`, [
+    small(deed.costRemark), rows.some(Boolean) && terms(rows), more,
     transaction && allFields(wire.actions, shownActions(page)),
     commands.length > 0 && terminal(...commands),
     deed.files?.map(([name, text]) =>
       folded(`Proposal file: ${name}`, html`<code translate="no">${text}</code>`)),
-  ];
+  ]);
 }

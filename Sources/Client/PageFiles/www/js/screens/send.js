@@ -20,7 +20,7 @@ export function view(page) {
     goTo('do/send', typed);
   });
   return asking('Send', '', review, [
-    costNotice(page),
+    costNotice(page, { text: 'the amount that you send' }),
     field({ name: 'to', label: 'To', required: true, value: query.get('to'), isAccount: true }),
     select('asset', 'Asset', assets),
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',

@@ -29,7 +29,7 @@ import { bold, button, caution, column, copy, field, folded, form, heading, icon
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
-import { previewText, totals } from '../components/say.js';
+import { needsDryRun, previewText, totals } from '../components/say.js';
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {
@@ -219,6 +219,12 @@ export function view(page) {
     : [icon('ring', 'care'), ' has not signed']);
   const warnings = [data.warning, !motions.length && nodeWarnings(simulation),
     motions.map((each) => (each.problem ? trouble(each.problem) : each.warning))];
+  const dryRun = ['Dry run', simulation.code === 'ok' ? [small('Simulated result:'),
+    paragraphs(storage.events.map((each) => previewText(each, transaction))),
+    simulation.proposals.map((each, index) => changes(each.dryRun, proposed[index]?.actions))]
+    : trouble(explainShortfall({ ...simulation, message: simulation.error }, [sender, feePayer])),
+  simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']];
+  const isDryRunShown = simulation.code !== 'ok' || needsDryRun(actions);
   return column(heading('Sign a shared transaction'), notice, warnings, terms([
     ...summary, ...motions.flatMap(({ rows = [] }) => rows), ...data.alike,
     ['Fee', [bold(chain.exact(maxFee)), ' at most, paid by ', inFull(feePayer ?? sender)]],
@@ -226,15 +232,12 @@ export function view(page) {
     simulation.congestion && BigInt(maxFee) <= atPrice(gasLimit, simulation.congestion)
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
-    ['Dry run', simulation.code === 'ok' ? [small('Simulated result:'),
-      paragraphs(storage.events.map((each) => previewText(each, transaction))),
-      simulation.proposals.map(({ dryRun }, index) => changes(dryRun, proposed[index]?.actions))]
-      : trouble(explainShortfall({ ...simulation, message: simulation.error }, [sender, feePayer])),
-    simulation.code === 'ok' && !result && [icon('seal', 'good'), ' The dry run succeeded.']],
-    ...sets.map((set) => [set.role, signersShown(set, mark)]),
+    isDryRunShown && dryRun,
   ]), motions.map(({ largest }) => largest),
   ignored, failure, result ? receipt(result, { done: 'Transaction executed',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
-  result && uploadReminder(actions, result), motions.map((each) => each.details),
-  details, terminal('tx sign FILE --key KEY', 'tx submit FILE'));
+  result && uploadReminder(actions, result),
+  terms(sets.map((set) => [set.role, signersShown(set, mark)])), motions.map((each) => each.list),
+  folded('Details', !isDryRunShown && terms([dryRun]), motions.map((each) => each.details),
+    details, terminal('tx sign FILE --key KEY', 'tx submit FILE')));
 }

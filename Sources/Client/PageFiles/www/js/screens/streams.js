@@ -135,9 +135,6 @@ export function viewOne(page) {
   return [
     heading(streamName(kind, id), fill(LEADS[kind], stream), link('streams', 'All streams')),
     terms([
-      ['Total amount', shown(stream.total)],
-      kind === 'Grant' ? ['Reviewer', who(managed.manager)] : ['Schedule', scheduleText(stream)],
-      [managed ? 'Paid' : 'Claimed', shown(stream.claimed)],
       managed
         ? ['Available now', bold(shown(managed.available))]
         : ['Claimable', bold(shown(stream.claimable))],
@@ -147,10 +144,19 @@ export function viewOne(page) {
         'To claim vested tokens that are staked, unbond them first.',
       ],
       managed && ['Expires', time(managed.expiresMs), 'Unspent funds then return to the treasury.'],
-      ['Approved by', proposal ? numbered('proposal', proposal) : 'The genesis'],
     ]),
-    kind === 'Grant' && section('milestones', 'Milestones', milestoneTable(stream)),
     streamActions(page),
+    section(
+      'schedule',
+      'Terms',
+      terms([
+        ['Total amount', shown(stream.total)],
+        kind === 'Grant' ? ['Reviewer', who(managed.manager)] : ['Schedule', scheduleText(stream)],
+        [managed ? 'Paid' : 'Claimed', shown(stream.claimed)],
+        ['Approved by', proposal ? numbered('proposal', proposal) : 'The genesis'],
+      ]),
+    ),
+    kind === 'Grant' && section('milestones', 'Milestones', milestoneTable(stream)),
     paymentSection(page),
     terminal(`stream show ${id}`, `stream payments ${id} --csv payments.csv`),
   ];

@@ -25,13 +25,14 @@ import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
 import { bold, nodeWarnings, paragraphs, quoted, userText } from '../components/parts.js';
 import {
-  changes,
+  foldedChanges,
   openingNotices,
   outflowWarning,
   seatingNotices,
 } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
-import { effects, particulars, refund } from '../components/say.js';
+import { effects, particulars, refund, trackName } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -86,25 +87,20 @@ function trackReason(track, actions, election) {
   return actions.some(({ type }) =>
     ['spend', 'stream', 'mint', 'budget', 'grant', 'vesting'].includes(type),
   )
-    ? `. The amount’s share of the treasury sets the track: spend-S up to 0.1%, spend-M up to 1%,
-      spend-L up to 10%, and constitution above that`
+    ? `. The amount’s share of the treasury sets the track: small up to 0.1%, medium up to 1%,
+      large up to 10%, and constitution above that`
     : '';
 }
 
 /** @type {(proposal: Fields) => unknown[]} */
 function votingRows(proposal) {
   const { rules, track, actions, election } = proposal;
-  const timelock = rules.delay > 0 && `, followed by a timelock of ${duration(rules.delay)}`;
   const doubled = rules.delay > 0 ? ' and a doubled timelock' : '';
   const source = isRanked(proposal)
     ? 'Ranking an option above None counts as Yes. The strictest rules of any option apply to all'
-    : `These are the rules of the “${track}” track${trackReason(track, actions, election)}`;
+    : `This is the “${trackName(track)}” track${trackReason(track, actions, election)}`;
   return [
-    [
-      'Voting period',
-      [bold(duration(rules.period)), timelock, '.'],
-      `${thresholdText(rules)} ${source}.`,
-    ],
+    [sure(null, 'Voting rules'), thresholdText(rules), `${source}.`],
     [
       'Low turnout',
       mayGetSecondCall(chain, { track, actions })
@@ -209,8 +205,10 @@ export async function propose() {
     `, ${grouped(length)} bytes`,
   ]);
   const cards = optionCards(proposal, ({ index, actions }) =>
-    changes(proposal.optionDryRuns?.[index], actions),
+    foldedChanges(proposal.optionDryRuns?.[index], actions),
   );
+  const { rules, dryRun, actions } = proposal;
+  const timelock = rules.delay > 0 && `, followed by a timelock of ${duration(rules.delay)}`;
   const minimum = chain.exact(depositTopUp(required, deposited, true));
   return {
     ...outline,
@@ -230,7 +228,7 @@ export async function propose() {
           cards,
           particulars(proposal),
           rosters,
-          changes(proposal.dryRun, proposal.actions),
+          foldedChanges(dryRun, actions),
         ],
       ],
       body && ['Description', proposalText(body)],
@@ -246,10 +244,11 @@ export async function propose() {
         'Voting can open only afterwards.',
       ],
       delay && ['Delayed start', delay],
-      ...votingRows(proposal),
+      ['Voting period', [bold(duration(rules.period)), timelock]],
       [id ? 'Deposit top-up' : 'Deposit', [bold(chain.exact(deposit)), share], refund],
     ],
     after: [editingRow(proposal)],
+    details: votingRows(proposal),
     action: submission(draft, String(deposit)),
     documents: documents.filter((/** @type {Fields} */ each) => !each.isPublished),
     ...(await commandLine(draft, deposit)),

@@ -1,7 +1,7 @@
 // The treasury's balances, cash flow, commitments and outflow limits.
 
 import { chainNow } from '../client/clock.js';
-import { date, inUnits, rounded } from '../client/text/format.js';
+import { date, rounded } from '../client/text/format.js';
 import { hasPart, outflowWaitEnd } from '../client/governance/governance.js';
 import * as check from '../client/light/answers.js';
 import { checkStream, provenList } from '../client/light/community.js';
@@ -18,6 +18,7 @@ import { html } from '../components/dom.js';
 import {
   asked,
   bold,
+  foldedSection,
   heading,
   instant,
   link,
@@ -31,9 +32,9 @@ import {
   trouble,
 } from '../components/parts.js';
 import { titled } from '../components/proposals.js';
-import { amountOf, series } from '../components/say.js';
+import { roundedAmount, series } from '../components/say.js';
 import { streamTable, unpaid } from '../components/stream-table.js';
-import { sure } from '../components/verification.js';
+import { markedOnce, sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/treasury/streams.js').Stream} Stream */
@@ -50,9 +51,9 @@ const STREAMS_SHOWN = 20;
 
 /** @type {Record<string, string>} */
 const LIMIT_NAMES = {
-  'spend-M': 'Small and medium spends',
-  'spend-L': 'Small, medium and large spends',
-  constitution: 'Constitution track',
+  'spend-M': 'Small and medium payments',
+  'spend-L': 'Small, medium and large payments',
+  constitution: 'Constitution votes',
 };
 
 /**
@@ -121,7 +122,7 @@ function charts({ history: { items, problem }, filter, unit, treasury }) {
 /** @param {Fields[]} sums */
 const amounts = (sums) =>
   sums.length
-    ? html`<span>${series(sums.map(({ amount, asset }) => amountOf(amount, asset)))}</span>`
+    ? html`<span>${series(sums.map(({ amount, asset }) => roundedAmount(amount, asset)))}</span>`
     : 'None';
 
 /** @param {Fields} proposal */
@@ -200,7 +201,7 @@ function outflowLimits({ limits: { items, problem }, unit }) {
       ],
       items,
     ),
-    small('A spend counts for 30 days from its execution, so unpaid proposals do not count yet.'),
+    small('A payment counts for 30 days from its execution.'),
   ];
 }
 
@@ -212,7 +213,7 @@ function decisions(proposals) {
     hasPart(each, 'text') ? sure(null, amounts(outflowsOf(each))) : 'Missing on this node';
   return (
     own.length > 0 &&
-    section('paid', 'Executed proposals', [
+    foldedSection('paid', 'Executed proposals', markedOnce('this list', () => [
       table(
         [
           ['Proposal', titled],
@@ -222,7 +223,7 @@ function decisions(proposals) {
         own,
       ),
       paragraph(link('proposals?status=executed', 'All executed proposals')),
-    ])
+    ]))
   );
 }
 
@@ -231,13 +232,13 @@ export function view({ data }) {
   const { treasury } = data;
   const balances = treasury.balances.map((/** @type {Unit & {amount: string}} */ each) => [
     each.symbol.toUpperCase(),
-    bold(sure(treasury, inUnits(each.amount, each))),
+    bold(sure(treasury, `${rounded(each.amount, each.decimals)} ${each.symbol.toUpperCase()}`)),
   ]);
   const actions = [
-    link('propose/spend', 'Propose a payment', 'button plain'),
+    link('propose/spend', 'Propose a payment', 'button plain slim'),
     hasCommunity(chain) &&
       ['budget', 'grant'].map((kind) =>
-        link(`propose/${kind}`, `Propose a ${kind}`, 'button plain'),
+        link(`propose/${kind}`, `Propose a ${kind}`, 'button plain slim'),
       ),
     link('statements/consolidated', 'Consolidated statement'),
     hasCommittees(chain) && link('committees', 'Committees'),
@@ -245,9 +246,11 @@ export function view({ data }) {
   return [
     heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.'),
     html`<section>${terms(balances)}${paragraph(actions, 'row')}</section>`,
-    section('flow', 'Income and spending', charts(data)),
-    section('commitments', 'Commitments', commitments(data)),
-    section('limits', 'Outflow limits', outflowLimits(data)),
+    section('flow', 'Income and spending', markedOnce('this history', () => charts(data))),
+    section('commitments', 'Commitments',
+      markedOnce('these amounts and dates', () => commitments(data))),
+    foldedSection('limits', 'Outflow limits',
+      markedOnce('these limits', () => outflowLimits(data))),
     decisions(data.executed),
     terminal('query treasury', 'account history treasury'),
   ];

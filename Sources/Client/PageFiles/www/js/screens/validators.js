@@ -17,7 +17,7 @@ import { parseField, reading } from '../components/forms.js';
 import { accountTag, bdi, button, caution, field, form, goTo, heading, inFull, instant, link,
   lookalikeWarning, mono, note, numbered, paragraphs, section, select, small, soft, table, terminal,
   terms, time, times, validatorOption } from '../components/parts.js';
-import { sure } from '../components/verification.js';
+import { markedOnce, sure } from '../components/verification.js';
 import { ballots } from './account.js';
 
 const epochsShown = 30;
@@ -167,10 +167,10 @@ export function view(page) {
   const most = Math.max(...rows.map(power));
   return html`${heading('Validators',
     'Validators produce blocks. Delegate stake to elect them and earn rewards.')}
-    <section aria-label="Compare">${table(columns(page, most), sorted,
-      html`<caption>Validators and their recent performance</caption>`)}
+    <section aria-label="Compare">${markedOnce('this table', () => table(columns(page, most),
+    sorted, html`<caption>Validators and their recent performance</caption>`))}
       ${small(`Voting power is a validator’s weight in consensus. Commission is its share of your
-        rewards. Status, uptime and recent votes are unverified.`)}</section>
+        rewards.`)}</section>
     ${stakeForm(page, sorted)}${terminal('validator list', 'stake delegate NAME AMOUNT')}`;
 }
 

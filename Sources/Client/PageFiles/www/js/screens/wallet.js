@@ -10,8 +10,9 @@ import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
 import { among } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
-import { bdi, button, caution, copy, field, folded, form, heading, icon, identicon, link, listed,
-  paragraph, save, section, shell, small, soft, trouble } from '../components/parts.js';
+import { bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon, identicon,
+  link, listed, paragraph, save, section, shell, small, soft, trouble }
+  from '../components/parts.js';
 import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
@@ -50,7 +51,7 @@ function settings(page) {
     page.state.isForgetting = false;
     await page.reload();
   };
-  return account.foldedSection('own', 'Accounts and tools', html`${listed('voices', accounts,
+  return foldedSection('own', 'Accounts and tools', html`${listed('voices', accounts,
     ({ id, name, address }) => html`<b>${identicon(address)}${bdi(name)}</b>
       <p class="code" translate="no">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
@@ -75,8 +76,7 @@ function settings(page) {
 
 /** @param {{data: {mayEvict: boolean}}} page */
 const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
-  'This browser may delete your wallet.', `It has not granted persistent storage. Safari deletes
-  site data after 7 days without a visit, and other browsers when disk space is low. Keep your
+  'This browser may delete your wallet.', `Safari does so after 7 days without a visit. Keep your
   recovery phrase and account addresses on paper.`);
 
 export function view(page) {

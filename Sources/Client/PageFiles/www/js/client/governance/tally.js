@@ -62,8 +62,8 @@ function linesOf(proposal, votes, isReduced) {
     ];
   }
   const mandateLine = ({ mandate }) => ({
-    ...line('mandate', 'Mandate', mandate ?? 0n, total, rules.minYes),
-    ...mandate === null && { isMet: false, state: 'Too few candidates have the minimum share' },
+    ...line('mandate', 'Winners’ support', mandate ?? 0n, total, rules.minYes),
+    ...mandate === null && { isMet: false, state: 'Too few candidates have enough votes' },
   });
   return [
     line('quorum', 'Quorum', voiced + votes.abstain, total),
@@ -99,7 +99,7 @@ export function verdict(proposal, weight, given) {
     support: 'Not passing: approval is too low.',
     minYes: 'Not passing yet: too little stake has voted Yes.',
     veto: 'Not passing: more than a third voted Veto.',
-    mandate: 'Not passing yet: the leading candidates have no mandate.',
+    mandate: 'Not passing yet: the leading candidates have too little support.',
   };
   const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
     : facts[failing?.id] ?? 'Currently passing.';

@@ -112,7 +112,7 @@ const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’�
 export async function listFileText(file) {
   const unreadable = new ListError('export the spreadsheet as CSV (UTF-8)');
   if (/\.(xlsx?|ods|numbers)$/i.test(file.name)) throw unreadable;
-  if (file.size > FILE_BYTES_MAX) throw new ListError('the file is larger than 4 MiB; use the CLI');
+  if (file.size > FILE_BYTES_MAX) throw new ListError('the file is larger than 4 MiB; split it');
   const content = await file.arrayBuffer().catch(() => {
     throw new ListError('the file has changed or moved; choose it again');
   });

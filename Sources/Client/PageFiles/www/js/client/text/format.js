@@ -124,6 +124,8 @@ export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time)
 export const moment = (time) => (away(time) > 3_600_000 ? date : withSeconds)(time);
 
 const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1_000]];
+/** A twelfth of 365 days, as forms read it. */
+const MONTH_MS = 2_628_000_000n;
 const count = (number, name) => `${number} ${name}${number === 1 ? '' : 's'}`;
 
 /** `9 days`, `1 day 4 hours`, `40 seconds`: the greatest unit, and the next one below two of it. */
@@ -143,6 +145,7 @@ export function duration(milliseconds) {
  */
 export function exactDuration(milliseconds) {
   let rest = BigInt(milliseconds);
+  if (rest % MONTH_MS === 0n && rest % 86_400_000n) return count(Number(rest / MONTH_MS), 'month');
   return [...units, ['millisecond', 1]].flatMap(([name, length]) => {
     const number = Number(rest / BigInt(length));
     rest %= BigInt(length);
