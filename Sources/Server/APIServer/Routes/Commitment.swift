@@ -25,6 +25,8 @@ struct Commitment {
     /// Empty if it is too uncertain to count against the funds.
     let draws: [(source: Source, amount: Amount)]
     let executedAt: Timestamp?
+    /// Says which of two decisions on a committee's members stands.
+    private let precedence: String
 
     init(_ proposal: Proposal, _ content: ProposalContent) {
         (name, title) = ("proposal \(proposal.id)", content.title)
@@ -35,10 +37,14 @@ struct Commitment {
         // Only one option of a ranked proposal executes.
         draws = content.options.isEmpty ? payments.map { (.balance($0.asset), $0.amount) } : []
         executedAt = proposal.status == .executed ? proposal.steps.last?.timestamp : nil
+        precedence =
+            "Since protocol version 5, the passed vote that opened last stands, unless it only "
+            + "fills a vacancy or an earlier result makes it a restructuring."
     }
 
     init(_ id: MotionID?, _ content: MotionContent, executedAt: Timestamp? = nil) {
         (name, payments) = ("motion \(id ?? MotionID(0))", content.payments)
+        precedence = "The first motion to execute stands, and voids the others."
         let isGenerated = content.title == MotionContent.defaultTitle(for: content.actions)
         title = isGenerated ? nil : content.title
         committees = content.actions.compactMap {
@@ -68,8 +74,7 @@ struct Commitment {
         }
         let warnings = [
             Self.list(rivals).map {
-                "The same committee's members are also being decided in \($0). One result will "
-                    + "replace or cancel the other."
+                "The same committee's members are also being decided in \($0). \(precedence)"
             },
             Self.list(paid).map {
                 "Most of these payments were already made by \($0). Check that they are due again."

@@ -135,7 +135,7 @@ class Election(Debate):
         for account in "bob", "carol", "dave":
             self.cli(f"gov stand 3 --from {account}")
         browser.go("#/proposals/3", "See proposal 2")
-        browser.wait("also being decided")
+        browser.wait("the passed vote that opened last stands")
         self.see("restructuring", "Vote No to keep the present structure")
         browser.leave()
         self.net.skip(1)
