@@ -94,6 +94,23 @@ extension AttackCostsTests {
         #expect(try net.outcome(of: renewal) == .executed)
     }
 
+    @Test func `delaying a seating with a decoy appointment`() throws {
+        let figures = try AttackPrices.figures("Delay the seating")
+        var board = try ContestedBoard(stake: 1_000, funds: 200_000)
+        board.plan = ElectionPlan(name: "council", seats: 5, threshold: 3)
+        let net = board.net
+        let decoy = try net.propose([.appointing(), .appointing(as: "council")])
+        let election = try board.holdElection(favourites: 5)
+        try net.wait(for: election, toLeave: .voting)
+        let due = try #require(try net.proposal(election).eta)
+        #expect(try net.outcome(of: election) == .executed)
+        // The decoy opened a day earlier than it had to.
+        let days = (net.now.value - due.value + Milliseconds.day / 2) / Milliseconds.day
+        #expect(days + 1 == figures[1])
+        let deposit = try net.proposal(decoy).deposit
+        #expect(deposit.sum.subtracting(deposit.escrowed) == .whole(figures[0]))
+    }
+
     @Test(arguments: budgets)
     func `streaming to a committee during its first election`(budget: UInt64) throws {
         let stake = try AttackPrices.figures("Make a new committee's")[0] * budget / 100

@@ -178,8 +178,11 @@ struct NextText {
             let (offer, kind) =
                 proposal.petitions.reopen.open
                 ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
+            let time = WhenText.print(at: proposal.etaMs)
             return [
-                "it executes at \(WhenText.print(at: proposal.etaMs))",
+                proposal.history.last?.code == "election.awaits_appointment"
+                    ? "it waits until at least \(time), and may expire if the appointment passes"
+                    : "it executes at \(time)",
                 "until then holders can \(offer): "
                     + NextCommand.text(
                         ["gov", "petition", kind, "\(proposal.id)"], from: hands),

@@ -42,6 +42,8 @@ struct ProposalView {
         case .voting:
             return "voting until \(time(proposal.endsAtMs))"
                 + (proposal.tally.secondCall?.started == true ? " (second call)" : "")
+        case .queued where proposal.history.last?.code == "election.awaits_appointment":
+            return "queued behind an appointment"
         case .queued:
             return proposal.failure.map {
                 "queued, execution failed; can be retried until \(time($0.untilMs))"
