@@ -21,7 +21,7 @@ struct ParameterTests {
         "gov/proposals/1/votes", "gov/proposals/1/votes/\(alice)", "gov/proposals/1/deposits",
         "gov/proposals/1/dryrun", "gov/proposals/1/tally", "gov/proposals/1/timeline", "mempool",
         "peers", "stream", "gas", "search", "accounts/\(alice)/history", "accounts/\(alice)/votes",
-        "validators/0/uptime", "gov/opening-delay",
+        "validators/0/uptime", "gov/opening-delay", "treasury/report",
     ])
     func `a parameter that does nothing is refused`(path: String) async throws {
         try await withServer(FakeChain()) { client in

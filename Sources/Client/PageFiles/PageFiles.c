@@ -227,6 +227,9 @@ static const struct PageFile files[] = {
     {"js/client/transactions/transaction.js", (const unsigned char[]){
 #embed "www/js/client/transactions/transaction.js" suffix(, 0)
     }},
+    {"js/client/treasury/report.js", (const unsigned char[]){
+#embed "www/js/client/treasury/report.js" suffix(, 0)
+    }},
     {"js/client/treasury/statement-csv.js", (const unsigned char[]){
 #embed "www/js/client/treasury/statement-csv.js" suffix(, 0)
     }},
@@ -313,6 +316,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/people.js", (const unsigned char[]){
 #embed "www/js/components/people.js" suffix(, 0)
+    }},
+    {"js/components/period.js", (const unsigned char[]){
+#embed "www/js/components/period.js" suffix(, 0)
     }},
     {"js/components/prefill.js", (const unsigned char[]){
 #embed "www/js/components/prefill.js" suffix(, 0)
@@ -466,6 +472,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/propose.js", (const unsigned char[]){
 #embed "www/js/screens/propose.js" suffix(, 0)
+    }},
+    {"js/screens/report.js", (const unsigned char[]){
+#embed "www/js/screens/report.js" suffix(, 0)
     }},
     {"js/screens/represent.js", (const unsigned char[]){
 #embed "www/js/screens/represent.js" suffix(, 0)

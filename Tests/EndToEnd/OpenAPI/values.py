@@ -59,6 +59,7 @@ format("place", height, st.tuples(height, st.integers(0, 99)).map(lambda it: f"{
 # The opening, current and closing heights, and the number of entries to skip.
 heights = st.lists(height, min_size=3, max_size=3).map(lambda it: ".".join(sorted(it, key=int)))
 format("statement-cursor", st.builds("{}.{}".format, heights, st.integers(0, 99)))
+format("report-cursor", st.builds("{}.{}.{}".format, heights, *[st.integers(0, 9)] * 2))
 topics = ["block", "tx", "gov", "validator", "stake", "event"]
 format("topics", st.lists(st.sampled_from(topics)).map(",".join))
 format("validator", st.integers(0, 9).map(str), address, key)

@@ -147,6 +147,8 @@ def go_back_with_amendments(cluster):
     payroll.assert_paid_once(node)
     equal([row["kind"] for row in statement(cluster, "alice")].count("transfer"), 140 + 3)
     statement(cluster, "treasury")
+    report = cluster.run("query report")
+    equal((report["opening"]["height"], report["missing"]), (0, []))
 
 
 @trial

@@ -96,6 +96,7 @@ def join_by_snapshot(net: DAO) -> None:
         assert "from a peer and unverified" in table, table
         for account in ("treasury", "bob"):
             books.check_the_missing_range(net, account, JOINING)
+        assert net.run(f"query report --node {net.apis[JOINING]}")["missing"]
 
 
 def evict_over_budget(net: DAO) -> None:

@@ -76,6 +76,8 @@ def keep_memos_as_text(net: DAO) -> None:
 
 
 def overwrite_only_statements(net: DAO) -> None:
+    released = books.HEADER.replace(",counterparty_name,proposal_title", "")
+    (net.directory / "heidi.csv").write_text(released)
     for _ in range(2):
         net.run("account history heidi --csv heidi.csv")
     net.expect_error("account history grace --csv heidi.csv", "file.exists")

@@ -13,6 +13,7 @@ import mail
 import minutes
 import moments
 import notifications
+import reports
 import statements
 from harness.dao import DAO
 from harness.steps import play
@@ -51,6 +52,7 @@ CHAPTERS = (
     statements.overwrite_only_statements,
     statements.reject_an_unbalanced_statement,
     statements.keep_the_treasury_on_a_pruned_node,
+    reports.report_from_a_pruned_node,
     archive.restore_a_backup,
     archive.join_by_snapshot,
     archive.evict_over_budget,
@@ -65,6 +67,9 @@ MEMBER_CHAPTERS = (
     minutes.name_candidates_and_disclose_a_tie,
     minutes.export_ballots,
     minutes.list_a_budgets_payments,
+    reports.compare_a_budget_with_its_spending,
+    reports.add_up_pages,
+    reports.reject_an_unbalanced_report,
     mail.send_a_test_message,
     mail.keep_titles_out_of_headers,
     mail.deliver_at_least_once,

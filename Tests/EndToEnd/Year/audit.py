@@ -8,7 +8,7 @@ from community import Community, native_balance
 from elections import BIDS, SLATES
 from harness import postgres
 from harness.api import Json
-from harness.dao import ARCHIVE, JOINING, MODULES, NODES, books, records
+from harness.dao import ARCHIVE, JOINING, MODULES, NODES, PRUNED, books, records, report
 from harness.devnet import home
 from harness.expect import equal
 
@@ -47,6 +47,7 @@ def read_the_charter_on_a_new_node(net: Community) -> None:
 def balance_the_books(net: Community) -> None:
     books.balance_every_account(net)
     books.check_the_pruned_treasury(net)
+    report.check(net, net.apis[PRUNED])
     assert "Month 1" in {
         item["memo"] for item in books.check_the_consolidated_statement(net)["items"]
     }

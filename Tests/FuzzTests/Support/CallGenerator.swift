@@ -92,12 +92,14 @@ struct CallGenerator {
         case "asset": return dice.pick(["alt", "\(generator.asset())"])
         case "at", "height", "from", "to", "since": return dice.pick(["1", "\(height)"])
         case "sinceMs", "untilMs": return "\(block.header.timestamp.value)"
+        case "cursor" where path == Routes.treasuryReport.description.path:
+            return "0.1.\(height).\(dice.number(0)).\(dice.number(0, 1))"
         case "cursor":
             return dice.pick([
                 "\(height)", "\(height).1", address, "0.1.\(height).\(dice.number(0))",
                 "\(height).\(address).0",
             ])
-        case "limit": return dice.pick(["1", "100"])
+        case "limit", "maxEntries": return dice.pick(["1", "100"])
         case "status": return dice.pick(ProposalStatus.allCases).name
         case "kind": return dice.pick(HistoryKind.allCases).rawValue
         case "type": return dice.pick(EventJSON.types.sorted())

@@ -19,7 +19,15 @@ struct StatementText {
     let isConsolidated: Bool
     let export: CSVOptions
 
-    private var columns: [String] { Self.columns + (isConsolidated ? ["account", "purpose"] : []) }
+    /// Those of release 0.4, which keep their positions.
+    private var firstColumns: [String] {
+        Self.columns + (isConsolidated ? ["account", "purpose"] : [])
+    }
+
+    private var columns: [String] {
+        firstColumns + ["counterparty_name", "proposal_title"]
+            + (isConsolidated ? ["category"] : [])
+    }
 
     func lines(_ statement: StatementJSON, hasEntries: Bool) -> [String] {
         let (asset, symbol) = (statement.asset, book.symbol(of: statement.asset))
@@ -83,9 +91,10 @@ struct StatementText {
         // Large statements exceed a list's limits, so only the first rows are compared.
         return [DelimitedText.Separator.comma, .semicolon].contains { separator in
             let rows = (try? DelimitedText.records(in: text, separator: separator, limit: 10_000))
-            return rows?.first?.cells == columns
+            let header = rows?.first?.cells ?? []
+            return [columns, firstColumns].contains(header)
                 && (rows ?? []).allSatisfy {
-                    $0.cells.count == columns.count
+                    $0.cells.count == header.count
                         && ($0[2] != "opening" || ["", heading].contains($0[10]))
                 }
         }
@@ -115,7 +124,8 @@ struct StatementText {
             ]
         }
         let entries = statement.items.map { entry -> [String: String] in
-            [
+            let name = entry.counterparty.flatMap { names.publicName(of: $0.text) } ?? ""
+            return [
                 "time": TimeText.print(entry.timeMs), "height": "\(entry.height)",
                 "kind": export.word(entry.kind),
                 "amount": cell(entry.amount, asset), "stake_change": cell(entry.stakeChange, asset),
@@ -125,6 +135,9 @@ struct StatementText {
                 "memo": export.text(entry.memo), "transaction": entry.tx?.hex ?? "",
                 "account": export.word(entry.account?.text ?? ""),
                 "purpose": export.text(entry.account.map(purpose) ?? ""),
+                "counterparty_name": export.text(name),
+                "proposal_title": export.text(entry.proposalTitle ?? ""),
+                "category": export.text(entry.category ?? ""),
             ]
         }
         return missing + row("opening", statement.opening) + entries
@@ -132,9 +145,7 @@ struct StatementText {
     }
 
     private func number(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
-        let magnitude = Amount(UInt64(clamping: amount.value.magnitude))
-        return (amount.value < 0 ? "-" : "")
-            + AmountText.number(magnitude, decimals: book[asset]?.decimals ?? 0)
+        book.signedNumber(amount.value, of: asset)
     }
 
     private func cell(_ amount: SignedAmountJSON, _ asset: AssetID) -> String {
@@ -143,5 +154,17 @@ struct StatementText {
 
     private func purpose(of account: AddressJSON) -> String {
         account.text == self.account ? "Treasury" : names.purpose(of: account.text) ?? ""
+    }
+}
+
+extension AssetBook {
+    /// In tokens. Unlike a balance, a total can exceed an `Amount`.
+    func signedNumber(_ value: Int128, of asset: AssetID) -> String {
+        let (digits, decimals) = (String(value.magnitude), Int(self[asset]?.decimals ?? 0))
+        let padded = String(repeating: "0", count: max(0, decimals + 1 - digits.count)) + digits
+        var fraction = padded.suffix(decimals)
+        while fraction.last == "0" { fraction.removeLast() }
+        let whole = "\(value < 0 ? "-" : "")\(padded.dropLast(decimals))"
+        return fraction.isEmpty ? whole : "\(whole).\(fraction)"
     }
 }

@@ -8,8 +8,8 @@ import Texts
 /// `althing query`: values of the whole chain.
 package struct QueryCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "query", abstract: "Show the supply, the treasury and parameters.",
-        subcommands: [Supply.self, Treasury.self, Parameters.self, Upgrade.self])
+        commandName: "query", abstract: "Show the supply, the treasury, its report and parameters.",
+        subcommands: [Supply.self, Treasury.self, Report.self, Parameters.self, Upgrade.self])
 
     package init() {}
 

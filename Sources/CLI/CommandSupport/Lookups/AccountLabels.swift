@@ -10,6 +10,7 @@ struct AccountLabels {
         "Storage deposits",
     ]
 
+    private(set) var all: [String: String] = [:]
     private(set) var profiles: [String: String] = [:]
     /// As the node words them, and as a terminal shows them.
     private(set) var titles: [String: String] = [:]
@@ -43,6 +44,7 @@ struct AccountLabels {
         }
         for label in found {
             let (address, name) = (label.address.text, String(label.name.prefix(160)))
+            all[address] = name
             if ["profile", "validator", "committee"].contains(label.kind) {
                 profiles[address] = name
                 if label.kind == "committee" { committees.insert(address) }

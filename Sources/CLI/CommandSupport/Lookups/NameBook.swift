@@ -108,6 +108,9 @@ package struct NameBook {
     /// Unmarked and untrusted, for a column of its own.
     package func profileName(of address: String) -> String? { labels.profiles[address] }
 
+    /// A profile name or purpose, never a contact's private name. For a column of its own.
+    package func publicName(of address: String) -> String? { labels.all[address] }
+
     /// `Budget: Payroll 2027`, for a column of its own.
     package func purpose(of address: String) -> String? { labels.titles[address] }
 

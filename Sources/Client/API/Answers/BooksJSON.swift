@@ -26,7 +26,7 @@ public struct MovementJSON: Codable, Sendable {
 extension Movement.Kind {
     private static let names = allCases.map { "\($0)" }
 
-    var name: String { Self.names[Int(rawValue)] }
+    package var name: String { Self.names[Int(rawValue)] }
 }
 
 public struct BalanceSheetJSON: Listing {

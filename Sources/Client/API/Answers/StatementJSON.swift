@@ -20,6 +20,8 @@ public struct SignedAmountJSON: TextForm, Hashable {
     }
 
     public var formText: String { String(value) }
+
+    package mutating func add(_ amount: Int128) { self = Self(value + amount) }
 }
 
 /// The opening balance plus all amounts equals the closing balance, and likewise for stake.
@@ -84,9 +86,13 @@ public struct StatementEntryJSON: Codable, Sendable {
     public let memo: String
     /// Only in the consolidated statement: the account that paid or received.
     public let account: AddressJSON?
+    /// Only in the consolidated statement: the entry's line in the treasury report.
+    public var category: String?
     @Nullable public var tx: Digest?
     @Nullable public var counterparty: AddressJSON?
     @Nullable public var proposal: ProposalID?
+    /// Untrusted text; absent if the node lacks it.
+    public var proposalTitle: String?
     /// The motions that `tx` executed; absent without any.
     public var motions: [MotionID]?
 

@@ -5,6 +5,7 @@ import Foundation
 public enum RequestLimits {
     public static let pageItemsMax = 100
     public static let pageItemsStandard = 20
+    public static let reportEntriesMax = 2_000
     /// So many addresses keep a URL within the limits of common proxies.
     public static let labelsMax = 50
     /// What a search looks for, in characters.
@@ -56,11 +57,21 @@ extension Parameter {
     static let table = Parameter(
         "table", "Table number.", ["type": "integer", "minimum": 0, "maximum": 255])
     static let asset = text("asset", "Asset ID or symbol (default: the native token).")
-    static let statement =
-        [
-            asset, number("sinceMs", "Start of the period, inclusive."),
-            number("untilMs", "End of the period, exclusive."),
-        ] + page("statement-cursor")
+    private static let period: [Parameter] = [
+        asset, number("sinceMs", "Start of the period, inclusive."),
+        number("untilMs", "End of the period, exclusive."),
+    ]
+    static let statement = period + page("statement-cursor")
+    static let report: [Parameter] =
+        period + [
+            Parameter(
+                "maxEntries", "Maximum number of entries that one page sums.",
+                [
+                    "type": "integer", "minimum": 1,
+                    "maximum": .number(Decimal(RequestLimits.reportEntriesMax)),
+                ]),
+            text("cursor", "The `next` value of the previous page.", format: "report-cursor"),
+        ]
     static let proposal = number("id", "Proposal ID.")
     static let motion = number("id", "Motion ID.")
     static let motionStatus = Parameter(

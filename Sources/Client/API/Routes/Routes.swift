@@ -172,6 +172,9 @@ public enum Routes {
         "/v1/treasury/statement",
         "The consolidated statement of the treasury and the streams that it funded.",
         Parameter.statement, problems: [.assetNotFound, .blockNotFound])
+    public static let treasuryReport = Route<TreasuryReportJSON>(
+        "/v1/treasury/report", "The consolidated statement's totals by category, month and budget.",
+        Parameter.report, problems: [.assetNotFound, .blockNotFound])
     public static let balanceSheet = Route<BalanceSheetJSON>(
         "/v1/balances", "The balances of all accounts after a block.",
         [.number("height", "0 for genesis (default: the latest block).")]

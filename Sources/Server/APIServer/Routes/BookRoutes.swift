@@ -4,6 +4,7 @@ import Cryptography
 import HummingbirdCore
 import Ledger
 import StateQueries
+import StateTree
 
 /// The node's journal. The defaults are those of a node that has recorded nothing.
 public struct BookAccess: Sendable {
@@ -24,17 +25,19 @@ public struct BookAccess: Sendable {
     }
 }
 
-/// Statements and past balances.
+/// Statements, the treasury report and past balances.
 struct BookRoutes: RouteGroup {
     let sources: RouteSources
+    let labels: LabelRoute
 
     func addRoutes(to table: inout RouteTable) {
         table.answer(Routes.statement) {
             try await statement(of: queries.address(in: $1.path), $0.query)
         }
         table.answer(Routes.treasuryStatement) { request, _ in
-            try await statement(of: ModuleAccounts.treasury, request.query, isConsolidated: true)
+            try await statement(of: nil, request.query)
         }
+        table.answer(Routes.treasuryReport) { request, _ in try await report(request.query) }
         table.answer(Routes.balanceSheet) { request, _ in try await balanceSheet(request.query) }
         table.answer(Routes.treasuryDays) { request, _ in
             let query = request.query
@@ -45,17 +48,31 @@ struct BookRoutes: RouteGroup {
         }
     }
 
-    private func statement(of account: Address, _ query: Query, isConsolidated: Bool = false)
-        async throws -> StatementJSON
-    {
+    private func report(_ query: Query) async throws -> TreasuryReportJSON {
+        let cursor = try query.text("cursor").map { try ReportCursor($0) }
+        let most = RequestLimits.reportEntriesMax
+        let entriesMax = try query.number("maxEntries", max: most, standard: most)
+        let period = try await statement(of: nil, query, from: cursor?.position, limit: 0)
+        var builder = ReportBuilder(
+            period, entriesMax: entriesMax, labels, state: await node.state())
+        return try builder.page(from: cursor)
+    }
+
+    /// Without an account, the statement is consolidated.
+    private func statement(of account: Address?, _ query: Query) async throws -> StatementJSON {
+        let cursor = try query.text("cursor").map { try AccountStatement.Cursor($0) }
+        return try await statement(of: account, query, from: cursor, limit: query.pageSize())
+    }
+
+    private func statement(
+        of account: Address?, _ query: Query, from cursor: AccountStatement.Cursor?, limit: Int
+    ) async throws -> StatementJSON {
         let since = Timestamp(try query.integer("sinceMs") ?? 0)
         let until = Timestamp(try query.integer("untilMs") ?? .max)
         var request = AccountStatement.Request(
-            account: account, asset: try await queries.asset(in: query),
-            period: since..<max(since, until),
-            cursor: try query.text("cursor").map { try AccountStatement.Cursor($0) },
-            limit: try query.pageSize())
-        request.isConsolidated = isConsolidated
+            account: account ?? ModuleAccounts.treasury, asset: try await queries.asset(in: query),
+            period: since..<max(since, until), cursor: cursor, limit: limit)
+        request.isConsolidated = account == nil
         let now = await node.status().timestamp
         let page = try await readBooks(through: request.cursor?.closing ?? .genesis) {
             try node.books.statement(request)
@@ -66,8 +83,17 @@ struct BookRoutes: RouteGroup {
                 ? TimeJSON(time) : nil
         }
         var json = StatementJSON(page, of: request.asset, next: page.next?.text, node.chain)
-        for index in json.items.indices {
-            let motions = json.items[index].tx.map(node.archive.executedMotions) ?? []
+        let state = await node.state()
+        var titles: [ProposalID: String] = [:]
+        for id in Set(page.entries.compactMap(\.proposal)) {
+            titles[id] = node.archive.title(of: id, over: state)
+        }
+        for (index, entry) in page.entries.enumerated() {
+            json.items[index].proposalTitle = entry.proposal.flatMap { titles[$0] }
+            if account == nil {
+                json.items[index].category = ReportCategory(entry, labels, over: state).key
+            }
+            let motions = entry.transaction.map(node.archive.executedMotions) ?? []
             if !motions.isEmpty { json.items[index].motions = motions }
         }
         json.opening?.time = ifRecorded(request.period.lowerBound)
@@ -116,7 +142,7 @@ struct BookRoutes: RouteGroup {
 }
 
 extension AccountStatement.Cursor {
-    fileprivate init(_ text: String) throws(Problem) {
+    init(_ text: String) throws(Problem) {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         let numbers = parts.compactMap { UInt64(decimal: String($0)) }
         guard parts.count == 4, numbers.count == 4, numbers[0] <= numbers[1],
@@ -127,5 +153,5 @@ extension AccountStatement.Cursor {
             skip: Int(clamping: numbers[3]))
     }
 
-    fileprivate var text: String { "\(opening).\(height).\(closing).\(skip)" }
+    var text: String { "\(opening).\(height).\(closing).\(skip)" }
 }

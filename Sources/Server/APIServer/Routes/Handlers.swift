@@ -18,12 +18,13 @@ struct Handlers: NodeReader {
 
     func makeTable() -> RouteTable {
         let gas = GasRoute(sources: sources)
+        let labels = LabelRoute(sources: sources)
         let groups: [any RouteGroup] = [
             status, gas, TransactionRoutes(sources: sources, gate: gate, gas: gas),
             StreamRoute(sources: sources, gate: gate), BlockRoutes(sources: sources),
-            KeyRoutes(sources: sources), LabelRoute(sources: sources),
+            KeyRoutes(sources: sources), labels,
             SearchRoute(sources: sources), HistoryRoutes(sources: sources),
-            BookRoutes(sources: sources), ProofRoutes(sources: sources),
+            BookRoutes(sources: sources, labels: labels), ProofRoutes(sources: sources),
             DebateRoutes(sources: sources), FeedRoutes(sources: sources),
             DocumentRoutes(sources: sources), ContractQueryRoute(sources: sources),
             ForecastRoutes(sources: sources), UptimeRoute(sources: sources),

@@ -60,11 +60,7 @@ struct LabelRoute: RouteGroup {
         if let validator = Queries.validator(operator: account, over: reader) {
             return LabelJSON(address, kind: "validator", name: validator.moniker)
         }
-        if let last: StreamID = state.read(.streams(.lastStream)),
-            let number = streamAccounts.number(of: account, through: last.value)
-        {
-            return streamLabel(StreamID(number), over: reader)
-        }
+        if let id = stream(of: account, over: reader) { return streamLabel(id, over: reader) }
         guard let last: InvitationID = state.read(.community(.lastInvitation)),
             let number = invitationAccounts.number(of: account, through: last.value)
         else { return nil }
@@ -73,7 +69,12 @@ struct LabelRoute: RouteGroup {
         return label
     }
 
-    private func streamLabel(_ id: StreamID, over reader: some StateReader) -> LabelJSON {
+    func stream(of account: Address, over reader: some StateReader) -> StreamID? {
+        State(over: reader).read(.streams(.lastStream), as: StreamID.self)
+            .flatMap { streamAccounts.number(of: account, through: $0.value) }.map { StreamID($0) }
+    }
+
+    func streamLabel(_ id: StreamID, over reader: some StateReader) -> LabelJSON {
         WorkMeter.charge(1, .request)
         let record: StreamRecord? = State(over: reader).read(.streams(.stream(id)))
         let view = (record?.proposal ?? node.books.funding(id.account))

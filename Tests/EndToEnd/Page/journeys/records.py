@@ -7,6 +7,7 @@ name a directory for pictures. With $RECORD_VECTORS set, the test rewrites archi
 import json
 import os
 import pathlib
+import re
 
 from debate import Debate
 from harness import api
@@ -146,7 +147,7 @@ class Records(Debate):
         # Only a period that has ended has the same closing block for both clients.
         day = self.payday
         for account, command, text in (
-            ("treasury", "account history treasury", "(proposal 1)"),
+            ("treasury", "account history treasury", "(proposal 1: “Pier”)"),
             ("consolidated", "account history treasury --consolidated", "Budget: Upkeep"),
             (self.alice, "account history alice", "<b>Café</b>"),
         ):
@@ -157,6 +158,7 @@ class Records(Debate):
             self.see(f"statement-{account[:4]}", text)
             content = self.compare_export(f"{command} --until {day}", "statement-*.csv")
             assert ("Wages" in content) == (account == "consolidated"), content
+            assert account == self.alice or re.search('"Carol"."Pier"', content), content
         self.show("archived-ballots", "ballots/1", "Voters: 2")
         assert "'@Älice,'=1" in self.compare_export("gov votes 1", "ballots-1.csv")
         self.show("rewards", f"accounts/{self.alice}?kind=rewards", "accrued to this stake")
@@ -180,6 +182,13 @@ class Records(Debate):
         self.browser.check_width()
         address = self.get("treasury")["address"]
         self.show("income", f"accounts/{address}?kind=rewards", "ALT from the inflation")
+
+    def read_report(self):
+        """the report's totals lead to their entries"""
+        for line, total in (("Spending", "312.125"), ("Proposal 1: Pier", "300")):
+            self.show("report", "report?since=", "Budget 1: Upkeep", "hold 387.875 ALT")
+            self.browser.press(line)
+            self.see("report-entries", f"Total: \N{MINUS SIGN}{total}\n")
 
     def pay_wages(self):
         """a payroll's names stay local, and its budget lists the payments after it has ended"""
@@ -216,6 +225,7 @@ def tell():
             story.subscribe,
             story.export,
             story.read_treasury,
+            story.read_report,
             story.pay_wages,
         )
         play(chapters)

@@ -156,6 +156,8 @@ class Tour:
                 "streams": "Website",
                 "statements/treasury": "Closing balance",
                 "statements/consolidated": "March",
+                "statements/consolidated?category=spending": "March",
+                "report?since=": "Budget against actual",
                 "": "deposit refunds",
                 "accounts/<board>": "Payroll",
                 "txs/<hash>": "Budget: Payroll",

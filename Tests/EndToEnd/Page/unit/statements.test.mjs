@@ -36,6 +36,7 @@ function serve(alter = () => {}) {
         entry('fee', '-40', '0', '9007199254740953', '10', {
           counterparty: 'b',
           proposal: 3,
+          proposalTitle: '=Pier',
           memo: 'é',
           tx: 'ab',
         }),
@@ -61,13 +62,13 @@ const screen = (statement) =>
 test('the CSV has exact amounts and names missing blocks', async () => {
   assert.deepEqual((await csv()).split('\r\n'), [
     '\ufefftime,height,kind,asset,amount,stake_change,balance,stake,' +
-      'counterparty,proposal,memo,transaction',
-    ',,missing,alt,,,,,,,"This node lacks blocks 1 to 7.",',
-    ',7,opening,alt,,,9007199254.740993,0.00001,,,"Account a",',
-    `${time},9,fee,alt,-0.00004,0,9007199254.740953,0.00001,b,3,"é",ab`,
-    `${time},9,reward,alt,0,0.000005,9007199254.740953,0.000015,,,,`,
-    `${time},9,claim,alt,0.000002,-0.000002,9007199254.740955,0.000013,,,,`,
-    ',9,closing,alt,,,9007199254.740955,0.000013,,,,',
+      'counterparty,proposal,memo,transaction,counterparty_name,proposal_title',
+    ',,missing,alt,,,,,,,"This node lacks blocks 1 to 7.",,,',
+    ',7,opening,alt,,,9007199254.740993,0.00001,,,"Account a",,,',
+    `${time},9,fee,alt,-0.00004,0,9007199254.740953,0.00001,b,3,"é",ab,,"'=Pier"`,
+    `${time},9,reward,alt,0,0.000005,9007199254.740953,0.000015,,,,,,`,
+    `${time},9,claim,alt,0.000002,-0.000002,9007199254.740955,0.000013,,,,,,`,
+    ',9,closing,alt,,,9007199254.740955,0.000013,,,,,,',
     '',
   ]);
 });
@@ -138,11 +139,19 @@ test('claims do not change compounded rewards, which an older node cannot show',
 test('a consolidated statement names each entry’s account, and needs a newer node', async () => {
   const statement = new Statement(CONSOLIDATED, 0, {});
   await assert.rejects(statement.read(9), /does not serve consolidated statements/);
-  serve(({ pages }) => Object.assign(pages[0][0], { account: 'c' }));
+  serve(({ pages }) => Object.assign(pages[0][0], { account: 'c', category: 'd' }));
   responses['treasury/statement'] = responses['accounts/a/statement'];
   await statement.read(9);
   assert.match(
-    statementCSV([{ statement, unit }], 'a', '.', new Map([['c', 'Budget: a,=1']])),
-    /,account,purpose\r.*"Account a, consolidated",,,\r.*,ab,c,"Budget: a,'=1"\r/s,
+    statementCSV(
+      [{ statement, unit }],
+      'a',
+      '.',
+      new Map([
+        ['c', 'Budget: a,=1'],
+        ['b', '@Bo'],
+      ]),
+    ),
+    /,account,purpose,.*"Account a, consolidated",.*,ab,c,"Budget: a,'=1","'@Bo","'=Pier","d"\r/s,
   );
 });

@@ -18,7 +18,7 @@ TREASURY = MODULES["treasury"]
 CONSOLIDATED = "consolidated"  # In place of an address.
 HEADER = (
     "\ufefftime,height,kind,asset,amount,stake_change,balance,stake,counterparty,proposal,memo,"
-    "transaction\r\n"
+    "transaction,counterparty_name,proposal_title\r\n"
 )
 
 

@@ -66,11 +66,15 @@ function movementChart(flow, unit) {
   );
   // The template parser would lowercase an interpolated `viewBox`.
   const svg = html`<svg class="chart" viewBox="0 -1 1 2" preserveAspectRatio="none" role="img"
-    aria-label="Income and spending per ${interval}. The values are under Chart data.">
+    aria-label="Income and spending per ${interval}. A table of the values follows.">
     <path class="axis" d="M0 0H1"/><g transform="scale(${1 / buckets.length} 1)">${bars}</g></svg>`;
   const title = [bold('Income'), ' (up) and ', bold('spending'), ` (down) per ${interval}`];
   return plot(flow, unit, title, [top, 0, -top], svg);
 }
+
+/** @type {(flow: CashFlow, unit: Unit) => unknown} */
+export const cashFlowPlots = (flow, unit) =>
+  html`<div class="plots">${balanceChart(flow, unit)}${movementChart(flow, unit)}</div>`;
 
 /** @type {(flow: CashFlow, unit: Unit) => unknown} */
 export function cashFlowCharts(flow, unit) {
@@ -88,7 +92,7 @@ export function cashFlowCharts(flow, unit) {
   ]);
   return [
     figures(totals),
-    html`<div class="plots">${balanceChart(flow, unit)}${movementChart(flow, unit)}</div>`,
+    cashFlowPlots(flow, unit),
     folded(
       'Chart data',
       table(

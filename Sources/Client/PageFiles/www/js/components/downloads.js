@@ -45,11 +45,13 @@ async function statementFile(page, { address, period }, assets, mark) {
     }
     parts.push({ statement, unit });
   }
-  if (address !== CONSOLIDATED) return statementCSV(parts, address, mark);
   const accounts = parts.flatMap(({ statement }) =>
-    statement.items.flatMap(({ account }) => account ?? []),
+    statement.items.flatMap(({ account, counterparty }) =>
+      [account ?? [], counterparty ?? []].flat(),
+    ),
   );
-  return statementCSV(parts, chain.treasury, mark, await publicNames(accounts));
+  const owner = address === CONSOLIDATED ? chain.treasury : address;
+  return statementCSV(parts, owner, mark, await publicNames(accounts));
 }
 
 /**

@@ -1,27 +1,23 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
 import { addressBytes } from '../client/address.js';
-import { learnUnit, unitOf, units } from '../client/light/seal.js';
+import { unitOf } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { capital, exact, inUnits } from '../client/text/format.js';
-import { CONSOLIDATED, Statement, periodOf } from '../client/treasury/statements.js';
+import { CONSOLIDATED, Statement, isInCategory, periodOf } from '../client/treasury/statements.js';
 import { html } from '../components/dom.js';
 import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';
 import {
   asked,
   bold,
   button,
-  field,
-  form,
-  goTo,
   heading,
   inFull,
   link,
   numbered,
   paragraph,
   section,
-  select,
   small,
   soft,
   table,
@@ -31,6 +27,7 @@ import {
   userText,
   who,
 } from '../components/parts.js';
+import { learnSymbols, periodFlags, periodForm, selectionOf } from '../components/period.js';
 import { gapNotice } from '../components/statements.js';
 import { sure } from '../components/verification.js';
 
@@ -38,19 +35,30 @@ import { sure } from '../components/verification.js';
 /** @typedef {import('../client/text/numbers.js').Unit} Unit */
 
 const PAGES_PER_STEP = 3;
-/** Each symbol takes one request, and anyone can send an account new tokens. */
-const SYMBOLS_MAX = 20;
+/** A category's entries may be spread over a year of others. */
+const FILTERED_PAGES_MAX = 100;
+const FILTERED_ENTRIES_PER_STEP = 300;
 /** Matches `AccountStatement.assetsMax`. */
 const ASSETS_MAX = 100;
 
 /** @param {Fields} page */
 const addressOf = ({ id }) => (id === 'treasury' ? chain.treasury : id);
 
-/** @param {Fields} page */
-const daysOf = ({ query }) => ({
-  since: query.get('since') ?? '',
-  until: query.get('until') ?? '',
-});
+/** @param {Fields} page the report links each total to the entries of its category */
+const categoryOf = ({ id, query }) => (id === CONSOLIDATED ? query.get('category') : null);
+
+/** @type {(page: Fields, statement: Statement) => Statement['items']} */
+const shownEntries = (page, { items }) => items.filter(isInCategory(categoryOf(page)));
+
+/** @type {(page: Fields, statement: Statement) => Promise<unknown>} */
+async function readMore(page, statement) {
+  if (!categoryOf(page)) return statement.read(PAGES_PER_STEP);
+  const wanted = shownEntries(page, statement).length + FILTERED_ENTRIES_PER_STEP;
+  for (let count = 0; count < FILTERED_PAGES_MAX && !statement.isComplete; count += 1) {
+    await statement.read(1);
+    if (!page.isOpen() || shownEntries(page, statement).length >= wanted) break;
+  }
+}
 
 /** @param {Fields} page */
 export async function load(page) {
@@ -59,13 +67,12 @@ export async function load(page) {
   if (page.id !== CONSOLIDATED && !addressBytes(addressOf(page), chain.prefix)) {
     throw pageProblem('address', 'This is not an address on this chain.', 'Check the link.');
   }
-  const { since, until } = daysOf(page);
-  const asset = Number(page.query.get('asset')) || 0;
+  const { since, until, asset } = selectionOf(page);
   try {
     const statement = new Statement(addressOf(page), asset, periodOf(since, until));
     const unit = await unitOf(asset);
-    await statement.read(PAGES_PER_STEP);
-    await Promise.all(statement.assets.filter(Boolean).slice(0, SYMBOLS_MAX).map(learnUnit));
+    await readMore(page, statement);
+    await learnSymbols(statement.assets);
     return { statement, unit };
   } catch (problem) {
     return { problem };
@@ -73,25 +80,13 @@ export async function load(page) {
 }
 
 /** @param {Fields} page */
-function controls(page) {
-  const { since, until } = daysOf(page);
-  const asset = Number(page.query.get('asset')) || 0;
-  const choices = [...new Set([0, asset, ...(page.data.statement?.assets ?? [])])].map((id) => [
-    id,
-    (id ? units.get(id) : chain)?.symbol.toUpperCase() ?? `Asset ${id}`,
-  ]);
-  /** @param {FormData} typed */
-  const show = (typed) => goTo(`statements/${page.id}`, typed);
-  return form(
-    show,
+const controls = (page) =>
+  periodForm(
+    `statements/${page.id}`,
     'Show statement',
-    html`<div class="thirds">
-    ${field({ name: 'since', label: 'First day (UTC)', type: 'date', value: since })}
-    ${field({ name: 'until', label: 'Last day (UTC)', type: 'date', value: until })}
-    ${choices.length > 1 && select('asset', 'Asset', choices, `${asset}`)}</div>`,
-    'plain',
+    selectionOf(page),
+    page.data.statement?.assets,
   );
-}
 
 /** @param {Fields} page */
 function summary(page) {
@@ -108,7 +103,8 @@ function summary(page) {
         each.height ? `After block ${each.height}` : 'At genesis',
       ],
   );
-  const file = ['statement', page.id, ...Object.values(daysOf(page))].filter(Boolean).join('-');
+  const { since, until } = selectionOf(page);
+  const file = ['statement', page.id, since, until].filter(Boolean).join('-');
   const result = isComplete
     ? 'The opening balance plus all entries equals the closing balance.'
     : 'Only the first entries are shown. The download has all of them.';
@@ -124,13 +120,15 @@ function summary(page) {
 }
 
 /** @param {Fields} entry */
-function description({ kind, amount, counterparty, proposal, motions = [], memo }) {
+function description({ kind, amount, counterparty, proposal, proposalTitle, motions = [], memo }) {
   const relation = amount === '0' ? 'with ' : amount < 0 ? 'to ' : 'from ';
+  // A stream's name already has the title.
+  const title = kind !== 'stream' && proposalTitle && [': ', userText(proposalTitle)];
   const isOwnFee = kind === 'fee' && amount < 0;
   const isCompounded = kind === 'reward' && amount === '0';
   return html`<div>${isCompounded ? 'Compounded reward' : capital(kind)}
     ${counterparty && !isOwnFee && [relation, who(counterparty)]}
-    ${proposal != null && ['(', numbered('proposal', proposal), ')']}
+    ${proposal != null && ['(', numbered('proposal', proposal), title, ')']}
     ${[...motions].map((id) => [' (', numbered('motion', id), ')'])}
     ${kind === 'unrecorded' && small('The net change in blocks that this node lacks')}
     ${memo && small(userText(memo))}</div>`;
@@ -140,7 +138,9 @@ function description({ kind, amount, counterparty, proposal, motions = [], memo 
 function entries(page) {
   /** @type {{statement: Statement, unit: Unit}} */
   const { statement, unit } = page.data;
-  const { items, isComplete } = statement;
+  const { isComplete } = statement;
+  const items = shownEntries(page, statement);
+  const total = items.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
   /** @param {string | bigint} value */
   const plain = (value) => exact(value, unit.decimals);
   /** @param {bigint} value */
@@ -154,8 +154,8 @@ function entries(page) {
     ],
     ['Entry', description],
     ['Amount', ({ amount }) => signed(BigInt(amount)), 'n'],
-    ['Balance', ({ balance }) => plain(balance), 'n'],
   ];
+  if (!categoryOf(page)) columns.push(['Balance', ({ balance }) => plain(balance), 'n']);
   if (page.id === CONSOLIDATED)
     columns.splice(1, 0, ['Account', ({ account }) => account && who(account)]);
   if (items.some(({ stakeChange }) => stakeChange !== '0')) {
@@ -168,11 +168,13 @@ function entries(page) {
     'entries',
     'Entries',
     [
+      categoryOf(page) &&
+        paragraph(bold(`${isComplete ? 'Total' : 'Total so far'}: ${signed(total)}`)),
       items.length ? table(columns, items) : isComplete && soft('No entries in this period.'),
       !isComplete &&
         button(
           'More entries',
-          exclusively(page, 'entries', () => statement.read(PAGES_PER_STEP)),
+          exclusively(page, 'entries', () => readMore(page, statement)),
         ),
       taskStatus(page, 'entries'),
     ],
@@ -184,7 +186,17 @@ function entries(page) {
 function header(page) {
   const address = addressOf(page);
   /** @type {(id: string, text: string) => unknown} */
-  const other = (id, text) => paragraph(link(asked(`statements/${id}`, page.query), text));
+  const other = (id, text) => paragraph(link(asked(`statements/${id}`, selectionOf(page)), text));
+  if (categoryOf(page)) {
+    const { since, until } = selectionOf(page);
+    const period = page.data.statement && `${since || 'Genesis'} to ${until || 'date'} (UTC)`;
+    return heading(
+      'Report entries',
+      period,
+      '',
+      other(CONSOLIDATED, 'Show all entries of these days'),
+    );
+  }
   if (address === CONSOLIDATED) {
     return heading('Consolidated statement', '', who(chain.treasury), [
       soft(`The treasury and all budgets, grants and streams that it funded. Transfers between them
@@ -204,15 +216,15 @@ function header(page) {
 export function view(page) {
   const subject = page.id === CONSOLIDATED ? 'treasury --consolidated' : page.id;
   const { statement, problem } = page.data;
-  const flags = Object.entries(daysOf(page)).map(([name, day]) => day && ` --${name} ${day}`);
+  const flags = periodFlags(selectionOf(page));
   return [
     header(page),
     problem
       ? trouble(problem)
       : [
-          summary(page),
+          categoryOf(page) ? gapNotice(statement) : summary(page),
           statement.opening && entries(page),
-          terminal(`account history ${subject}${flags.join('')} --csv statement.csv`),
+          terminal(`account history ${subject}${flags} --csv statement.csv`),
         ],
   ];
 }

@@ -240,7 +240,7 @@ export function view({ data }) {
       ['budget', 'grant'].map((kind) =>
         link(`propose/${kind}`, `Propose a ${kind}`, 'button plain slim'),
       ),
-    link('statements/consolidated', 'Consolidated statement'),
+    link('report', 'Treasurer’s report'),
     hasCommittees(chain) && link('committees', 'Committees'),
   ];
   return [

@@ -1,7 +1,7 @@
 // Writes statements as CSV, byte for byte as `althing account history --csv` does.
 
 import { amountCell, csvFile, plainCell, textCell } from '../text/export.js';
-import { gapText } from './statements.js';
+import { CONSOLIDATED, gapText } from './statements.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../text/numbers.js').Unit} Unit */
@@ -27,13 +27,21 @@ function row(entry, { symbol, decimals }, mark) {
  * @param {{statement: Statement, unit: Unit}[]} parts complete statements, by ascending asset
  * @param {string} account its address
  * @param {string} mark the decimal mark
- * @param {Map<string, string>} [purposes] of the group's accounts, for a consolidated statement
+ * @param {Map<string, string>} names the public names of the entries' accounts
  */
-export function statementCSV(parts, account, mark = '.', purposes = undefined) {
-  const memo = `Account ${account}${purposes ? ', consolidated' : ''}`;
+export function statementCSV(parts, account, mark = '.', names = new Map()) {
+  const isConsolidated = parts[0].statement.address === CONSOLIDATED;
+  const memo = `Account ${account}${isConsolidated ? ', consolidated' : ''}`;
   /** @param {Fields} entry */
-  const source = (entry) =>
-    purposes ? [plainCell(entry.account), textCell(purposes.get(entry.account))] : [];
+  const details = (entry) => ({
+    ...(isConsolidated && {
+      account: plainCell(entry.account),
+      purpose: textCell(names.get(entry.account)),
+    }),
+    counterparty_name: textCell(names.get(entry.counterparty)),
+    proposal_title: textCell(entry.proposalTitle),
+    ...(isConsolidated && { category: textCell(entry.category) }),
+  });
   const rows = parts.flatMap(({ statement: { missing, opening, items, closing }, unit }) =>
     [
       missing.map((gap) => ({ kind: 'missing', memo: gapText(gap) })),
@@ -42,8 +50,7 @@ export function statementCSV(parts, account, mark = '.', purposes = undefined) {
       closing ? { ...closing, kind: 'closing' } : [],
     ]
       .flat()
-      .map((entry) => [...row(entry, unit, mark), ...source(entry)]),
+      .map((entry) => [...row(entry, unit, mark), ...Object.values(details(entry))]),
   );
-  const header = purposes ? `${HEADER},account,purpose` : HEADER;
-  return csvFile([header.split(','), ...rows], mark);
+  return csvFile([[...HEADER.split(','), ...Object.keys(details({}))], ...rows], mark);
 }

@@ -10,7 +10,7 @@ import { get, pageProblem } from '../node.js';
 /**
  * @typedef {Position & {time: string, timeMs: number, tx: string | null, kind: string,
  *   counterparty: string | null, amount: string, stakeChange: string, memo: string,
- *   proposal: number | null, account?: string}} Entry
+ *   proposal: number | null, account?: string, category?: string}} Entry
  */
 
 export const DAY_MS = 86_400_000;
@@ -129,6 +129,13 @@ export class Statement {
     this.isComplete = !next;
   }
 }
+
+/**
+ * `spending` includes `spending.stream.1`, and an empty name includes everything.
+ * @type {(name: string | null) => (entry: {category?: string}) => boolean}
+ */
+export const isInCategory = (name) => (entry) =>
+  !name || `${entry.category}.`.startsWith(`${name}.`);
 
 /** @param {Gap} gap */
 export const gapText = ({ fromHeight, toHeight }) =>

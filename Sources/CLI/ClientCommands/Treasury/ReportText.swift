@@ -1,0 +1,68 @@
+import API
+import Chain
+import CommandSupport
+import Terminal
+
+/// The treasury report for a terminal.
+struct ReportText {
+    private typealias Row = (amounts: [Int128], name: String)
+
+    let report: TreasuryReportJSON
+    let book: AssetBook
+
+    var lines: [String] {
+        let missing = report.missing.map { "missing  blocks \($0.fromHeight) to \($0.toHeight)" }
+        guard let opening = report.opening, let closing = report.closing else { return missing }
+        var summary: [Row] = [row("Opening", opening)]
+        for side in ["Income", "Spending", "Unrecorded"] {
+            let lines = report.lines(of: side.lowercased())
+            guard side != "Unrecorded" || !lines.isEmpty else { continue }
+            summary.append(([report.total(of: side.lowercased())], side))
+            summary += lines.sorted { $0.amount.value.magnitude > $1.amount.value.magnitude }
+                .map { line -> Row in ([line.amount.value], "  " + line.name) }
+        }
+        summary.append(row("Closing", closing))
+        let months = report.months.map { line -> Row in
+            ([line.income.value, line.spending.value], line.month)
+        }
+        let others = report.assets.filter { $0 != report.asset }.map { book.symbol(of: $0) }
+        let sections: [[String]] = [
+            missing, table([book.symbol(of: report.asset)], "treasury and budgets", summary),
+            budgets, table(["income", "spending"], "month", months),
+            others.isEmpty ? [] : ["other assets (--asset): " + others.joined(separator: ", ")],
+            ["for the entries: althing account history treasury --consolidated --csv FILE"],
+        ]
+        return Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
+    }
+
+    private var budgets: [String] {
+        let hasGaps = report.budgets.contains { $0.unrecorded.value != 0 }
+        let rows = report.budgets.map { line -> Row in
+            var amounts = [line.opening, line.funding, line.spending, line.returned, line.closing]
+            if hasGaps { amounts.insert(line.unrecorded, at: 4) }
+            return (amounts.map(\.value), line.name)
+        }
+        var headings = ["opening", "funded", "spent", "returned", "remaining"]
+        if hasGaps { headings.insert("unrecorded", at: 4) }
+        return table(headings, "budget", rows)
+    }
+
+    private func row(_ name: String, _ position: StatementPositionJSON) -> Row {
+        let time = position.time.map { "at \($0.text)" } ?? "after block \(position.height)"
+        return ([position.balance.value], "\(name) balance \(time)")
+    }
+
+    /// Aligns the decimal points. Names come last, because titles can be long.
+    private func table(_ headings: [String], _ subject: String, _ rows: [Row]) -> [String] {
+        guard !rows.isEmpty else { return [] }
+        let columns = headings.indices.map { column -> [String] in
+            let numbers = rows.map { book.signedNumber($0.amounts[column], of: report.asset) }
+            let widths = numbers.map { number in number.prefix { $0 != "." }.count }
+            let widest = widths.max() ?? 0
+            return zip(numbers, widths).map { String(repeating: " ", count: widest - $1) + $0 }
+        }
+        let cells = rows.indices.map { row in columns.map { $0[row] } + [printable(rows[row].name)]
+        }
+        return TextTable(headings + [subject], rows: cells).lines
+    }
+}

@@ -1,0 +1,199 @@
+// The treasurer's report for a period, for the screen and for print.
+
+import { chainNow } from '../client/clock.js';
+import { unitOf } from '../client/light/seal.js';
+import { exact, inUnits, percent } from '../client/text/format.js';
+import { linesOf, loadReport, monthEnd, monthlyFlow, total } from '../client/treasury/report.js';
+import { CONSOLIDATED, periodOf, utcDay } from '../client/treasury/statements.js';
+import { cashFlowPlots } from '../components/cash-flow.js';
+import { html } from '../components/dom.js';
+import {
+  asked,
+  button,
+  folded,
+  heading,
+  link,
+  paragraph,
+  prose,
+  section,
+  small,
+  soft,
+  table,
+  terminal,
+  trouble,
+  untranslated,
+} from '../components/parts.js';
+import { learnSymbols, periodFlags, periodForm, selectionOf } from '../components/period.js';
+import { gapNotice } from '../components/statements.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+const thisYear = () => new Date(chainNow()).getUTCFullYear();
+/** @param {number} year */
+const daysOf = (year) => ({ since: `${year}-01-01`, until: `${year}-12-31` });
+
+/** @param {Fields} page */
+export async function load(page) {
+  // Loads once, because a report is pinned to its closing block.
+  if (page.data) return page.data;
+  const hasPeriod = page.query.has('since') || page.query.has('until');
+  const selection = { ...selectionOf(page), ...(!hasPeriod && daysOf(thisYear())) };
+  const { since, until, asset } = selection;
+  try {
+    const unit = await unitOf(asset);
+    const report = await loadReport(asset, periodOf(since, until), page.isOpen);
+    await learnSymbols(report.assets);
+    return { selection, unit, report };
+  } catch (problem) {
+    return { selection, problem };
+  }
+}
+
+/** @type {(data: Fields, value: bigint | string) => unknown} */
+function amount({ unit }, value) {
+  const number = BigInt(value);
+  const [whole, fraction] = exact(number < 0n ? -number : number, unit.decimals).split('.');
+  return untranslated([
+    `${number < 0n ? '−' : ''}${whole}`,
+    html`<span class="fraction">${fraction && `.${fraction}`}</span>`,
+  ]);
+}
+
+/** @type {(data: Fields, text: unknown, filter?: Fields, account?: string) => unknown} */
+const entriesLink = ({ selection }, text, filter, account = CONSOLIDATED) =>
+  link(asked(`statements/${encodeURIComponent(account)}`, { ...selection, ...filter }), text);
+
+/** @type {(name: unknown, cells: unknown[], tone?: string) => unknown} */
+const row = (name, cells, tone) =>
+  html`<tr class="${tone}"><th scope="row">${name}</th>
+    ${cells.map((cell) => html`<td class="n">${cell}</td>`)}</tr>`;
+
+/**
+ * Unlike `table`, it keeps its columns on a phone.
+ * @type {(headings: unknown[], rows: unknown) => unknown}
+ */
+const ledger = (headings, rows) => html`<div class="scroll"><table class="ledger"><thead><tr>
+  ${headings.map((name, index) => html`<th scope="col" class="${index > 0 && 'n'}">${name}</th>`)}
+  </tr></thead><tbody>${rows}</tbody></table></div>`;
+
+/** @param {Fields} data */
+function summary(data) {
+  const { report, unit } = data;
+  /** @type {(name: unknown, value: bigint) => unknown} */
+  const totalRow = (name, value) => row(name, [amount(data, value)], 'total');
+  /** @param {Fields} line */
+  const lineRow = (line) => {
+    const days = { since: utcDay(line.firstMs), until: utcDay(line.lastMs) };
+    const name = entriesLink(data, prose(line.name), { ...days, category: line.category });
+    return row(name, [amount(data, line.amount)], 'detail');
+  };
+  /** @param {string} name */
+  const side = (name) => {
+    const category = name.toLowerCase();
+    const size = (/** @type {Fields} */ line) => Math.abs(Number(line.amount));
+    const lines = linesOf(report, category).sort((a, b) => size(b) - size(a));
+    return [totalRow(entriesLink(data, name, { category }), total(lines)), lines.map(lineRow)];
+  };
+  return section('summary', 'Income and spending', [
+    ledger(
+      ['Treasury and budgets', untranslated(unit.symbol.toUpperCase())],
+      [
+        totalRow('Opening balance', report.opening.balance),
+        side('Income'),
+        side('Spending'),
+        linesOf(report, 'unrecorded').length > 0 && side('Unrecorded'),
+        totalRow('Closing balance', report.closing.balance),
+      ],
+    ),
+    total(report.budgets, 'closing') > 0n &&
+      small(`Budgets, grants and streams hold ${inUnits(total(report.budgets, 'closing'), unit)}
+        of the closing balance.`),
+  ]);
+}
+
+/** @param {Fields} data */
+function budgets(data) {
+  /** @type {Fields[]} */
+  const lines = data.report.budgets;
+  /** @param {Fields} line */
+  const available = (line) => BigInt(line.opening) + line.funding;
+  /** @type {Parameters<typeof table>[0]} */
+  const columns = [
+    ['Purpose', (line) => entriesLink(data, prose(line.name), {}, line.account)],
+    ['Budget', (line) => amount(data, available(line)), 'n'],
+    ['Spent', (line) => amount(data, -BigInt(line.spending)), 'n'],
+  ];
+  if (lines.some((line) => line.returned))
+    columns.push(['Returned', (line) => amount(data, -BigInt(line.returned)), 'n']);
+  if (lines.some((line) => line.unrecorded))
+    columns.push(['Unrecorded', (line) => amount(data, line.unrecorded), 'n']);
+  columns.push(
+    ['Remaining', (line) => amount(data, line.closing), 'n'],
+    ['Used', (line) => (line.unrecorded ? '–' : percent(-line.spending, available(line))), 'n'],
+  );
+  const lead = small('A budget is the amount carried into this period, plus new funding.');
+  return section('budgets', 'Budget against actual', table(columns, lines), lead);
+}
+
+/** @param {Fields} data */
+function months(data) {
+  const { report, unit, selection } = data;
+  const { sinceMs = 0, untilMs = Infinity } = periodOf(selection.since, selection.until);
+  const rows = report.months.map((/** @type {Fields} */ { month, income, spending }) => {
+    const since = utcDay(Math.max(sinceMs, Date.parse(month)));
+    const until = utcDay(Math.min(untilMs, monthEnd(month)) - 1);
+    const cells = [amount(data, income), amount(data, spending)];
+    return row(entriesLink(data, month, { since, until }), cells, 'month');
+  });
+  return section('months', 'By month', [
+    cashFlowPlots(monthlyFlow(report), unit),
+    ledger(['Month', 'Income', 'Spending'], rows),
+  ]);
+}
+
+/** @param {Fields} data */
+function controls(data) {
+  const { selection, report } = data;
+  const years = [thisYear() - 1, thisYear()].map((year) =>
+    link(asked('report', { ...selection, ...daysOf(year) }), year),
+  );
+  const print = button('Print', () => globalThis.print(), 'plain slim');
+  return html`<div class="unprinted">
+    ${paragraph([years, report?.opening && [entriesLink(data, 'Entries and CSV'), print]], 'row')}
+    ${folded('Other period or asset', periodForm('report', 'Show report', selection, report?.assets))}
+  </div>`;
+}
+
+/** @param {Fields} data */
+function body(data) {
+  const { report, unit, selection } = data;
+  if (!report.opening) return soft('This node has no records of this period.');
+  return [
+    summary(data),
+    report.budgets.length > 0 && budgets(data),
+    report.months.length > 0 && months(data),
+    terminal(`query report${periodFlags(selection)} --asset ${unit.symbol}`),
+  ];
+}
+
+/** @param {Fields} page */
+export function view({ data }) {
+  const { selection, report, problem } = data;
+  const { since, until } = selection;
+  const today = utcDay(chainNow());
+  const isRunning = since <= today && (!until || until >= today);
+  const period = `${since || 'Genesis'} to ${isRunning ? today : until || since} (UTC)`;
+  return html`<div class="report">${[
+    heading('Treasurer’s report', !problem && period, '', [
+      report?.closing &&
+        small([
+          `Unverified: this node’s records up to block ${report.closing.height}.`,
+          report.assets.some((/** @type {number} */ id) => id !== selection.asset) &&
+            ' Other assets have their own reports.',
+        ]),
+      controls(data),
+      report && gapNotice(report),
+    ]),
+    problem ? trouble(problem) : body(data),
+  ]}</div>`;
+}
