@@ -28,7 +28,7 @@ extension GenesisCommand {
             guard !options.quiet else { return }
             Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
             if !genesis.community.name.isEmpty {
-                Console.write("community   \(printable(genesis.community.name))")
+                show("community   \(printable(genesis.community.name))")
             }
             let rehearsal = genesis.parameters.isRehearsal ? ", mainnet rules" : ""
             Console.write("rules       version \(genesis.revision.name)\(rehearsal)")
@@ -47,29 +47,32 @@ extension GenesisCommand {
                     + (failures == 0 ? "none may fail" : "any \(failures) may fail"))
             if let supply = genesis.supply {
                 Console.write("supply      \(genesis.print(supply))")
-                for part in advice.supplyParts { Console.write("            \(part)") }
+                for part in advice.supplyParts { show("            \(part)") }
             }
-            for line in genesis.committeeSummaries.flatMap(\.lines) { Console.write(line) }
+            for line in genesis.committeeSummaries.flatMap(\.lines) { show(line) }
             let electorate = Electorate(genesis)
-            Console.write("voters      \(electorate.summary)")
+            show("voters      \(electorate.summary)")
             if !genesis.invitations.isEmpty {
-                Console.write("invitations \(electorate.invitationSummary)")
+                show("invitations \(electorate.invitationSummary)")
             }
-            Console.write("unstaked    \(electorate.unstakedSummary)")
+            show("unstaked    \(electorate.unstakedSummary)")
             if genesis.revision >= .two {
                 let room = genesis.print(genesis.stakeCapacity)
-                Console.write("capacity    the validators have room for \(room) more stake")
+                show("capacity    the validators have room for \(room) more stake")
             }
-            for line in Self.firstVotes(of: genesis) { Console.write(line) }
-            Console.write("turnout     \(advice.turnout)")
+            for line in Self.firstVotes(of: genesis) { show(line) }
+            show("turnout     \(advice.turnout)")
             for line in electorate.trackTable { Console.write("            \(line)") }
             let risk = genesis.treasuryRisk(stake: (genesis.bonds ?? []).clampedSum, "at launch")
-            FittedText.lines("risk        " + risk, width: Console.outputWidth).forEach(
-                Console.write)
+            show("risk        " + risk)
             Console.write("hash        \(genesis.hash)")
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
             }
+        }
+
+        private func show(_ line: String) {
+            FittedText.lines(line, width: Console.outputWidth).forEach(Console.write)
         }
 
         /// Only the coordinator has the links file, so its absence is no fault.

@@ -231,7 +231,8 @@ struct GenesisAdvice {
             lines.append(
                 "too little is staked: an account that bonds \(genesis.print(Amount(price))), "
                     + "\(percent(price, of: supply)) of the supply, can halt the chain within "
-                    + "a week"
+                    + "a week. Before launch, list more members by address, or raise --stake or "
+                    + "the self-bonds"
             )
         }
         return lines

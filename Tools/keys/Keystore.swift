@@ -135,7 +135,7 @@ public struct Keystore: Sendable {
 
     /// Says no before anybody types a password: the name is wrong, taken, or means something else.
     public func checkIsFree(_ name: String) throws {
-        try check(name)
+        try Keystore.check(name: name)
         guard name != Keystore.treasury, !name.hasPrefix(Address.defaultPrefix + "1") else {
             throw CommandError(
                 "keys.name_reserved",
@@ -153,7 +153,7 @@ public struct Keystore: Sendable {
     }
 
     public func delete(_ name: String) throws {
-        try check(name)
+        try Keystore.check(name: name)
         guard unlink(path(name)) == 0 else {
             throw errno == ENOENT
                 ? notFound(name)
@@ -182,7 +182,7 @@ public struct Keystore: Sendable {
 
     private func path(_ name: String) -> String { "\(folder)/\(name).json" }
 
-    private func check(_ name: String) throws {
+    package static func check(name: String) throws {
         guard Keystore.isName(name) else {
             throw CommandError(
                 "keys.name", "`\(name)` is not a valid key name",
@@ -199,7 +199,7 @@ public struct Keystore: Sendable {
     }
 
     private func read(_ name: String) throws -> KeyFile {
-        try check(name)
+        try Keystore.check(name: name)
         guard FileManager.default.fileExists(atPath: path(name)) else { throw notFound(name) }
         let data: Data
         do {

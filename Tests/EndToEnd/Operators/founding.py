@@ -170,6 +170,44 @@ def corrections(cluster):
 
 
 @trial
+def changed_lists(cluster):
+    guests = cluster.directory / "guests.csv"
+    guests.write_text("name,address,amount\nAnn,,9000\nBo,,1000")
+    first = f"{CREATE} {ANSWERS} --members guests.csv --address-column none"
+    assert "most of the votes" in cluster.attempt(first, check=True).stderr
+    write_members(cluster)
+    guests.write_text(read(cluster, "members.csv"))
+    cluster.expect_error(CREATE, "the list has addresses")
+    result = cluster.attempt(f"{CREATE} --members members.csv", check=True)
+    assert "1 by invitation" in result.stdout and "most of the votes" not in result.stderr
+    assert "address-column" not in read(cluster, "founding.json")
+
+
+@trial
+def secret_files(cluster):
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS}")
+    prepare(cluster, "v1", "v2", "v3", "v4")
+    cluster.output(CREATE)
+    entry = instructions(Node(cluster, "v5"))[0]
+    prove = "validator prove --node-home v1 --genesis draft.json --operator v1"
+    for name in [LINKS, "v1/signer/consensus.json"]:
+        before = read(cluster, name)
+        cluster.expect_error(f"{entry} --output {name}", "file.exists")
+        cluster.expect_error(f"{prove} --write-to {name}", "file.exists")
+        equal(read(cluster, name), before)
+    # --new-key would fail if a refused run had created the key.
+    assert "consensusKey" in cluster.output(f"{entry} --output /dev/stdout")
+
+    assert_refused(cluster.attempt(f"{CREATE} --kind test --replace"), 6, "move or rename")
+    lost = secrets(cluster)
+    (cluster.directory / LINKS).unlink()
+    cluster.expect_error(CREATE, f"{LINKS} is missing")
+    cluster.output(f"{CREATE} --replace")
+    assert secrets(cluster) != lost
+
+
+@trial
 def interruptions(cluster):
     write_members(cluster, guests=[100] * 300)
     cluster.output(f"{CREATE} {ANSWERS}")

@@ -72,6 +72,7 @@ extension GenesisCommand {
             plan.list.summary.forEach(Console.note)
             show(plan.explanation)
             review(genesis, plan)
+            plan.majorityWarning.map(Console.note)
             GenesisAdvice(genesis).treasuryWarnings.forEach { Console.note("warning: " + $0) }
             if exists(Self.genesis) { Console.note("warning: \(Self.genesis) was not updated") }
             show([
@@ -90,6 +91,12 @@ extension GenesisCommand {
             let old = exists(Self.genesis) ? try GenesisFile.read(Self.genesis) : nil
             // The importer refuses other links, so a rehearsal's secrets never get real funds.
             if let old, old.chainID == genesis.chainID, old.kind == genesis.kind {
+                guard replace || old.invitations.isEmpty || exists(Self.links) else {
+                    throw CommandError(
+                        "genesis.links_missing", "the links file \(Self.links) is missing",
+                        hint: "restore it. Before launch, --replace creates new secrets and a new "
+                            + "genesis, which invalidates the earlier links", exit: .notFound)
+                }
                 (genesis.invitations, genesis.committees) = (old.invitations, old.committees)
                 let committees = old.committees.map(\.committee)
                 genesis.accounts += old.accounts.filter { committees.contains($0.address) }

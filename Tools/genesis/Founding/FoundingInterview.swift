@@ -10,9 +10,16 @@ struct FoundingInterview {
     var answers: FoundingAnswers
     /// Only validated answers, so that a mistyped flag does not return in every later run.
     private var accepted: FoundingAnswers
+    /// Whether an earlier run chose `--address-column none`. The list may have changed since.
+    private let assumesNoAddresses: Bool
 
     init(flags: FoundingAnswers, saved: FoundingAnswers?) throws {
         accepted = try saved ?? .parse([])
+        if let members = flags.members, members != accepted.members {
+            accepted.list = try ListOptions.parse([])
+        }
+        let columns = (saved: accepted.list.addressColumn, given: flags.list.addressColumn)
+        assumesNoAddresses = columns.saved == "none" && columns.given == nil
         answers = try .parse(accepted.arguments + flags.arguments)
     }
 
@@ -24,6 +31,13 @@ struct FoundingInterview {
             let list = try importer.readList()
             return (list, try importer.amounts(in: list, FoundingPlan.permissive(draft)))
         }
+        if assumesNoAddresses, list.containsAddresses {
+            throw CommandError(
+                "list.invalid", "the list has addresses, but you earlier chose no address column",
+                hint: "pass --address-column COLUMN, or --address-column none to invite everyone",
+                exit: .usage)
+        }
+        accepted.members = answers.members
         (answers.list, accepted.list) = (list.options, list.options)
         let total = draft.print(amounts.clampedSum)
         try ask(\.treasury, "--treasury", "Treasury, in addition to the members' \(total)") {
@@ -33,7 +47,12 @@ struct FoundingInterview {
             \.turnout, "--turnout", "Share of all stake that you expect to vote, like 30%",
             read: FoundingPlan.turnout)
         let example = TimeText.print(Timestamp.now.advanced(by: 3 * Milliseconds.day)).prefix(10)
-        try ask(\.time, "--time", "Launch time, like \(example)T12:00:00Z") {
+        try ask(\.time, "--time", "Launch time, like \(example)T12:00:00Z, or now") {
+            guard $0 == "now" || TimeText.parse($0) != nil else {
+                throw CommandError(
+                    "genesis.time", "`\($0)` is not a time",
+                    hint: "use a time such as \(example)T12:00:00Z, or `now`", exit: .usage)
+            }
             try draft.set("time", to: $0 == "now" ? TimeText.print(.now) : $0)
         }
         answers.time = TimeText.print(draft.time)
@@ -93,7 +112,10 @@ struct FoundingInterview {
             return try read(text)
         }
         while let line = Console.ask(question + (standard.map { " [\($0)]" } ?? "") + ":") {
-            guard let text = line.isEmpty ? standard : line else { continue }
+            guard let text = line.isEmpty ? standard : line else {
+                Console.note("an answer is required")
+                continue
+            }
             let value: Value
             do {
                 value = try read(text)

@@ -9,7 +9,10 @@ struct FoundingPlan {
     let list: AccountList
     let validators: Int
     let selfBond: Amount
+    /// The members with an address come first, then the invited members.
     private let amounts: [Amount]
+    /// In basis points.
+    private let stakeShare: UInt64
 
     /// Pays an operator's fees and one deposit.
     var operatorBalance: Amount { draft.parameters.depositBase.advanced(by: Self.token) }
@@ -19,6 +22,11 @@ struct FoundingPlan {
 
     /// In basis points. Four fifths of it must reach the lowest possible quorum, 5%.
     static func turnout(_ text: String) throws -> UInt32 {
+        if let number = Double(text), (6.25...100).contains(number) {
+            throw CommandError(
+                "genesis.turnout", "the turnout needs a percent sign", hint: "write \(text)%",
+                exit: .usage)
+        }
         let points = text.contains("%") ? try PercentText.basisPoints(text, "the turnout") : 0
         guard points >= 625 else {
             throw CommandError(
@@ -48,6 +56,7 @@ struct FoundingPlan {
         let bond = share - share % Self.powerOfTen(atMost: share / 10)
         let sorted = amounts.map(\.value).sorted()
         let unstaked = UInt64(10_000 - (try PercentText.basisPoints(answers.stakeShare, "--stake")))
+        stakeShare = 10_000 - unstaked
         let liquid = (sorted.dropFirst(sorted.count / 2).first ?? 0) / 10_000 * unstaked
         // The largest deposit, 20 times the base, must stay under a thousandth of the supply.
         let deposit = min(max(liquid / 2, supply / 1_000_000), supply / 25_000)
@@ -65,7 +74,6 @@ struct FoundingPlan {
         try Self.capQuorums(of: &draft.parameters, for: turnout)
         for change in answers.set { try draft.set(change) }
         selfBond = max(Amount(bond), draft.parameters.minSelfBond)
-        let bonds = [Amount](repeating: selfBond, count: validators).clampedSum
         let problems = draft.parameters.validate(
             supply: bonds.advanced(by: supply), draft.revision,
             decimals: draft.nativeAsset.decimals)
@@ -96,6 +104,16 @@ struct FoundingPlan {
         return power
     }
 
+    private var invited: Int { list.rows.count { list.cell(.address, of: $0).isEmpty } }
+    private var bonds: Amount { [Amount](repeating: selfBond, count: validators).clampedSum }
+
+    var majorityWarning: String? {
+        let staked = Array(amounts.dropLast(invited)).clampedSum.value / 10_000 * stakeShare
+        guard invited > 0, bonds.value > staked else { return nil }
+        return "warning: the operators have most of the votes at launch, until invited members "
+            + "accept and stake; to avoid this, add more members' addresses to the list"
+    }
+
     var explanation: [String] {
         func needed(_ track: Track) -> String {
             let row = draft.parameters.row(track)
@@ -106,8 +124,6 @@ struct FoundingPlan {
             let parameters = draft.parameters
             return draft.print(Amount(parameters.depositBase.value * parameters.row(track).deposit))
         }
-        let invited = list.rows.count { list.cell(.address, of: $0).isEmpty }
-        let bonds = [Amount](repeating: selfBond, count: validators).clampedSum
         let held = amounts.clampedSum.advanced(by: bonds.value)
         let extremes = amounts.extremes(draft.print).map { "; " + $0 }.joined()
         return [

@@ -85,7 +85,7 @@ extension GenesisCommand.AddAccounts {
         guard missing < genesis.invitations.count || !file.hasCompletedLinks else {
             throw CommandError(
                 "file.exists", "\(file.path) has the completed links of another genesis",
-                hint: "they may have been shared; move the file, or choose another with --links",
+                hint: "they may have been shared; move or rename the file to get new links",
                 exit: .refused)
         }
         let leftovers = inviter == nil ? file.leftoverCount(for: guests, in: genesis) : 0

@@ -101,8 +101,9 @@ struct NextText {
         }
         guard !proposal.tally.passing else {
             let delay = DurationText.print(proposal.rules.delay.value)
+            let when = proposal.rules.delay.value == 0 ? "when" : "\(delay) after"
             return [
-                "currently passing; it would execute \(delay) after voting ends"
+                "currently passing; it would execute \(when) voting ends"
             ] + (proposal.options == nil && proposal.election == nil ? [] : [howToVote(proposal)])
                 + moved(proposal)
         }

@@ -53,11 +53,12 @@ extension InviteCommand {
 
         func run() async throws {
             try options.refuseCommittee()
-            let link = try readLink()
+            if let name { try Keystore.check(name: name) }
             options.sender = name ?? options.sender
             guard (try? options.from()) != nil else {
                 throw ValidationError("pass --name to create an account, or --from to use yours")
             }
+            let link = try readLink()
             let restart = try await options.client.restart(of: link.genesisHash)
             if let restart { try options.client.follow(restart, confirmedBy: genesisHash) }
             let desk = try await StakeDesk(options, isForOne: true)

@@ -93,6 +93,7 @@ extension GenesisCommand {
             let (commission, warning) = try Entry.commission(commission)
             if let warning { Console.note("warning: " + warning) }
             try EndpointText.check(endpoint, "--endpoint")
+            try checkOutput()
             let (networkKey, prove) = try nodeKeys(genesis)
             let keystore = try Keystore.open(home: keys)
             if newKey, try keystore.names().contains(`operator`) {
@@ -122,6 +123,8 @@ extension GenesisCommand {
             if let output {
                 let directory = URL(fileURLWithPath: output).deletingLastPathComponent()
                 try? DurableFile.createDirectory(directory.path, access: .shared)
+                // The path may name a key that this run created.
+                try checkOutput()
                 try GenesisFile.write(text, to: output)
                 guard newKey || initializes || proof != nil else { return }
                 let address = entry.operatorAddress.text(prefix: genesis.prefix)
@@ -130,6 +133,10 @@ extension GenesisCommand {
             } else {
                 Console.write(entry.json.pretty)
             }
+        }
+
+        private func checkOutput() throws {
+            try OutputFile.check(output, holds: "a genesis entry", read: GenesisFile.readEntry)
         }
 
         /// Reads the node's side first, so that a mistake there creates no operator key.

@@ -116,6 +116,7 @@ extension ValidatorCommand {
         @OptionGroup var profile: ProfileOptions
 
         func run() throws {
+            try OutputFile.check(writeTo, holds: "a proof", read: ValidatorProof.init(file:))
             let home = NodeHome(nodeHome)
             let genesis = try genesis.map(GenesisFile.read) ?? GenesisFile.readChecked(home.genesis)
             let account = try Keystore.open(home: nil)

@@ -113,9 +113,8 @@ extension AccountList {
         if !isNamed, let row = filled.first(where: { hasStrayAddress($0, index) }) {
             return (row, "has an address that would not be paid; choose with --address-column, or")
         }
-        // Among full rows, an amount that a comma has split shows as a surplus cell.
         guard table.separator == .comma, column == .other, index - 1 == layout[.amount],
-            !isNamed || rows.contains(where: { $0.cells.count < layout.columns.count }),
+            !isNamed || !holdsNumbers(index, in: rows),
             let row = filled.first(where: { continuesAmount($0, index) })
         else { return nil }
         return (row, "and the cell before it may be one amount; quote the amount, or")
@@ -147,6 +146,14 @@ extension AccountList {
         let mayBeHash = !address.isEmpty && headings[index].isFamiliar
         return text.resemblesAddress && !mayBeHash && text != address
             || text.addresses.contains { $0 != address }
+    }
+
+    /// Whether every row is full and has a number here, under a title that does not suggest text.
+    private func holdsNumbers(_ index: Int, in rows: [Row]) -> Bool {
+        guard headings[index].isNumeric || !headings[index].isFamiliar else { return false }
+        return rows.allSatisfy { row in
+            row.cells.count >= layout.columns.count && ListAmount(row[index]) != nil
+        }
     }
 
     private func continuesAmount(_ row: Row, _ index: Int) -> Bool {

@@ -117,6 +117,9 @@ public final class AccountList {
 
     public func has(_ column: ListColumn) -> Bool { layout[column] != nil }
 
+    /// Whether any column has an address, including the ignored columns.
+    package var containsAddresses: Bool { rows.contains { $0.cells.contains(where: \.isAddress) } }
+
     public func cell(_ column: ListColumn, of row: Row) -> String { row[layout[column]] }
 
     /// The unit in a column's title, such as the `days` of `Cliff (days)`.

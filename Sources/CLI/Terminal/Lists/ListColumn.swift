@@ -50,6 +50,11 @@ struct ListTitle {
         "no", "nr", "id", "number", "phone", "mobile", "tel", "zip", "postcode", "date",
         "timestamp", "joined", "year", "age", "hours", "days", "invoice", "ticket",
     ]
+    private static let thirdPartyWords: Set = ["by", "from", "von", "par"]
+    private static let thirdPartyPrefixes = [
+        "sender", "payer", "funder", "sponsor", "referr", "inviter", "approver", "delegate",
+        "representative",
+    ]
     private static let statusWords: Set = ["status", "statut", "paid", "sent", "bezahlt", "payé"]
     private static let statusQualifiers: Set = [
         "payment", "payout", "tx", "is", "already", "date", "on", "out",
@@ -57,6 +62,8 @@ struct ListTitle {
 
     let meaning: ListColumn
     let isStatus: Bool
+    /// Whether the title names someone other than the recipient, as `Referred by` does.
+    let isThirdParty: Bool
     /// Whether the title explains numbers that are not amounts.
     let isNumeric: Bool
     /// Whether the title is known to have no effect, so that its cells need less scrutiny.
@@ -86,6 +93,10 @@ struct ListTitle {
         meaning = Self.meaning(of: words) ?? Self.doubt(about: title.words)
         let subject = words.filter { !Self.statusQualifiers.contains($0) }
         isStatus = subject.count == 1 && Self.statusWords.contains(subject[0])
+        isThirdParty = title.words.contains { word in
+            Self.thirdPartyWords.contains(word)
+                || Self.thirdPartyPrefixes.contains(where: word.hasPrefix)
+        }
         isNumeric = title == "#" || words.contains(where: Self.numberWords.contains)
         isFamiliar =
             isNumeric

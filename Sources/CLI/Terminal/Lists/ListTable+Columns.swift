@@ -53,7 +53,7 @@ extension ListTable {
             let rivals =
                 find([.address], with: \.isAddress).isEmpty
                 ? find([.other, .suspect], with: \.isAddress) : []
-            if titled.isEmpty, rivals.count == 1, layout.columns[rivals[0]] == .other {
+            if titled.isEmpty, rivals.count == 1, holdsRecipients(rivals[0]) {
                 layout.columns[rivals[0]] = .address
             } else if titled.count > 1 || !rivals.isEmpty
                 || titled.isEmpty && required.contains(.address)
@@ -72,6 +72,12 @@ extension ListTable {
             }
         }
         ignore(undecided.map(\.role))
+    }
+
+    /// For the sole column of addresses, whose title is unknown.
+    private func holdsRecipients(_ index: Int) -> Bool {
+        !ListTitle(titles[index]).isThirdParty && layout.columns[index] == .other
+            && !find([.other], with: \.isEmpty).contains(index)
     }
 
     private mutating func ignore(_ meanings: [ListColumn]) {

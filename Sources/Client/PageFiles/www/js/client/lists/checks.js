@@ -117,8 +117,13 @@ function continuesAmount({ table: { separator, columns, headings } }, { cells },
 export function columnProblems(list, rows, isNamed) {
   const { names, headings, columns, hasHeader } = list.table;
   const lacksAssets = list.rows.some((row) => list.symbols(row).length !== 1);
-  // Among full rows, an amount that a comma has split shows as a surplus cell.
-  const maySplit = !isNamed || rows.some(({ cells }) => cells.length < columns.length);
+  /**
+   * Whether every row is full and has a number here, under a title that does not suggest text.
+   * @param {number} at
+   */
+  const holdsNumbers = (at) =>
+    (headings[at].isNumeric || !headings[at].isFamiliar) &&
+    rows.every(({ cells }) => cells.length >= columns.length && scanAmount(cells[at]));
   return columns.flatMap((meaning, at) => {
     /** @type {(text: string, test?: (row: Row) => boolean) => Finding | undefined} */
     const first = (text, test = () => true) => {
@@ -145,7 +150,7 @@ export function columnProblems(list, rows, isNamed) {
         first('has an address that would not be paid; choose the address column, or', (row) =>
           hasStrayAddress(list, row, at),
         )) ||
-      (maySplit &&
+      (!(isNamed && holdsNumbers(at)) &&
         first('and the cell before it may be one amount; quote the amount, or', (row) =>
           continuesAmount(list, row, at),
         )) ||

@@ -9,6 +9,10 @@ import { isComment } from './layout.js';
 /** @typedef {import('./layout.js').Table} Table */
 /** @typedef {Record<string, number>} Choices an index by role, or -1 for no column */
 
+/** A word in a title that names someone other than the recipient, as `Referred by` does. */
+const THIRD_PARTY =
+  /^(by|from|von|par)$|^(sender|payer|funder|sponsor|referr|inviter|approver|delegate|representative)/;
+
 /** @param {string} cell */
 const isNumber = (cell) => approximate(cell.replace(/[\p{Sc}%()-]/gu, ' ').trim(), '.') != null;
 
@@ -72,12 +76,17 @@ export function assignColumns(table, { chosen = {}, ignored = [] }) {
         meanings.includes(columns[at]) &&
         (!test || rows.some(({ cells }) => test(cells[at] ?? ''))),
     );
+  /** @param {number} at the sole column of addresses, whose title is unknown */
+  const holdsRecipients = (at) =>
+    !wordsOf(table.titles[at]).some((word) => THIRD_PARTY.test(word)) &&
+    columns[at] === 'other' &&
+    rows.every(({ cells }) => cells[at]);
   /** @type {string[]} the roles for which the user must choose */
   const undecided = [];
   if (!('address' in chosen)) {
     const titled = find(['address']);
     const rivals = find(['address'], isAddress).length ? [] : find(['other', 'suspect'], isAddress);
-    if (!titled.length && rivals.length === 1 && columns[rivals[0]] === 'other')
+    if (!titled.length && rivals.length === 1 && holdsRecipients(rivals[0]))
       columns[rivals[0]] = 'address';
     else if (titled.length > 1 || rivals.length) undecided.push('address');
   }
