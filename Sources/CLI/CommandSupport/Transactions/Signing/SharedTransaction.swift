@@ -92,7 +92,9 @@ extension SharedTransaction {
         let facts = try? FileManager.default.attributesOfItem(atPath: path)
         guard file != "-", facts?[.type] as? FileAttributeType == .typeRegular else { return }
         guard let old = try? SharedTransaction(file: file) else {
-            guard sparesOthers, facts?[.size] as? UInt64 != 0 else { return }
+            let bytes = try? GivenText.bytes(file: file, atMost: GivenText.smallBytesMax)
+            let isKey = (try? JSON(parsing: bytes ?? []))?["publicKey"] != nil
+            guard sparesOthers || isKey, facts?[.size] as? UInt64 != 0 else { return }
             throw CommandError(
                 "file.exists", "\(file) already exists and is not a transaction file",
                 hint: "choose another file name, or remove the file", exit: .refused)
