@@ -1,4 +1,6 @@
+import tempfile
 import unittest
+from pathlib import Path
 
 from cli import run
 
@@ -20,3 +22,18 @@ class OutputTests(unittest.TestCase):
         result = run("send bob 1alt --from heidi -o table")
         self.assertIn("succeeded in block", result.stdout)
         self.assertRegex(result.stderr, r"Confirmed: send 1 ALT to bob .*\n$")
+
+    def test_a_transaction_file_does_not_replace_a_key(self) -> None:
+        with tempfile.TemporaryDirectory() as home:
+            run(f"keys new spare --unencrypted --home {home}")
+            key = Path(home) / "keys/spare.json"
+            before = key.read_text()
+            result = run(f"send bob 1alt --from heidi --write-to {key}", check=False)
+            self.assertIn("file.exists", result.stderr + result.stdout)
+            self.assertEqual(key.read_text(), before)
+
+    def test_an_export_marks_a_self_declared_name(self) -> None:
+        run("keys new impostor --unencrypted")
+        run("send impostor 20alt --from heidi")
+        run("account describe --name Treasury --from impostor")
+        self.assertIn("Treasury (self-declared)", run("account history heidi --csv -").stdout)

@@ -17,6 +17,9 @@ extension QueryCommand {
                   althing query report --since 2027-01-01 --until 2027-12-31
                 """)
 
+        /// A dishonest node could page forever.
+        private static let pagesMax = 10_000
+
         @OptionGroup var period: PeriodOptions
 
         @Option(help: "The asset, by symbol or ID (default: the native token).")
@@ -32,7 +35,9 @@ extension QueryCommand {
             }
             var report = try await fetch(query)
             var cursors: Set<String> = []
-            while let cursor = report.next, cursors.insert(cursor).inserted {
+            while let cursor = report.next, cursors.count < Self.pagesMax,
+                cursors.insert(cursor).inserted
+            {
                 report.append(try await fetch(query + [("cursor", cursor)]))
             }
             guard report.next == nil, report.isBalanced else { throw CommandError.unbalanced }

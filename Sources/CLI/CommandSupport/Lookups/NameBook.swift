@@ -109,7 +109,9 @@ package struct NameBook {
     package func profileName(of address: String) -> String? { labels.profiles[address] }
 
     /// A profile name or purpose, never a contact's private name. For a column of its own.
-    package func publicName(of address: String) -> String? { labels.all[address] }
+    package func publicName(of address: String) -> String? {
+        labels.profiles[address].map { "\($0) (self-declared)" } ?? labels.all[address]
+    }
 
     /// `Budget: Payroll 2027`, for a column of its own.
     package func purpose(of address: String) -> String? { labels.titles[address] }

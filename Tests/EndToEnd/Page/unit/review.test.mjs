@@ -206,3 +206,13 @@ test('a dry run folds away, unless only it shows who receives how much', () => {
   assert.deepEqual(shown({ type: 'transfer', to: sender, asset: 0, amount: 1 }), [false, false]);
   assert.deepEqual(shown({ type: 'claimStake' }), [true, true]);
 });
+
+test('a single payee’s full address is never folded', async () => {
+  const { particulars } = await module('components/say');
+  const payment = { recipient: address(7), asset: 0, amount: '5' };
+  for (const action of [
+    { type: 'spend', payments: [payment] },
+    { type: 'stream', ...payment },
+  ])
+    assert.ok(mainText(particulars({ actions: [action] })).includes(address(7)));
+});

@@ -4,6 +4,7 @@ import { unitOf } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { publicNames } from '../client/text/export.js';
 import { grouped } from '../client/text/format.js';
+import { DECLARED_KINDS, labelOf } from '../client/text/labels.js';
 import { statementCSV } from '../client/treasury/statement-csv.js';
 import { CONSOLIDATED, Statement } from '../client/treasury/statements.js';
 import { html } from './dom.js';
@@ -51,7 +52,12 @@ async function statementFile(page, { address, period }, assets, mark) {
     ),
   );
   const owner = address === CONSOLIDATED ? chain.treasury : address;
-  return statementCSV(parts, owner, mark, await publicNames(accounts));
+  const names = await publicNames(accounts);
+  for (const [account, name] of names) {
+    if (DECLARED_KINDS.includes(labelOf(account)?.kind ?? ''))
+      names.set(account, `${name} (self-declared)`);
+  }
+  return statementCSV(parts, owner, mark, names);
 }
 
 /**

@@ -235,8 +235,9 @@ function paymentList(actions) {
   return [
     payments.length > 1
       && paragraph(html`<b>Total of ${payments.length} payments: ${totals(payments)}</b>`),
-    payments.length > INLINE_PAYMENTS_MAX && rows(payments, (each) => fill('{amount}', each)),
-    actions.map((each) => ['budget', 'grant', 'vesting'].includes(each.type)
+    payments.length > INLINE_PAYMENTS_MAX ? rows(payments, (each) => fill('{amount}', each))
+      : payments.map(({ recipient }) => paragraph(['Recipient: ', inFull(recipient)], 'small')),
+    actions.map((each) => ['budget', 'grant', 'vesting', 'stream', 'mint'].includes(each.type)
       && ['manager', 'recipient', 'reviewer'].map((role) =>
         each[role] && paragraph([`${capital(role)}: `, inFull(each[role])], 'small'))),
     actions.map(({ members }) =>
