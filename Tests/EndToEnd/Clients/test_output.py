@@ -28,7 +28,7 @@ class OutputTests(unittest.TestCase):
             run(f"keys new spare --unencrypted --home {home}")
             key = Path(home) / "keys/spare.json"
             before = key.read_text()
-            result = run(f"send bob 1alt --from heidi --write-to {key}", check=False)
+            result = run(f"send bob 1alt --from heidi --write-to {key}", code=6)
             self.assertIn("file.exists", result.stderr + result.stdout)
             self.assertEqual(key.read_text(), before)
 
