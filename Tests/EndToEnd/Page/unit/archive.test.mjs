@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { fullText, module } from '../support/app.mjs';
+import { fullText, mainText, module } from '../support/app.mjs';
 import { recorded, verify } from '../support/recorded.mjs';
 
 const { contentHash } = await module('client/transactions/actions');
@@ -63,29 +63,29 @@ test('a bare receipt verifies, but cannot pass for an empty poll', async () => {
   await assert.rejects(verify(recorded('receipt', { archive: { missing: [] } })), Lie);
 });
 
-const screen = (proposal) =>
-  fullText(
-    view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { count: 0 } } }),
-  );
+const screen = (proposal, read = mainText) =>
+  read(view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { count: 0 } } }));
 
 test('unprovable parts are marked, even if the node vouches for them', () => {
   assert.deepEqual(ranked.archive, { missing: [], unverified: [] });
   for (const pattern of [
     /keeps no hash: timeline, effects, ballots/,
     /Changes from this node’s archive \(unverified\)/,
-    /Steps from this node’s archive \(unverified\)/,
     /Unverified: this count.*required/,
-    /All fields.*title: "Upkeep"/,
   ])
     assert.match(screen(ranked), pattern);
+  // The timeline is folded together with its mark.
+  assert.match(screen(ranked, fullText), /Steps from this node’s archive \(unverified\)/);
+  assert.match(screen(ranked, fullText), /All fields.*title: "Upkeep"/);
 });
 
 test('missing and copied parts are named', () => {
   const archive = { missing: ['timeline', 'ballots', 'documents'], unverified: ['effects'] };
-  const text = screen({ ...ranked, archive, tally: { ...ranked.tally, ranked: undefined } });
+  const partial = { ...ranked, archive, tally: { ...ranked.tally, ranked: undefined } };
+  const text = screen(partial);
   assert.match(text, /unchecked: effects.*this node: timeline, ballots, attachments/);
-  assert.match(text, /“Crew” won.*lacks the ballots/);
-  assert.doesNotMatch(text, /Quorum/);
+  assert.match(screen(partial, fullText), /“Crew” won.*lacks the ballots/);
+  assert.doesNotMatch(screen(partial, fullText), /Quorum/);
   assert.match(screen(recorded('receipt', { archive: undefined })), /this node: text and actions/);
 });
 

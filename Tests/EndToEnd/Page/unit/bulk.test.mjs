@@ -288,3 +288,10 @@ test('the fee may rise to the reviewed ceiling, and no further', async () => {
   await sendBatch(id, 0, reviewed);
   assert.deepEqual(await stagesOf(id), ['paid', 'unsigned']);
 });
+
+test('a list of several transactions says where to continue', async () => {
+  await clearSiteData();
+  const { view } = await module('screens/bulk');
+  const data = { ...(await runStatus(await open())), unfinished: [], plans: [] };
+  assert.match(mainText(view({ data, state: {} })), /continue in this browser/);
+});

@@ -529,3 +529,28 @@ test('the queue marks motions that cannot succeed, as unverified', async () => {
   assert.match(late, /Unverified: .*Cannot succeed: the vote has ended/);
   assert.doesNotMatch(late, /Would fail| left/);
 });
+
+test('an approval states the committee’s storage deposit', async () => {
+  const to = session.chain.depositAccount;
+  const events = [{ type: 'transferred', from: crew, to, asset: 0, amount: '2000000' }];
+  responses['motions/7/dry-run'] = { ...dryRun, events };
+  const actions = [{ type: 'setProfile', name: 'Crew', statement: '', link: '' }];
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'May', actions });
+  assert.match(mainText(terms(rows)), /Storage deposit.*2 ALT.*Paid by the committee/);
+});
+
+test('a self-governed committee appears in full wherever a member signs', async () => {
+  const { openingRows } = await module('components/intents');
+  const committee = address(204);
+  responses.labels = { items: [{ address: committee, kind: 'committee', name: 'works' }] };
+  await loadLabels([committee]);
+  const motion = { id: 7, title: 'May', committee, author: sender, threshold: 2, deposit: '5' };
+  const votes = { approvals: [], rejections: [], awaiting: [] };
+  const record = { ...motion, ...votes, status: 'open', expiresMs: 1 };
+  const data = { record, steps: [], isWhole: true, deed: { sender, actions: [], back: ['', ''] } };
+  for (const screen of [
+    terms(openingRows([{ ...motion, expires: 60_000 }])),
+    view({ data, state: {}, query: new URLSearchParams() }),
+  ])
+    assert.ok(mainText(screen).includes(`${committee} (committee, self-declared)`));
+});

@@ -109,7 +109,10 @@ test('another address or name column does not make a paid list new', () => {
   const check = (text, options, paid) =>
     refuseAliases(new AccountList(expand(text), options), paid);
   const [wallets, chosen] = ['old,new,amount|@A,@B,1', { address: 1 }];
-  assert.throws(() => check(wallets, { chosen }, [A]), /“old”.*paid twice/);
+  assert.throws(
+    () => check(wallets, { chosen }, [A]),
+    /“old”.*paid twice.*pays all such rows again/,
+  );
   check(wallets, { chosen }, [B]);
   check(wallets, { chosen, ignored: ['old'] }, [A]);
   const people = 'First name,Last name,Handle|Ann,Lee,@al';

@@ -31,11 +31,14 @@ for (const [source, expected] of [
   ['**a**b ~~c~~ ``d`e``', 'paragraph(strong(a)b struck(c) code(d`e))'],
   [
     '[**a**](https://a.test "b") <https://a.test>',
-    'paragraph(group(link(strong(a))aside( "b")) link())',
+    'paragraph(group(link(strong(a))aside( "b")) link(https://a.test))',
   ],
-  ['[a][B]\n\n[b]: https://a.test', 'paragraph(link(a))definition([b]: link())'],
-  ['[![a](https://a.test)](https://b.test)', 'paragraph(group(link(a)aside( (link()))))'],
-  ['![a](https://a.test/x_(y)) https://b.test.', 'paragraph(link(a) link().)'],
+  ['[a][B]\n\n[b]: https://a.test', 'paragraph(link(a))definition([b]: link(https://a.test))'],
+  [
+    '[![a](https://a.test)](https://b.test)',
+    'paragraph(group(link(a)aside( (link(https://b.test)))))',
+  ],
+  ['![a](https://a.test/x_(y)) https://b.test.', 'paragraph(link(a) link(https://b.test).)'],
 ]) {
   test(`parses ${JSON.stringify(source)}`, () => {
     assert.equal(outline(parseMarkdown(source)), expected);
@@ -97,6 +100,22 @@ test('a link shows its real host, and the text is labelled as unverified', () =>
   assert.match(markup(shown), /rel="noopener noreferrer/);
 });
 
+test('a URL is shown as it was signed', () => {
+  const url = 'https://a.test/pay-5000/../x';
+  for (const source of [url, `<${url}>`, `[a]: ${url}`, `[](${url})`, `[![a](${url}y)](${url})`])
+    assert.ok(fullText(proposalText(source)).includes(url), source);
+});
+
+const ideographs = (length) =>
+  String.fromCharCode(...Array.from({ length }, (_, at) => 0x4e00 + at));
+
+test('references share one parsed URL, and an overlong host is not linked', () => {
+  const [first, , second] = parseMarkdown('[a] [a]\n\n[a]: https://a.test')[0].children;
+  assert.ok(first.url && first.url === second.url);
+  for (const host of ['a'.repeat(254), ideographs(200)])
+    assert.doesNotMatch(markup(proposalText(`https://${host}.test`)), /<a /);
+});
+
 /** Each is a prefix, then units that fill equal parts of the text. */
 const HOSTILE = [
   ...'*, *a, **a _b,[,[a](,[a]((),`,- ,- a\n,|,|-\n, ,\t,\\,https://'
@@ -114,6 +133,8 @@ const HOSTILE = [
   ['[a]: b', ' '],
   ['---\n', 'a: b\n'],
   [`[a]: https://a.test/${'a'.repeat(1_900)}\n\n`, '[a] '],
+  [`[a]: https://${ideographs(1_900)}.test\n\n`, '[a] '],
+  [`[a]: https://a.test/${'a'.repeat(1_900)}\n\n`, '[][a] and more text '],
 ];
 
 test('pathological input takes bounded time, depth and space', () => {

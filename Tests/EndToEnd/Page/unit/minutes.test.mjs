@@ -15,10 +15,8 @@ const { view } = await module('screens/proposal');
 
 const executed = recorded('executed');
 const ballots = recorded('votes').items;
-const screen = (proposal) =>
-  fullText(
-    view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { items: [] } } }),
-  );
+const screen = (proposal, read = mainText) =>
+  read(view({ state: {}, data: { proposal, votes: [], documents: [], revisions: { items: [] } } }));
 const poll = (rest) =>
   recorded('executed', {
     actions: [],
@@ -45,7 +43,7 @@ test('a list shows the author, dates and voters, but no date that a receipt has 
 });
 
 test('a poll passes without executing, and a funded proposal awaits its vote', () => {
-  assert.doesNotMatch(screen(poll()) + mainText(proposalList([poll()])), /executed/i);
+  assert.doesNotMatch(screen(poll(), fullText) + mainText(proposalList([poll()])), /executed/i);
   const waiting = (missing) => ({ status: 'deposit', deposit: { missing } });
   const all = [
     poll(),
@@ -95,8 +93,8 @@ test('a dry run names the new budget, and no payee can pass for it', () => {
     actions: [spend, budget],
   } = executed;
   const [funding] = dryRun.changes;
-  assert.match(screen(recorded('ranked')), /This proposal’s budget/);
-  assert.ok(!screen(recorded('ranked')).includes(short(funding.account)));
+  assert.match(screen(recorded('ranked'), fullText), /This proposal’s budget/);
+  assert.ok(!screen(recorded('ranked'), fullText).includes(short(funding.account)));
   const twin = { ...funding, account: spend.payments[0].recipient };
   for (const [run, other, count] of [
     [{ changes: [twin, funding] }, spend, 1],

@@ -216,3 +216,18 @@ test('a single payee’s full address is never folded', async () => {
   ])
     assert.ok(mainText(particulars({ actions: [action] })).includes(address(7)));
 });
+
+test('a charge is never folded away, nor is the dry run of a new action', async () => {
+  const { needsDryRun } = await module('components/say');
+  for (const type of ['storeCode', 'setAuthority', 'createAccount', 'cancelProposal', 'future'])
+    assert.ok(needsDryRun([{ type: 'transfer' }, { type }]), type);
+  const actions = [{ ...target, type: 'comment', text: 'Why?' }];
+  assert.match(mainText(signingPage({ ...envelope, actions })), /Simulated result/);
+});
+
+test('a parameter change shows its old and new values unfolded', () => {
+  const actions = [{ type: 'setParameter', name: 'gov.textPlaces', value: 2 }];
+  const changes = [{ type: 'parameter', key: 'gov.textPlaces', old: '1', new: '2' }];
+  const dryRun = { changes, height: 1, timeMs: 1, unknownRecipients: [] };
+  assert.match(mainText(proposal.effect({ proposal: { actions, dryRun } })), /from 1.*→ to 2/);
+});

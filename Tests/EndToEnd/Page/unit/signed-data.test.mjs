@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mainText, module, responses } from '../support/app.mjs';
+import { recorded } from '../support/recorded.mjs';
 
 const vectors = JSON.parse(
   readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
@@ -107,4 +108,42 @@ test('a review says that it replaces the representatives that a node hides', asy
   const { represent } = await module('screens/deeds');
   const deed = await represent({ topic: 'treasury', account: address, weight: '5000' });
   assert.match(mainText(deed.lead), /replaces all your earlier representatives/);
+});
+
+test('before version 3, a token transfer warns of its storage deposit', async () => {
+  const [{ send }, { units }] = await Promise.all(
+    ['screens/deeds', 'client/light/seal'].map(module),
+  );
+  units.set(9, { symbol: 'usd', decimals: 2 });
+  responses[`accounts/${address}`] = account;
+  for (const version of [2, 3]) {
+    session.chain.protocolVersion = version;
+    const { terms } = await send({ to: address, amount: '5', asset: '9' });
+    assert.equal(mainText(terms).includes('Storage deposit'), version === 2);
+  }
+});
+
+test('a ballot shows a candidate in full if another has a similar name or address', async () => {
+  const [{ elect }, { addressText }] = await Promise.all(
+    ['screens/deeds', 'client/address'].map(module),
+  );
+  const [chosen, twin, distinct] = [32, 16, 0].map((shared) =>
+    addressText(new Uint8Array(32).fill(7, 0, shared), 'alth'),
+  );
+  responses.committees = { items: [] };
+  responses[`gov/proposals/1/votes/${address}`] = { power: '1', lent: [] };
+  for (const [rival, name, isInFull] of [
+    [twin, 'Bo', true],
+    [distinct, 'EVA', true],
+    [distinct, 'Bo', false],
+  ]) {
+    responses['gov/proposals/1'] = recorded('election', {
+      'election.candidates': [
+        { account: chosen, profile: { name: 'Eva' } },
+        { account: rival, profile: { name } },
+      ],
+    });
+    const { terms } = await elect({ id: '1', shares: `${chosen}-10000` });
+    assert.equal(mainText(terms).includes(chosen), isInFull);
+  }
 });

@@ -77,6 +77,7 @@ test('an older node still shows the treasury', async () => {
   responses.treasury.balances = [{ asset: 0, amount: '5', symbol: 'alt', decimals: 0 }];
   Object.assign(responses, { streams: { items: [] }, 'gov/proposals': { items: [] } });
   const data = await load({ query: new URLSearchParams(), recall: (_, request) => request() });
+  assert.match(mainText(view({ data })), /5 ALT.*not report the treasury’s history/);
   assert.match(fullText(view({ data })), /5 ALT.*not report the treasury’s history.*not report/);
 });
 

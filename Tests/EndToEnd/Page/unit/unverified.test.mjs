@@ -15,9 +15,9 @@ test('the end of a timelock is marked wherever it appears', () => {
   const forged = { isReceipt: false, status: 'queued', etaMs: Date.now() + 9.5 * 86_400_000 };
   const proposal = { ...recorded('archived').items[1], ...forged };
   const data = { proposal, votes: [], documents: [], revisions: { count: 0 } };
-  const screen = fullText(view({ state: {}, data }));
-  assert.match(screen, /Executes in 9 days \(unverified\)/);
-  assert.match(screen, /\(unverified\) Execution/);
+  const screen = view({ state: {}, data });
+  assert.match(mainText(screen), /Executes in 9 days \(unverified\)/);
+  assert.match(fullText(screen), /\(unverified\) Execution/);
   assert.match(mainText(proposalList([proposal])), /Executes in 9 days \(unverified\)/);
 });
 
@@ -40,4 +40,25 @@ test('a section has one mark for all its unverified values', () => {
   const sums = markedOnce('sums', () => [sure(null, 1), sure(null, 2)]);
   assert.equal(mainText([sums, sure(null, 3)]), 'Unverified: sums.123 (unverified)');
   assert.equal(mainText(markedOnce('sums', () => 'None')), 'None');
+});
+
+test('an election that awaits an appointment promises no execution', () => {
+  const facts = { proposal: { value: '4' } };
+  const step = {
+    status: 'queued',
+    timeMs: 1,
+    code: 'election.awaits_appointment',
+    reason: '',
+    facts,
+  };
+  const queued = { isReceipt: false, status: 'queued', etaMs: Date.now(), history: [step] };
+  const proposal = { ...recorded('archived').items[1], ...queued };
+  const data = { proposal, votes: [], documents: [], revisions: { count: 0 } };
+  for (const screen of [view({ state: {}, data }), proposalList([proposal])]) {
+    assert.match(
+      mainText(screen),
+      /Waits for proposal 4, and may expire if that passes \(unverified/,
+    );
+    assert.doesNotMatch(fullText(screen), /Executes in|Execution/);
+  }
 });

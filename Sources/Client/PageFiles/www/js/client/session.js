@@ -275,6 +275,10 @@ export const isMine = (address) => accounts.some((account) => account.address ==
 
 export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
 
+/** @type {(one: string, other: string) => boolean} whether two addresses are easily confused */
+export const resembles = (one, other) => one !== other
+  && (one.startsWith(other.slice(0, chain.prefix.length + 5)) || one.endsWith(other.slice(-4)));
+
 /**
  * @typedef {object} Identity
  * @property {string} address

@@ -5,13 +5,13 @@ import { toBase64, utf8 } from '../client/bytes.js';
 import { exactDuration, inUnits } from '../client/text/format.js';
 import { get, list } from '../client/node.js';
 import { compacted, isRanked, rankingProblem } from '../client/governance/ranking.js';
-import { accounts, book, chain } from '../client/session.js';
+import { accounts, book, chain, resembles } from '../client/session.js';
 import { fileText } from '../client/accounts/signers.js';
 import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, untranslated,
-  userText, whoAt } from './parts.js';
+  userText } from './parts.js';
 import { guardiansShown, keyShown, sessionShown, signersShown } from './rights.js';
 import { afterRebonding, amountOf, effects, fill, particulars, profileFields, topics,
   whileUnbonding } from './say.js';
@@ -176,10 +176,8 @@ export async function likenesses(sender, recipients) {
 export const likeness = async (sender, recipient) => (await likenesses(sender, [recipient]))[0];
 
 function similarity(to, paid) {
-  const start = to.slice(0, chain.prefix.length + 5);
   const known = new Set([...Object.keys(book()), ...accounts.map((each) => each.address), ...paid]);
-  const alike = [...known].filter((each) =>
-    each !== to && (each.startsWith(start) || each.endsWith(to.slice(-4))));
+  const alike = [...known].filter((each) => resembles(each, to));
   return alike.length > 0 && !paid.includes(to) && ['Similar address', caution('care',
     'This address resembles one that you know, but is different.',
     'You have not paid it before. Compare every character with:', paragraphs(alike.map(inFull)))];
@@ -210,7 +208,7 @@ export function openingRows(motions) {
   const [{ committee, threshold, expires, executesAtOnce }] = motions;
   const total = motions.reduce((all, { deposit }) => all + BigInt(deposit), 0n);
   return [
-    ['Committee', whoAt(committee, null), executesAtOnce
+    ['Committee', inFull(committee), executesAtOnce
       ? 'Your approval is enough. A second transaction, with its own fee, executes the motion.'
       : `Needs ${threshold} approvals, including yours, within ${exactDuration(expires)}.`],
     ['Motion deposit', `${chain.exact(total)} at most, refunded`],

@@ -31,7 +31,7 @@ const TEMPLATES = {
   cell: (content, { align }) => html`<td data-align="${align}">${content}</td>`,
   // `URL` writes international hosts in Punycode, which exposes lookalike letters.
   link: (label, { url }) => html`<a href="${url?.href}" target="_blank"
-    rel="noopener noreferrer nofollow"><bdi>${label.length ? label : url?.href}</bdi><span
+    rel="noopener noreferrer nofollow"><bdi>${label}</bdi><span
     class="host" dir="ltr">${url?.host}</span></a>`,
 };
 

@@ -5,6 +5,8 @@ import { isProven, learnCode, learnUnit } from '../client/light/seal.js';
 import { Problem, get, pageProblem } from '../client/node.js';
 import { date } from '../client/text/format.js';
 import { simulateMotion } from '../client/transactions/transaction.js';
+import { chain } from '../client/session.js';
+import { splitStorageCosts } from '../client/transactions/fees.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { motionContent, motionHash } from '../client/wire.js';
 import { allFields } from './details.js';
@@ -127,6 +129,14 @@ const deadlineRow = ({ deadline }) =>
     ),
   ];
 
+/** @type {(run: Fields, content: Content) => unknown} */
+function depositRow({ events = [] }, { committee }) {
+  const { deposit } = splitStorageCosts(events, { sender: committee, actions: [] }, chain);
+  return (
+    deposit > 0n && ['Storage deposit', sure(null, chain.exact(deposit)), 'Paid by the committee.']
+  );
+}
+
 /** @param {Content} content */
 async function rosterRows({ committee, actions }) {
   /** @type {any[]} */
@@ -205,6 +215,7 @@ export async function reviewMotion(content, executor) {
       ...rosters,
       ...rankings.flat(),
       ...alike,
+      depositRow(run, content),
       deadlineRow(run),
       isDryRunShown && dryRun,
     ],

@@ -271,13 +271,25 @@ function mine({ mine: weight, options, election }) {
     : [voter, ` ${has} not voted`];
 }
 
-function remark({ status, etaMs, failure, deposit, tally, discussion, result, election }) {
+/**
+ * Replaces the execution time of an election that is queued behind an appointment.
+ * @param {Record<string, any>} proposal
+ */
+export function appointmentWait({ history }) {
+  const step = history?.at(-1);
+  return step?.code === 'election.awaits_appointment' && sure(null,
+    `Waits for proposal ${Number(step.facts?.proposal?.value)}, and may expire if that passes`);
+}
+
+function remark(proposal) {
+  const { status, etaMs, failure, deposit, tally, discussion, result, election } = proposal;
   if (status === 'draft' && election) {
     return `${election.candidates.length} standing, ${left(discussion.untilMs)}`;
   }
   if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
-    : ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow()))),
+    : appointmentWait(proposal) || ['Executes in ',
+      sure(null, duration(Math.max(0, etaMs - chainNow()))),
       tally.secondCall?.started && ', after a second call'];
   if (status !== 'deposit') return result && ['Ended ', time(result.timeMs)];
   return deposit.missing === '0' ? 'The deposit is complete'

@@ -60,13 +60,19 @@ export function amountOf(amount, asset = 0) {
 export const roundedAmount = (amount, asset = 0) =>
   (Number(asset) ? amountOf(amount, asset) : chain.has(amount));
 
+/** Actions whose rows, with the storage deposit's, state every payment and change. */
+const FULLY_STATED = new Set(`transfer payFromStream createInvitation setProfile delegate undelegate
+  redelegate cancelUnbonding submitProposal proposeWithDocuments propose reviseProposal addDeposit
+  castBallot castRanking castAllocation signPetition setRepresentatives stand
+  createCommittee setMembers openMotion approveMotion rejectMotion spend stream budget grant vesting
+  describe appointCommittee electCommittee`.split(/\s+/));
+
 /**
- * Whether only a dry run can tell who receives how much. Any other dry run is folded away.
+ * Whether a dry run may show more than the actions' rows. Any other dry run is folded away.
  * @type {(actions: Record<string, any>[]) => boolean}
  */
 export const needsDryRun = (actions) => actions.some(({ type, amount, actions: nested = [] }) =>
-  /^(claim|execute|closeStream|recallStream|returnStake|(create|call|migrate)Contract)/.test(type)
-  || amount === 'all' || needsDryRun(nested));
+  !FULLY_STATED.has(type) || amount === 'all' || needsDryRun(nested));
 
 /** `a, b and c`. Never truncated, because signers and voters rely on it. */
 export function series(items) {

@@ -411,14 +411,16 @@ export function view(page) {
         ],
       ]),
       expires && linkDownload(page),
+      run.batches.length > 1 &&
+        paid < actions.length &&
+        small('If you are interrupted, continue in this browser: no other knows what is paid.'),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
         ${statuses.map(({ stage }, at) => stage === 'blocked' && unprovenNotice(page, at))}
         ${page.state.problem && !page.data.problem && listTrouble(page.state.problem)}
         ${controls(page)}</div>`,
       folded(
         `Details${fee ? ` and fees (at most ${chain.exact(fee)})` : ''}`,
-        small(`If you are interrupted, continue in this browser: it remembers which rows are paid.
-          Names from your file stay in this browser. Only the addresses decide who is paid.`),
+        small('Names from your file stay in this browser. Only the addresses decide who is paid.'),
         run.batches.map((batch, at) =>
           allFields(wire.actions, actionsOf([batch]), `All fields of transaction ${at + 1}`),
         ),

@@ -63,10 +63,10 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
     await likeness(me.address, to),
     authority.module === 'contract' && ['Smart contract',
       caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
-    memo && ['Public note', userText(memo)]],
+    memo && ['Public note', userText(memo)],
     // From version 3, the dry run reports the deposit and the review shows its amount.
-    costRemark: unit !== chain && protocolVersion(chain) < 3
-      && 'Plus a small storage deposit if the recipient does not hold this asset yet.',
+    unit !== chain && protocolVersion(chain) < 3
+      && ['Storage deposit', 'A small one, if the recipient does not hold this asset yet.']],
     after: [['Irreversible', 'Only the recipient can return the tokens.']],
     action: { type: 'transfer', to, asset, amount }, memo,
     command: `send ${to} ${asTyped(amount, unit)}${memo ? ` --memo ${quoted(memo)}` : ''}`,
@@ -386,7 +386,7 @@ export function comment() {
       ['Charge', `${chain.exact(commentCharge(utf8(text).length))} to the treasury`]],
     after: [['Public', 'You cannot edit or delete it.']],
     command: `gov comment ${id} ${quoted(text)}${replyTo ? ` --reply-to ${replyTo}` : ''}`,
-    done: 'Comment posted',
+    done: 'Comment posted', statesCharge: true,
   }))({ id });
 }
 

@@ -18,6 +18,7 @@ import {
   column,
   folded,
   heading,
+  inFull,
   link,
   numbered,
   paragraph,
@@ -27,7 +28,6 @@ import {
   trouble,
   userText,
   who,
-  whoAt,
 } from '../components/parts.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
@@ -218,10 +218,7 @@ export function view(page) {
   if (!record) return column(heading('Motion'), trouble(unverifiedProblem()));
   const { id, title, committee, author } = record;
   return column(
-    heading(`Motion ${id}`, userText(title), [
-      'Committee ',
-      whoAt(committee, `committees/${committee}`),
-    ]),
+    heading(`Motion ${id}`, userText(title), ['Opened by ', who(author)]),
     isUnproven &&
       caution('care', 'Unverified.', 'This record comes from the node’s archive, without a proof.'),
     paragraph(statusText(record)),
@@ -229,9 +226,10 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
+    paragraph([link(`committees/${committee}`, 'Committee'), ' ', inFull(committee)], 'small'),
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
-    terms([['Opened by', who(author)], ...voteRows(record)]),
+    terms(voteRows(record)),
     deed ? signingDetails(page, review?.details) : review && folded('Details', review.details),
     review?.list,
   );

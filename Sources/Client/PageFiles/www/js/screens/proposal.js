@@ -26,9 +26,9 @@ import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
   link, listed, numbered, paragraph, prose, section, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
-import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
-  petitionSizes, phaseOf, proposalWarnings, reducedTestText, seatingNotices, secondCallNotice,
-  titleOf, voteLinks } from '../components/proposals.js';
+import { appointmentWait, changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices,
+  outflowWarning, petitionSizes, phaseOf, proposalWarnings, reducedTestText, seatingNotices,
+  secondCallNotice, titleOf, voteLinks } from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
 import { rankedResults, results, voterCount } from '../components/results.js';
@@ -216,7 +216,8 @@ function next(proposal, canReopen) {
     case 'queued': return failure
       ? [now('Retrying execution', 'Anyone can also retry it manually.'),
         reported(failure.untilMs, 'Fails permanently', 'If no retry has succeeded by then.')]
-      : [now('Timelock', objection), reported(etaMs, 'Execution', '')];
+      : [now('Timelock', objection), appointmentWait(proposal)
+        ? ['', 'Later', appointmentWait(proposal)] : reported(etaMs, 'Execution', '')];
     default: return [];
   }
 }
@@ -303,7 +304,8 @@ function story(proposal, canReopen, delay) {
     case 'deposit': return waits(proposal, delay);
     case 'queued': return failure ? [failure.error.message, html`No action took effect. Execution
       is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
-      : [['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow()))), '.'],
+      : [[appointmentWait(proposal)
+        || ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow())))], '.'],
         `Until then, holders can object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed':
       if (isPoll(proposal)) return ['The proposal passed.', 'It has nothing to execute.'];

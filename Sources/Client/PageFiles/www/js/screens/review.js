@@ -303,11 +303,14 @@ const dryRunRow = (data) =>
   data.simulation && !data.deed.hasOwnDryRun && tried(storageOf(data), data.deed);
 
 /** @param {Record<string, any>} page */
+const showsDryRun = (page) => !page.data.deed.statesCharge && needsDryRun(shownActions(page));
+
+/** @param {Record<string, any>} page */
 export function signingRows(page) {
   const { data, data: { deed, simulation, session, motion } } = page;
   return [...openingRows(motion ? [motion] : []), ...simulation ? costs(data, storageOf(data)) : [],
     payer(page), earlyExpiry(data), ...(deed.after ?? []),
-    needsDryRun(shownActions(page)) && dryRunRow(data),
+    showsDryRun(page) && dryRunRow(data),
     ['Signing account', signer(deed), session && 'With a session key.']];
 }
 
@@ -325,7 +328,7 @@ export function signingDetails(page, more) {
   const commands = [deed.command].flat().map((command) => (isWhole === false
     ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
   const fee = transaction ? ` and fee (at most ${chain.exact(feeCeiling(transaction))})` : '';
-  const rows = [...deed.details ?? [], !needsDryRun(shownActions(page)) && dryRunRow(page.data)];
+  const rows = [...deed.details ?? [], !showsDryRun(page) && dryRunRow(page.data)];
   return folded(`Details${fee}`, [
     small(deed.costRemark), rows.some(Boolean) && terms(rows), more,
     transaction && allFields(wire.actions, shownActions(page)),

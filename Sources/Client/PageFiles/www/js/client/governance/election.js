@@ -1,7 +1,7 @@
 // Election ballots: their shares, their effect on the count, and what a candidacy costs.
 
 import { chainNow } from '../clock.js';
-import { chain, declaredIdentity, identityOf } from '../session.js';
+import { chain, declaredIdentity, identityOf, resembles } from '../session.js';
 import { nameKey } from '../text/lookalikes.js';
 import { candidacyOf } from './governance.js';
 
@@ -88,11 +88,11 @@ export function candidateIdentity(proposal, address) {
     profile?.name ? declaredIdentity(account, profile.name) : identityOf(account);
   const own = identify(candidacyOf(proposal, address) ?? { account: address });
   const name = nameKey(own.name ?? '');
-  const isCopied =
-    name &&
-    [...proposal.election.candidates].some(
-      ({ account, profile }) => account !== address && nameKey(profile?.name ?? '') === name,
-    );
+  const others = [...proposal.election.candidates].filter(({ account }) => account !== address);
+  if (others.some(({ account }) => resembles(account, address)))
+    return { ...own, warning: 'Another candidate has a similar address' };
+  const names = others.map(({ account, profile }) => profile?.name || identityOf(account).name);
+  const isCopied = name && names.some((each) => nameKey(each ?? '') === name);
   return isCopied ? { ...own, warning: 'Another candidate has a similar name' } : own;
 }
 

@@ -114,7 +114,8 @@ export function refuseAliases(list, recipients) {
       if (!(isByName || isAddress(text)) || !earlier.has(folded(text))) continue;
       throw new ListError(
         `line ${row.line}: “${names[group[0]]}” has a recipient of an earlier list, who may be ` +
-          'paid twice; if this row is for someone else, ignore the column under List options',
+          'paid twice; adding the column to “Columns to ignore” under List options pays all such ' +
+          'rows again, so do that only if they are for other people',
       );
     }
   }

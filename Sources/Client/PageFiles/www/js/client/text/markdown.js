@@ -20,7 +20,7 @@
  * @property {string} [mark] a list's bullet or delimiter, or a code fence
  * @property {string} [number]
  */
-/** @typedef {Map<string, string>} Definitions link targets by label */
+/** @typedef {Map<string, URL | null>} Definitions link targets by label */
 /** @typedef {{run: string, unused: number, canOpen: boolean, canClose: boolean}} Delimiter */
 
 const CONTAINERS_MAX = 5;
@@ -46,6 +46,8 @@ const DEFINITION = new RegExp(`^ *\\[([^[\\]]+)\\]: *(?:${TARGET})(?: +${TITLE})
 const INLINE_TARGET = new RegExp(`\\(\\s*(?:(?:${TARGET})(?:\\s+${TITLE})?\\s*)?\\)`, 'y');
 const REFERENCE = /\[([^[\]]*)\]/y;
 const BARE_URL = /https:\/\/(?:[^\s<>()]|\([^\s<>()]*\))*(?<![.,;:!?'"*_~`\\])/y;
+/** Punycode takes quadratic time, so a host is bounded before it is parsed. */
+const HTTPS_ORIGIN = /^https:\/\/[^\s/\\?#]{1,253}(?:[/?#]|$)/i;
 const ESCAPE = /\\([!-/:-@[-`{-~\n])/g;
 const TOKEN = /\\[!-/:-@[-`{-~\n]|`+|\*+|_+|~+|!?\[|\]|<https:[^\s<>]*>|https:\/\/|[a-z\d]+|./sy;
 
@@ -186,7 +188,7 @@ class BlockReader {
     if (indentOf(line) >= 4) return this.add(block('codeBlock', { lines: ['', line.slice(4)] }));
     const [, label = '', bracketed, target] = DEFINITION.exec(line) ?? [];
     const key = labelKey(label);
-    if (key && !this.definitions.has(key)) this.definitions.set(key, bracketed ?? target);
+    if (key && !this.definitions.has(key)) this.definitions.set(key, httpsURL(bracketed ?? target));
     return this.add(block(key ? 'definition' : 'paragraph', { lines: [line] }));
   }
 }
@@ -285,9 +287,10 @@ function inline(text, definitions = new Map()) {
       found.push(element('code', [code.replace(/^ (.+) $/s, '$1')]));
       at += length + token.length;
     } else if (/^<?https:/.test(token)) {
-      const link = httpsLink(token.replace(/[<>]/g, ''));
-      if (link) lastLink = start;
-      found.push(link ?? token);
+      const target = token.replace(/[<>]/g, '');
+      const url = httpsURL(target);
+      if (url) lastLink = start;
+      found.push(url ? { type: 'link', url, children: [target] } : token);
     } else if (/^[*_]|^~~$/.test(token)) found.push(delimiter(token, text[start - 1], text[at]));
     else {
       if (/^!?\[/.test(token)) brackets.push({ start: at, index: found.length });
@@ -297,7 +300,7 @@ function inline(text, definitions = new Map()) {
   return emphasized(found);
 }
 
-/** @typedef {{length: number, target: string, title?: string}} LinkTail */
+/** @typedef {{length: number, target: string, url: URL | null, title?: string}} LinkTail */
 
 /**
  * Reads the target or reference after the label that begins at `start` and ends before `at`.
@@ -305,32 +308,34 @@ function inline(text, definitions = new Map()) {
  */
 function linkTail(text, start, at, definitions) {
   const [tail, bracketed, bare, title] = matchAt(INLINE_TARGET, text, at);
-  if (tail) return { length: tail.length, target: bracketed ?? bare ?? '', title };
+  const target = bracketed ?? bare ?? '';
+  if (tail) return { length: tail.length, target, url: httpsURL(target), title };
   const [reference = '', label] = matchAt(REFERENCE, text, at);
-  const target = definitions.get(labelKey(label || (matchAt(REFERENCE, text, start - 1)[1] ?? '')));
-  return target && httpsLink(target) ? { length: reference.length, target } : null;
+  const url = definitions.get(labelKey(label || (matchAt(REFERENCE, text, start - 1)[1] ?? '')));
+  return url ? { length: reference.length, target: reference, url } : null;
 }
 
 /**
  * A target that cannot be linked follows its label, as does that of a linked image.
  * @type {(label: Content[], tail: LinkTail, hasLink: boolean) => Element}
  */
-function labelledLink(label, { target, title }, hasLink) {
-  const link = httpsLink(target, hasLink ? [] : label);
+function labelledLink(label, { target, url, title }, hasLink) {
+  /** @type {Element | null} */
+  const link = url && { type: 'link', url, children: hasLink || !label.length ? [target] : label };
   const parts =
     link && !hasLink ? [link] : [...label, element('aside', [' (', link ?? target, ')'])];
   if (title) parts.push(element('aside', [` ${title}`]));
   return link && parts.length === 1 ? link : element('group', parts);
 }
 
-/** @type {(target: string, label?: Content[]) => Element | null} */
-function httpsLink(target, label = []) {
-  const text = target.length > TARGET_LENGTH_MAX ? '' : target.replace(ESCAPE, '$1');
-  if (!URL.canParse(text)) return null;
+/** @type {(target: string) => URL | null} never a label, because parsing drops text like `a/../` */
+function httpsURL(target) {
+  const text = target.replace(ESCAPE, '$1');
+  if (!HTTPS_ORIGIN.test(text) || !URL.canParse(text)) return null;
   const url = new URL(text);
   // Credentials can make one host look like another.
-  if (url.protocol !== 'https:' || url.username || url.password) return null;
-  return { type: 'link', url, children: label };
+  if (url.username || url.password) return null;
+  return HTTPS_ORIGIN.test(url.href) && url.href.length <= TARGET_LENGTH_MAX ? url : null;
 }
 
 /** @type {(run: string, before?: string, after?: string) => Delimiter | string} */
