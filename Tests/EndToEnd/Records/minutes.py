@@ -105,6 +105,6 @@ def list_a_budgets_payments(net: DAO) -> None:
     rows = export(net, "account history treasury --consolidated")
     (wage,) = (row for row in rows if row["kind"] == "stream")
     equal((wage["counterparty"], wage["purpose"]), (net.address("alice"), "Budget: Payroll"))
-    equal(list(wage.values())[14:], ["Nora", "Payroll", "spending.stream.1"])
+    equal(list(wage.values())[14:], ["Nora (self-declared)", "Payroll", "spending.stream.1"])
     net.expect_error("stream payments 2", "gov.stream_not_found")
     net.expect_error("account history alice --consolidated", "only `treasury`")

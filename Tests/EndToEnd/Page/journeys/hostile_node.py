@@ -56,7 +56,8 @@ def attack_wallet(node, mock, wallet):
             assert runs_script(browser, mock, path), f"{path} is harmless even without a defence"
             requested.clear()
             assert not runs_script(browser, wallet, path), f"{path} ran at the wallet's origin"
-            assert set(requested) == {path}, requested
+            # The direct visit to the mock may request its icon late.
+            assert set(requested) - {"/favicon.ico"} == {path}, requested
             headers = api.request(wallet + path).headers
             assert headers["Content-Security-Policy"] == "sandbox; default-src 'none'"
             assert headers["X-Content-Type-Options"] == "nosniff"
