@@ -33,7 +33,8 @@ import Testing
         (
             ["create"],
             "did you mean `althing account create` or `althing committee create` or "
-                + "`althing invite create` or `althing asset create` or "
+                + "`althing genesis create` or `althing invite create` or "
+                + "`althing asset create` or "
                 + "`althing validator create` or `althing backup create` or "
                 + "`althing snapshot create` or `althing token create`?"
         ),

@@ -50,7 +50,8 @@ import Testing
     @Test func `every command that a text tells people to run can be pasted`() throws {
         var seen: Set<String> = []
         for (place, text) in try Self.texts.get() where !text.contains("Example") {
-            for command in PrintedCommand.all(in: text) where seen.insert(command).inserted {
+            let joined = text.replacing(/\\\n\s*/, with: "")
+            for command in PrintedCommand.all(in: joined) where seen.insert(command).inserted {
                 let problem = PrintedCommand.problem(of: command)
                 #expect(problem == nil, "\(place): \(command)")
             }

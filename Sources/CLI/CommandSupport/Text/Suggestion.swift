@@ -53,7 +53,7 @@ package enum Suggestion {
             return [word]
         }
         let same = leaves(of: root).filter { $0.last == word }
-        if !same.isEmpty, same.count <= 8 { return same.map { $0.joined(separator: " ") } }
+        if !same.isEmpty, same.count <= 10 { return same.map { $0.joined(separator: " ") } }
         if let near = nearest(to: word, in: siblings) {
             return [(path + [near]).joined(separator: " ")]
         }

@@ -158,7 +158,9 @@ class Records(Debate):
             self.see(f"statement-{account[:4]}", text)
             content = self.compare_export(f"{command} --until {day}", "statement-*.csv")
             assert ("Wages" in content) == (account == "consolidated"), content
-            assert account == self.alice or re.search('"Carol"."Pier"', content), content
+            assert account == self.alice or re.search(
+                r'"Carol \(self-declared\)"."Pier"', content
+            ), content
         self.show("archived-ballots", "ballots/1", "Voters: 2")
         assert "'@Älice,'=1" in self.compare_export("gov votes 1", "ballots-1.csv")
         self.show("rewards", f"accounts/{self.alice}?kind=rewards", "accrued to this stake")

@@ -272,7 +272,7 @@ function inline(text, definitions = new Map()) {
   for (let at = 0; at < text.length; ) {
     const start = at;
     let [token] = matchAt(TOKEN, text, at);
-    if (token === 'https://' && !brackets.length) [token] = matchAt(BARE_URL, text, at);
+    if (token.startsWith('https:') && !brackets.length) [token] = matchAt(BARE_URL, text, at);
     at += token.length;
     const opener = token === ']' && brackets.pop();
     const tail = opener && linkTail(text, opener.start, at, definitions);
