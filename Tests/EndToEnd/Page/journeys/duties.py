@@ -84,6 +84,9 @@ class Member(Tour):
         browser.tap("Approve and execute")
         browser.wait("Motion executed")
         assert "Alice Ash" in browser.text("#switcher summary")
+        browser.tap("See the committee")
+        browser.tap(f"Pay from Budget {BUDGET}")
+        browser.wait("Pay from this budget")
 
     def read_reply(self) -> None:
         """a reply is a task until it is read"""

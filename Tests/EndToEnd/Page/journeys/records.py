@@ -124,13 +124,18 @@ class Records(Debate):
 
     def subscribe(self):
         """the feed and calendar links, also through `althing open`"""
-        self.show("proposals", "proposals", "Atom feed")
+        self.show("subscribe", "proposals?subscribe", "Atom feed")
+        self.browser.go("#/", "Open votes")
+        self.browser.press("Follow votes")
+        self.browser.wait("Atom feed")
         self.fetch_subscriptions()
         port = new_port()
         with self.net.background(f"open --no-browser --port {port}"):
             wait_for("`althing open`", lambda: is_listening(port))
             self.browser.allowed.add(f"localhost:{port}")
-            self.browser.open(f"http://localhost:{port}/#/proposals", "only on this computer")
+            self.browser.open(f"http://localhost:{port}/#/proposals")
+            self.browser.press("Subscribe")
+            self.browser.wait("only on this computer")
             self.fetch_subscriptions()
             assert self.download("Calendar", "calendar.ics").startswith(b"BEGIN:VCALENDAR")
             self.browser.leave()

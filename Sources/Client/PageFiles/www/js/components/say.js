@@ -125,8 +125,8 @@ const native = (amount) => chain.exact(amount);
 const writers = {
   amount: (amount, { asset }) => amountOf(amount, asset),
   returned: (amount, { asset }) => amountOf(amount, asset),
-  paidBefore: (amount, { asset }) =>
-    (amount == null ? '' : [', only if it has paid ', amountOf(amount, asset), ' so far']),
+  paidBefore: (amount, { asset }) => (amount == null ? ''
+    : ['. To prevent paying twice, its earlier payments must total ', amountOf(amount, asset)]),
   over: exactDuration, cliff: exactDuration, expires: exactDuration,
   milestones: (all) => all.map(({ label, amount, asset, after }, index) => [index > 0 && '; ',
     amountOf(amount, asset), ' for ', userText(label),

@@ -30,13 +30,16 @@ import {
 /** @typedef {import('../client/accounts/staking.js').Validator} Validator */
 
 /** @type {(stream: Stream, draft: Fields, action: Fields) => void} */
-const review = ({ id }, draft, action) =>
+const review = (stream, draft, action) => {
+  const { id, managed } = stream;
+  const noun = managed ? streamKind(stream).toLowerCase() : 'stream';
   handOver('actions', {
-    back: [`streams/${id}`, 'Back to the stream'],
-    next: [`streams/${id}`, 'See the stream'],
+    back: [`streams/${id}`, `Back to the ${noun}`],
+    next: [`streams/${id}`, `See the ${noun}`],
     actions: [{ ...action, stream: id }],
     ...draft,
   });
+};
 
 /** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
 function paymentForm(stream, unit, page) {
@@ -95,14 +98,15 @@ function paymentForm(stream, unit, page) {
 /** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
 function managerSection(stream, unit, page) {
   const { id, asset, managed, claimed, recipient } = stream;
-  const next = milestonesOf(stream).find(({ unpaid }) => unpaid > 0n);
+  const milestones = milestonesOf(stream);
+  const next = milestones.find(({ unpaid }) => unpaid > 0n);
   if (!next) return section('pay', 'Pay from this budget', paymentForm(stream, unit, page));
   // With `paidBefore`, a duplicate approval fails instead of paying the following milestone.
   const approve = () =>
     review(
       stream,
       {
-        title: 'Approve a milestone',
+        title: `Approve milestone ${milestones.indexOf(next) + 1} of grant ${id}`,
         subject: next.label,
         sender: managed?.manager,
         command: `stream approve ${id} ${quoted(next.label)}`,

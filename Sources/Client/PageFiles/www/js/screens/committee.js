@@ -7,6 +7,7 @@ import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { actAs, chain, identityOf, learnCommittees, membershipIn } from '../client/session.js';
 import { capital, date, inUnits, left } from '../client/text/format.js';
+import { streamKind } from '../client/treasury/streams.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
@@ -30,6 +31,7 @@ import {
   section,
   small,
   soft,
+  streamName,
   terminal,
   terms,
   userText,
@@ -263,6 +265,18 @@ function funds({ account, streams }) {
   ]);
 }
 
+/**
+ * A budget is not part of the committee's balance, so the wallet's Send form cannot spend it.
+ * @param {import('../client/treasury/streams.js').Stream[]} streams
+ */
+const budgetButtons = (streams) =>
+  streams
+    .filter((stream) => streamKind(stream) === 'Budget')
+    .map(({ id }) => {
+      const label = html`<span>Pay from ${streamName('Budget', id)}</span>`;
+      return paragraph(link(`streams/${id}`, label, 'button'));
+    });
+
 /** @param {Fields} committee */
 const inactivityNotice = ({ frozen, termEnded, elected }) =>
   (frozen || termEnded) &&
@@ -286,7 +300,7 @@ const unanimityNotice = ({ members, threshold, elected }) =>
 
 /** @param {Fields} page */
 export function view(page) {
-  const { committee, queue, history } = page.data;
+  const { committee, queue, history, streams } = page.data;
   const { address, elected, members } = committee;
   const own = membershipIn(address);
   const membership = [...members].some(({ account }) => account === own?.member) ? own : undefined;
@@ -317,6 +331,7 @@ export function view(page) {
       or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
       membership &&
         !inactivityNotice(committee) && [
+          budgetButtons(streams),
           paragraph(button('Act as this committee', act)),
           small('Every form then opens a motion, until you switch back at the top of the page.'),
         ],

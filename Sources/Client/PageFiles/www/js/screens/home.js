@@ -132,7 +132,8 @@ export function view(page) {
     taskList(tasks, drafts.items, setup),
     section('open', 'Open votes', [open.length ? briefList(open)
       : soft(['No votes are open. ', link('propose', 'New proposal')]),
-    more('proposals', voting, 'More open votes', { status: 'voting' })]),
+    more('proposals', voting, 'More open votes', { status: 'voting' }),
+    soft(link('proposals?subscribe', 'Follow votes by calendar or feed'))]),
     drafts.items.length > 0 && section('drafts', drafts.items.some(({ election }) => election)
       ? 'Drafts and nominations' : 'Drafts under discussion',
       [briefList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),

@@ -1,10 +1,11 @@
 // The proposal list. Its search text and status filter are kept in the URL.
+// `?subscribe` shows the feed and the calendar instead.
 
 import { searchProposals } from '../client/governance/proposals.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { asked, copy, goTo, heading, link, mono, more, paragraph, section, small, terms }
+import { asked, column, copy, goTo, heading, link, mono, more, paragraph, small, terms }
   from '../components/parts.js';
 import { phases, proposalList } from '../components/proposals.js';
 
@@ -42,7 +43,7 @@ function subscription(name, path, remark) {
     remark];
 }
 
-const subscriptions = () => section('subscribe', 'Subscribe', terms([
+const subscriptions = () => column(heading('Subscribe', '', link('proposals', 'Proposals')), terms([
   subscription('Atom feed', 'feed.atom',
     'Add this URL to a feed reader to hear of new proposals, votes and results.'),
   subscription('Calendar', 'calendar.ics',
@@ -52,15 +53,16 @@ const subscriptions = () => section('subscribe', 'Subscribe', terms([
   ${location.origin} with the node’s public address.`));
 
 export function view({ data, query }) {
+  if (query.has('subscribe')) return subscriptions();
   const filter = filterOf(query);
   const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
   return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
     '', paragraph([link('propose', 'New proposal', 'button'),
       hasCommunity(chain) && link('delegates', 'Delegate your votes'),
-      html`<a href="#subscribe">Subscribe</a>`], 'row'))}
+      link('proposals?subscribe', 'Subscribe')], 'row'))}
     <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
       ${data.items.length ? proposalList(data.items)
     : paragraph(data.next ? 'No matches so far.' : empty)}
       ${more('proposals', data, filter.q ? 'Search older proposals' : 'Older proposals', filter)}
-    </section>${subscriptions()}`;
+    </section>`;
 }

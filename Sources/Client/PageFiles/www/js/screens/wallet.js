@@ -238,11 +238,13 @@ function reopen(page) {
 }
 
 const advice = [
-  ['If this device breaks', 'Restore your wallet on another device with the recovery phrase.'],
+  ['If you lose your device', `Restore your wallet with the recovery phrase. If someone else could
+    use the device, also change your key under “Keys and recovery”.`],
   ['If you lose the phrase',
     'Create a new wallet and switch your account to its key while this browser has the old key.'],
-  ['If you lose both',
-    'Only guardians set in advance can recover the account. Keep a second copy elsewhere.'],
+  ['If you lose both', `Only guardians set in advance can recover the account. Create a new wallet
+    and give them its public key, from “Accounts and tools”. Once they approve it, Home offers
+    “Find your account”.`],
   ['If anyone asks for the phrase', 'It is a scam. Never share your recovery phrase.'],
 ];
 
