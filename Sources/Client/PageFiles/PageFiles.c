@@ -473,6 +473,9 @@ static const struct PageFile files[] = {
     {"js/screens/propose.js", (const unsigned char[]){
 #embed "www/js/screens/propose.js" suffix(, 0)
     }},
+    {"js/screens/recovery.js", (const unsigned char[]){
+#embed "www/js/screens/recovery.js" suffix(, 0)
+    }},
     {"js/screens/report.js", (const unsigned char[]){
 #embed "www/js/screens/report.js" suffix(, 0)
     }},

@@ -11,6 +11,7 @@ import json
 import os
 import pathlib
 import random
+import re
 
 from selenium.webdriver.common.keys import Keys
 
@@ -545,6 +546,17 @@ def name_guardians(world):
     browser = world.browser
     owner = world.new_key("owner")
     world.run("send", owner, "500alt", "--from", "alice")
+    world.run("account", "describe", "--name", "Olga", "--from", "owner")
+    world.on("phone", "/wallet?new", "Restore a wallet")
+    world.press("Restore a wallet")
+    browser.wait("Restore your wallet")
+    world.put("phrase", world.net.output("keys", "export", "owner", "-q"))
+    world.press("Restore")
+    browser.wait("Olga")
+    for button in "Open the wallet", "Accounts and tools", "Remove this wallet":
+        world.press(button)
+    world.press("Remove from this browser")
+    wait_for("the key to be removed", lambda: "Olga" not in browser.text())
     world.bring("laptop", "owner")
     world.press("set guardians")
     browser.wait("Required approvals")
@@ -554,16 +566,37 @@ def name_guardians(world):
     world.look("guardians")
     world.press("Review")
     browser.wait("2 guardians can replace the keys after a delay of 1 day")
+    browser.wait("Keeps its keys")
+    assert "replaces all" not in browser.text()
+    world.look("guardians-review")
     sign(browser, "Account updated")
     return owner
 
 
-def recover(world, owner, key):
-    """Bob votes on the page, carol in a terminal."""
+def recover(world, owner, key, device):
+    """The owner shares a link. Bob votes through it, carol in a terminal."""
     browser = world.browser
+    world.press("Ask your guardians")
+    browser.wait("Lost account")
+    world.put("0.account", owner)
+    world.press("Create link")
+    browser.wait("Copy link")
+    world.look("recovery-link")
+    path = re.search(r"#(/recovery\S+)", browser.text())[1]
+    code = re.search(r"(\d{4} ){5}\d{4}", browser.text())[0]
+    world.on(device, path, "Only a guardian")
+    world.on("friend", path.replace(key, "bob"), "link is invalid")
+    world.on("friend", path.replace(key, "11" * 32), "Check code")
+    assert code not in browser.text()
     world.on("friend", f"/keys/recover?account={owner}", "As a guardian")
+    assert "Weight" not in browser.text() and "Threshold" not in browser.text()
     world.put("0.keys.0.key", key)
-    world.press("Review")
+    world.press("Add row")
+    browser.wait("Threshold")
+    assert browser.run("return document.getElementById('0.keys.0.key').value") == key
+    world.on("friend", path, code)
+    world.look("recovery-decision")
+    world.press("The code matches")
     browser.wait("Call the owner to confirm them")
     sign(browser, "Vote recorded")
     world.on("friend", "/", "Account recovery")
@@ -594,7 +627,7 @@ def stop_thief(world, owner):
 
     world.run("send", world.new_key("fresh"), "5alt", "--from", "alice")
     fresh = world.bring("laptop", "fresh")
-    recover(world, owner, fresh)
+    recover(world, owner, fresh, "laptop")
     meet_liar(world, owner, "recovery", lambda answer: answer["recovery"].update(stopped=True))
     world.on("laptop", "/wallet", "Guardians will give owner new keys on")
     world.look("agreed")
@@ -617,7 +650,7 @@ def lose_everything(world, owner):
     browser = world.browser
     world.new_key("last")
     last = world.bring("phone", "last")
-    recover(world, owner, last)
+    recover(world, owner, last, "phone")
     world.on("friend", "/wallet", "new keys on")
     world.on("phone", "/discover", "Signers after recovery")
     browser.wait("Your key is not a current signer")
@@ -629,6 +662,9 @@ def lose_everything(world, owner):
     wait_for(lambda: f"The recovery does not count: {world.account(owner)}",
              lambda: world.account(owner)["authority"]["publicKey"] == last)
     world.on("phone", f"/accounts/{owner}", "Add to wallet")
+    world.press("Add to wallet")
+    browser.wait("Account address")
+    assert browser.run("return document.getElementById('0.name').value") == "Olga"
     world.act_for("phone", owner, "back")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")
     sign(browser, "Transfer complete")

@@ -130,6 +130,9 @@ class Election(Debate):
         browser.replace("Required approvals", "3\t")
         browser.wait(f"at least {tracks['constitution'] // 10**6:,} ALT")
         self.put({"title": "A unanimous board", "discuss": "1d"})
+        browser.wait("This committee has a term")
+        assert browser.run("return document.getElementById('0.term').validity.valueMissing")
+        self.put({"0.term": "0d"})
         self.click("Review proposal")
         self.confirm("restructuring-review", "from 2 of 3 seats to 3 of 3", "Proposal submitted")
         for account in "bob", "carol", "dave":

@@ -129,6 +129,8 @@ class Records(Debate):
         self.browser.press("Follow votes")
         self.browser.wait("Atom feed")
         self.fetch_subscriptions()
+        calendar = self.browser.run("return document.querySelector('dd a.button').href")
+        assert calendar == self.browser.run(SUBSCRIPTIONS)[1].replace("http", "webcal", 1)
         port = new_port()
         with self.net.background(f"open --no-browser --port {port}"):
             wait_for("`althing open`", lambda: is_listening(port))
@@ -145,7 +147,7 @@ class Records(Debate):
         for url in self.browser.run(SUBSCRIPTIONS):
             with api.request(url) as response:
                 types.append(response.headers.get_content_type())
-        assert types == ["application/atom+xml"] * 2 + ["text/calendar"], types
+        assert sorted(types) == ["application/atom+xml"] * 2 + ["text/calendar"], types
 
     def export(self):
         """statements and ballots equal the CLI's, and rewards compound"""

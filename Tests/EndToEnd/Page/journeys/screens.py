@@ -223,6 +223,7 @@ class Tour:
                 "keys/guardians": "Set guardians",
                 "keys/group": "Create a multisig",
                 "keys/recover?account=<paul>": "Recover an account",
+                "recovery": "Lost account",
                 "keys/grant": "Grant a session key",
                 "keys/use": "Add an existing account",
                 "sign": "Open a transaction",

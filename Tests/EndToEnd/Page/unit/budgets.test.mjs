@@ -109,3 +109,11 @@ test('a review points out the largest payments of each asset, and every outlier'
   assert.equal(text(rows([...wages, ...Array(5).fill(3_105)])).match(/10 times/g).length, 5);
   assert.equal(text([...rows(wages), ...rows([4_000], 3)]), '');
 });
+
+test('a sentence calls a stream by its kind, if that is known', async () => {
+  const { fill } = await module('components/say');
+  const { loadLabels } = await module('client/text/labels');
+  await loadLabels([4]);
+  assert.match(mainText(fill('{stream}', { stream: 4 })), /^budget 4 .*Payroll/);
+  assert.equal(mainText(fill('{stream}', { stream: 5 })), 'stream 5');
+});

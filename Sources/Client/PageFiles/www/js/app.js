@@ -26,7 +26,7 @@ export const pages = {
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
   ballots: [null, 'ballots'], committees: ['committees', 'committee'], motions: [null, 'motion'],
-  sent: [null, 'sent'], report: ['report'],
+  sent: [null, 'sent'], report: ['report'], recovery: ['recovery'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',

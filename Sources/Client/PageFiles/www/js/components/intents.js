@@ -116,9 +116,10 @@ const words = {
   setStakeMode: 'Sets the reward mode of its stake with {validator} to {mode}',
   claimStake: 'Claims its staking rewards and unbonded stake',
   claimReturn: 'Claims returned stake from slashing escrow {escrow}',
-  setAuthority: authority('Sets its keys to',
-    `This replaces all current keys and revokes all session
-    keys. The address and its funds are unchanged.`),
+  setAuthority: (each, keepsKeys) => (keepsKeys
+    ? authority('Keeps its keys', 'Any session keys are revoked.')(each).reverse()
+    : authority('Sets its keys to', `This replaces all current keys and revokes all session
+    keys. The address and its funds are unchanged.`)(each)),
   stopChange: 'Stops any pending key change or recovery',
   recoverAccount: ({ account, signers }) => [['Votes to recover', inFull(account)],
     ['New keys', signersShown(signers), `These keys get full control of the account. Call the owner
@@ -148,10 +149,14 @@ const words = {
   each.reason && userText(each.reason)]],
 };
 
-/** Rows for `terms`. */
-export const intents = (actions) => actions.flatMap((action) => {
+/**
+ * Rows for `terms`.
+ * @param {Record<string, any>[]} actions
+ * @param {boolean} [keepsKeys] whether `setAuthority` repeats the sender's proven keys
+ */
+export const intents = (actions, keepsKeys) => actions.flatMap((action) => {
   const own = words[action.type];
-  if (typeof own !== 'string') return own(action);
+  if (typeof own !== 'string') return own(action, keepsKeys);
   const [, verb, rest] = /(\w+) (.*)/s.exec(own);
   return [[verb, fill(rest, action, inFull)]];
 });

@@ -217,10 +217,11 @@ export const section = (id, title, content, lead, tone) => html`<section aria-la
 
 /**
  * A `section` that shows only its title until it is opened.
- * @type {(id: string, title: unknown, content: unknown, lead?: unknown) => unknown}
+ * @type {(id: string, title: unknown, content: unknown, lead?: unknown, isOpen?: boolean) =>
+ *   unknown}
  */
-export const foldedSection = (id, title, content, lead) => html`<section class="fold"
-  aria-labelledby="${id}"><details><summary><h2 id="${id}">${title}</h2></summary>
+export const foldedSection = (id, title, content, lead, isOpen) => html`<section class="fold"
+  aria-labelledby="${id}"><details ?open="${isOpen}"><summary><h2 id="${id}">${title}</h2></summary>
   <div class="stack">${lead}${content}</div></details></section>`;
 
 /**

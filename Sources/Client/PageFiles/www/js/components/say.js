@@ -12,8 +12,8 @@ import { isRanked, winnerOf } from '../client/governance/ranking.js';
 import { chain, short } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html, live } from './dom.js';
-import { bdi, folded, inFull, mono, numbered, paragraph, paragraphs, quiet, shell, small, soft,
-  untranslated, userText, who } from './parts.js';
+import { bdi, folded, inFull, link, mono, numbered, paragraph, paragraphs, quiet, shell, small,
+  soft, untranslated, userText, who } from './parts.js';
 import { sure } from './verification.js';
 
 export const topics = {
@@ -143,7 +143,7 @@ const writers = {
   proposal: (id) => numbered('proposal', id),
   pausedBy: (_, { proposal }) =>
     (Number(proposal) ? numbered('proposal', proposal) : 'the chain restart'),
-  stream: (id) => [numbered('stream', id), streamTitle(Number(id))],
+  stream: (id) => streamLink(id),
   kind: (kind) => (kind === 'reopen' ? 'reopen the vote on' : 'cancel'),
   module: (name) => modules[name] ?? name,
   symbol: (symbol) => symbol.toUpperCase(),
@@ -157,11 +157,12 @@ const writers = {
   atMs: date, endsAtMs: date, key: (key) => mono(short(key)),
 };
 
-/** @param {number} id the title is unverified user text, so it only follows the number */
-const streamTitle = (id) => live(() => {
-  lookUp(`streams${id}`, () => loadLabels([id]));
-  const name = labelOf(id)?.name;
-  return name?.includes(': ') ? [' (', userText(name), ')'] : '';
+/** @param {number | string} id the title is unverified user text, so it only follows the number */
+const streamLink = (id) => live(() => {
+  lookUp(`streams${id}`, () => loadLabels([Number(id)]));
+  const { kind, name } = labelOf(Number(id)) ?? {};
+  return [link(`streams/${id}`, `${['budget', 'grant'].includes(kind) ? kind : 'stream'} ${id}`),
+    name?.includes(': ') ? [' (', userText(name), ')'] : ''];
 });
 
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>

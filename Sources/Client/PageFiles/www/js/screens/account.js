@@ -190,9 +190,10 @@ function keys({ account, staking, set }, mine, frame) {
     'keys/guardians': 'Set guardians', 'keys/grant': 'Grant a session key' }), 'row'),
   (mine || guardians) && folded('If a key is stolen or lost', column(paragraphs([
     `A thief can spend the available balance. ${safety(staking)}`, guardians
-      ? `Create a new wallet and give its public key to your guardians now. Once they approve it,
+      ? `Create a new wallet and send your guardians a recovery link now. Once they approve it,
         you can accept it immediately with the old keys, or wait for the recovery delay.`
       : 'Create a new wallet and switch this account to its key before the thief changes the keys.',
+    guardians && !mine && link(`recovery?account=${address}`, 'Ask your guardians'),
     guardians && link(`keys/recover?account=${address}`, 'Recovery form for guardians'),
   ])))]);
 }

@@ -148,7 +148,7 @@ async function draftedActions() {
 
 export async function rights() {
   const draft = await learnKeys(draftOf('rights'));
-  return { done: 'Account updated', ...draft, terms: intents(draft.actions) };
+  return { done: 'Account updated', ...draft, terms: intents(draft.actions, draft.keepsKeys) };
 }
 
 // MARK: Stake

@@ -3,10 +3,13 @@
 
 import { keyOf, rightsOf } from '../client/accounts/authority.js';
 import { among, keyText, signersOf } from '../client/accounts/signers.js';
+import { addressBytes } from '../client/address.js';
 import { about, stake as checkStake } from '../client/light/answers.js';
-import { proven } from '../client/light/seal.js';
+import { profileOf } from '../client/light/community.js';
+import { proven, verified } from '../client/light/seal.js';
 import { get } from '../client/node.js';
-import { chain, isMine, keyring, nativeOf } from '../client/session.js';
+import { hasCommunity } from '../client/protocol.js';
+import { addressNamed, chain, isMine, keyring, nativeOf } from '../client/session.js';
 import { date } from '../client/text/format.js';
 import { html } from '../components/dom.js';
 import {
@@ -56,6 +59,16 @@ export async function findAccounts(keys, cursor) {
       .filter((each) => each.cursor),
     isComplete: !pages.includes(NO_RESPONSE),
   };
+}
+
+/**
+ * A wallet name for an account: its proven profile name, unless that names another address here.
+ * @param {string | null} address
+ */
+export async function suggestedName(address) {
+  if (!address || !addressBytes(address, chain.prefix) || !hasCommunity(chain)) return '';
+  const { name } = await verified(profileOf(address)).catch(() => ({ name: '' }));
+  return name && [name, address].includes(addressNamed(name)) ? name : '';
 }
 
 /** @param {Search} search */

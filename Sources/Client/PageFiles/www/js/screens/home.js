@@ -10,7 +10,7 @@ import { hasCommunity } from '../client/protocol.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
   from '../client/session.js';
 import { draw, html } from '../components/dom.js';
-import { bar, bdi, figures, heading, link, more, quiet, section, soft }
+import { bar, bdi, figures, foldedSection, heading, link, more, quiet, section, soft }
   from '../components/parts.js';
 import { profileStatement } from '../components/profile.js';
 import { briefList } from '../components/proposals.js';
@@ -88,12 +88,8 @@ export function hear(page, view) {
   if (page.data && !isCalm) drawBeat(page, view);
 }
 
+/** Sections that ask nothing of the reader start folded on a phone. */
 const isWide = matchMedia('(min-width: 44rem)');
-
-/** A section that asks nothing of the reader, and so starts folded on a phone. */
-const background = (id, title, content) => html`<section class="fold" aria-labelledby="${id}">
-  <details ?open="${isWide.matches}"><summary><h2 id="${id}">${title}</h2></summary>
-  <div class="stack">${content}</div></details></section>`;
 
 function alive(page) {
   const { status, blocks } = page.data;
@@ -139,7 +135,8 @@ export function view(page) {
       [briefList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),
     queued.items.length > 0 && section('queued', 'Queued for execution',
       [briefList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
-    recent.length > 0 && background('recent', 'Recent proposals', briefList(recent.slice(0, 5))),
-    background('common', 'DAO overview', [common(page.data), alive(page)]),
+    recent.length > 0 && foldedSection('recent', 'Recent proposals',
+      briefList(recent.slice(0, 5)), '', isWide.matches),
+    foldedSection('common', 'DAO overview', [common(page.data), alive(page)], '', isWide.matches),
   ]}</div>`;
 }

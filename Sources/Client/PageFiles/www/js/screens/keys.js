@@ -22,6 +22,7 @@ import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
 import { asking, button, caution, goTo, small, trouble } from '../components/parts.js';
 import { authorityActions, keysTyped, uses } from '../components/rights.js';
+import { suggestedName } from './discover.js';
 
 const must = (name, type, description, more) =>
   ({ name, type, description, required: true, ...more });
@@ -33,6 +34,10 @@ const signers = [
       { name: 'weight', type: 'integer', hint: 'Default: 1', ...whole }] },
   must('threshold', 'integer', 'threshold',
     { ...whole, hint: 'The total weight that must sign.' })];
+
+/** A single key needs no weight or threshold. */
+const signerFields = (count = 1) =>
+  (count > 1 ? signers : [{ ...signers[0], fields: signers[0].fields.slice(0, 1) }]);
 
 /** The key of somebody's account counts only if the address was made of it: nodes can lie. */
 async function keyNamed(text, place) {
@@ -65,7 +70,7 @@ async function signersFrom(values) {
   if (values.threshold > keys.reduce((sum, { weight }) => sum + weight, 0)) {
     throw new Mistake('0.threshold', 'The threshold exceeds the total weight. Lower it.');
   }
-  return { keys: ascending(keys, idOf), threshold: Number(values.threshold) };
+  return { keys: ascending(keys, idOf), threshold: Number(values.threshold ?? 1) };
 }
 
 /**
@@ -74,7 +79,7 @@ async function signersFrom(values) {
  */
 export const forms = {
   change: {
-    title: 'Change keys', fields: signers, storage: 8n,
+    title: 'Change keys', hasSigners: true, storage: 8n,
     lead: 'Your address stays the same. A 2-of-3 multisig tolerates one lost or stolen key.',
     first: ({ set }) =>
       ({ ...set, keys: set.keys.map((each) => ({ key: keyText(each), weight: each.weight })) }),
@@ -110,11 +115,12 @@ export const forms = {
       return { title: `${all[0] ? 'Confirm' : 'Remove'} guardians`,
         command: `guardians ${all[0] ? `${all} --needed ${needed} --delay ${spanText(delayMs)}`
           : '--none'}`,
+        keepsKeys: true,
         actions: authorityActions(set, all[0] && { accounts: all, needed, delayMs }) };
     },
   },
   group: {
-    title: 'Create a multisig', fields: signers, storage: 8n,
+    title: 'Create a multisig', hasSigners: true, storage: 8n,
     lead: 'A shared account. Enough members to meet its threshold must approve creating it.',
     first: () => ({ threshold: 2, keys: [{ key: keyring[0] && keyText(keyring[0]) }, {}, {}] }),
     async deed(values) {
@@ -124,9 +130,9 @@ export const forms = {
     },
   },
   recover: {
-    title: 'Recover an account', fields: [must('account', 'account'), ...signers],
-    lead: `As a guardian, vote for the new public keys that the owner gives you. The owner finds
-      them under “Accounts and tools” in the new wallet.`,
+    title: 'Recover an account', fields: [must('account', 'account')], hasSigners: true,
+    lead: `As a guardian, open the owner’s recovery link, or enter the new public key that the owner
+      gives you.`,
     first: (_, query) => ({ account: query.get('account'), threshold: 1 }),
     async deed(values) {
       const { account } = values;
@@ -173,7 +179,8 @@ const flat = (value, path) => (value && typeof value === 'object'
   : [[path, value]]);
 
 export async function load({ id, data, state, query }) {
-  if (data || id === 'use') return data;
+  if (data) return data;
+  if (id === 'use') return { name: await suggestedName(query.get('account')) };
   if (!me || !Object.hasOwn(forms, id)) {
     throw pageProblem('unknown', 'This form is unavailable.', 'Open it from your wallet.');
   }
@@ -204,7 +211,7 @@ async function addPasskey({ id, state, set }) {
 }
 
 /** An account that no key of this browser began: a group, or one whose keys have changed. */
-function use({ query, state, set }) {
+function use({ data, query, state, set }) {
   const fields = [must('account', 'account', 'account address'), must('name', 'text', 'name')];
   const address = query.get('account');
   const keep = reading(async (typed) => {
@@ -225,22 +232,24 @@ function use({ query, state, set }) {
   return asking('Add an existing account', `Add a multisig, or an account whose keys have changed.
     You sign with the keys in this browser, and request any other signatures. It becomes your active
     account; switch accounts at the top of any page.`, keep, [
-    inputs(fields, '0', { typed: { '0.account': address, '0.name': address && nameOf(address) } }),
+    inputs(fields, '0', { typed: { '0.account': address, '0.name': nameOf(address) ?? data.name } }),
     state.problem && trouble(state.problem)], 'Add account',
   html`<button class="button plain" name="find">Add with a passkey</button>`);
 }
 
+/** @type {(deed: Record<string, any>, rightsVersion?: number) => void} */
+export const reviewDeed = ({ command, ...rest }, rightsVersion) =>
+  handOver('rights', { ...rest, command: `account ${command}`, sender: me.address, rightsVersion,
+    back: [location.hash.slice(2), 'Back to the form'] });
+
 export function view(page) {
   const { id, state, data, redraw } = page;
   if (id === 'use') return use(page);
-  const { title, lead, fields, deed, storage } = forms[id];
+  const { title, lead, fields: own = [], hasSigners, deed, storage } = forms[id];
+  const fields = hasSigners ? [...own, ...signerFields(state.counts['0.keys'])] : own;
   const assets = data.account.balances;
-  const review = reading(async (typed) => {
-    const { command, ...rest } = await deed(read(fields, typed, '0', assets), data, typed);
-    handOver('rights', { ...rest, command: `account ${command}`, sender: me.address,
-      rightsVersion: data.account.rightsVersion,
-      back: [location.hash.slice(2), 'Back to the form'] });
-  });
+  const review = reading(async (typed) => reviewDeed(
+    await deed(read(fields, typed, '0', assets), data, typed), data.account.rightsVersion));
   return asking(title, lead, review, [
     costNotice(page, storage && recordCost(storage, 'for storage')),
     ['change', 'grant'].includes(id)

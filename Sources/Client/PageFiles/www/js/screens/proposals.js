@@ -36,19 +36,22 @@ function controls({ q = '', status = '' }) {
     <div class="filters" role="group" aria-label="Filter by status">${filters}</div>`;
 }
 
+/** @type {(name: string, path: string, remark: string) => unknown[]} */
 function subscription(name, path, remark) {
   const { href } = new URL(`v1/gov/${path}`, location.href);
+  const add = path.endsWith('.ics')
+    && html`<a class="button slim" href="${href.replace(/^https?/, 'webcal')}">Add to calendar</a>`;
   return [html`<a href="${href}">${name}</a>`,
-    paragraph([mono(href), copy(href, html`Copy URL<span class="hear">: ${name}</span>`)], 'row'),
-    remark];
+    [paragraph([add, copy(href, html`Copy URL<span class="hear">: ${name}</span>`)], 'row'),
+      small(mono(href))], remark];
 }
 
 const subscriptions = () => column(heading('Subscribe', '', link('proposals', 'Proposals')), terms([
-  subscription('Atom feed', 'feed.atom',
-    'Add this URL to a feed reader to hear of new proposals, votes and results.'),
   subscription('Calendar', 'calendar.ics',
-    'Subscribe to this URL in your calendar app to see deadlines. An imported file never updates.'),
-]), ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) && small(`These URLs work only
+    'Voting deadlines, kept up to date. If no app opens, subscribe to the URL in your calendar.'),
+  subscription('Atom feed', 'feed.atom', 'New proposals, votes and results in your feed reader.'),
+]), paragraph('E-mail and chat notices come from your community’s operator.'),
+['localhost', '127.0.0.1', '[::1]'].includes(location.hostname) && small(`These URLs work only
   on this computer, while it serves this app. For a phone or an online service, replace
   ${location.origin} with the node’s public address.`));
 

@@ -93,6 +93,18 @@ function restOfTerm(data, { name, members, threshold }, discuss) {
   throw new Mistake('0.term', 'The present term ends before this could execute. Enter a new term.');
 }
 
+/**
+ * An empty field must not lift a sitting committee's term limit. The chain stores only the term's
+ * end, so there is no length to prefill.
+ * @type {(page: Record<string, any>, kind: Record<string, any>) => Record<string, any>[]}
+ */
+function fieldsOf({ data, state }, { kind, fields }) {
+  const sitting = sittingCommittee(data, state.typed['0.name']);
+  if (kind !== 'election' || !sitting?.termEndMs) return fields;
+  const hint = 'This committee has a term. Enter the next, such as 12 months, or 0d for no limit.';
+  return fields.map((each) => (each.name === 'term' ? { ...each, required: true, hint } : each));
+}
+
 async function initialForm({ id, query }, data) {
   const sitting = sittingCommittee(data, query.get('name'));
   if (sitting) return committeeForm(data.all.find(({ kind }) => kind === id), sitting);
@@ -170,7 +182,7 @@ const simpleContent = ({ data, state }, kind, typed) => ({
 
 const review = (page, kind) => reading((typed) => {
   const { data, data: { draft }, state: { outline, documents } } = page;
-  if (seatsCommittee(kind.kind)) checkSeating(read(kind.fields, typed, '0', []));
+  if (seatsCommittee(kind.kind)) checkSeating(read(fieldsOf(page, kind), typed, '0', []));
   const content = outline ? readContent(outline, typed, data) : simpleContent(page, kind, typed);
   const discuss = discussionFrom(typed, kind.kind === 'election');
   const [action] = content.actions;
@@ -306,7 +318,7 @@ export function view(page) {
       @input="${({ target }) => saveDraft(page, target.form)}">
       ${costNotice(page, depositCost(page, kind))}
       ${state.outline ? optionEditor(form, data)
-    : !state.imported && inputs(kind.fields, '0', form)}
+    : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
       ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}

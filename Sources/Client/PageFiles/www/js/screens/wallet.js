@@ -17,7 +17,7 @@ import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
 import * as account from './account.js';
-import { discoveryNotice, findAccounts } from './discover.js';
+import { discoveryNotice, findAccounts, suggestedName } from './discover.js';
 
 export const title = () => 'Wallet';
 
@@ -61,7 +61,7 @@ function settings(page) {
     <p class="row">${account.links({ 'wallet?new': 'Add a wallet',
       'keys/use': 'Add an existing account',
     discover: 'Find my accounts', 'keys/group': 'Create a multisig', sign: 'Sign a file',
-    book: 'Address book' })}
+    book: 'Address book', recovery: 'Ask your guardians' })}
       ${!me.member && button('Remove this wallet', () => (me.publicKey
     ? page.set({ isForgetting: true }) : change(forgetKey(me.id))), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Have you saved the recovery phrase?',
@@ -109,7 +109,9 @@ async function isRotatedAway(address) {
 
 async function keep(page, name, seed) {
   try {
-    await actAs(await keepKey(name, seed));
+    await actAs(await keepKey(name || 'wallet', seed));
+    const suggested = !name && await suggestedName(me.address);
+    if (suggested) await renameKey(me, suggested).then(() => openAccounts());
   } catch (problem) {
     if (problem.code !== 'page.storage') throw problem;
     page.set({ wrong: { storage: problem } });
@@ -221,7 +223,7 @@ function reopen(page) {
   const { wrong } = page.state;
   const open = async (typed) => {
     const { seed, name, wrong: mistakes } = await secretFrom(typed);
-    if (seed) await keep(page, typed.get('name').trim() || name || 'wallet', seed);
+    if (seed) await keep(page, typed.get('name').trim() || name, seed);
     else page.set({ wrong: mistakes });
   };
   return [head('Restore your wallet'), form(open, 'Restore', html`
@@ -242,9 +244,8 @@ const advice = [
     use the device, also change your key under “Keys and recovery”.`],
   ['If you lose the phrase',
     'Create a new wallet and switch your account to its key while this browser has the old key.'],
-  ['If you lose both', `Only guardians set in advance can recover the account. Create a new wallet
-    and give them its public key, from “Accounts and tools”. Once they approve it, Home offers
-    “Find your account”.`],
+  ['If you lose both', ['Only guardians set in advance can recover the account. ',
+    'Create a new wallet, then ', link('recovery', 'ask your guardians'), '.']],
   ['If anyone asks for the phrase', 'It is a scam. Never share your recovery phrase.'],
 ];
 

@@ -99,3 +99,13 @@ export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
  * @param {Fields} set
  */
 export const hashOf = async (set) => toHex(await digest('alt.signers.v1', encoded(signers, set)));
+
+/**
+ * 24 digits to compare by phone: finding other keys with the same code takes about 2^80 attempts.
+ * Words could be mistaken for a recovery phrase, which nobody should read out.
+ * @param {Fields} set
+ */
+export async function checkCode(set) {
+  const digits = String(BigInt(`0x${await hashOf(set)}`)).slice(-24);
+  return digits.replace(/\d{4}\B/g, '$& ');
+}
