@@ -22,7 +22,7 @@ struct FoundingPlan {
 
     /// In basis points. Four fifths of it must reach the lowest possible quorum, 5%.
     static func turnout(_ text: String) throws -> UInt32 {
-        if let number = Double(text), (6.25...100).contains(number) {
+        if let points = try? PercentText.basisPoints(text + "%", "the turnout"), points >= 625 {
             throw CommandError(
                 "genesis.turnout", "the turnout needs a percent sign", hint: "write \(text)%",
                 exit: .usage)
