@@ -22,6 +22,8 @@ from world import World
 HERE = Path(__file__).parent
 # No proof shows that these lists are complete.
 OPEN_LISTS = ".items", ".balances", ".sessions"
+# What an archived proposal's `timeline` covers (Responses.md). A result says when it lacks that.
+TIMELINE = "submittedAt submittedAtMs rules petitions ballots passing secondCall".split()
 
 
 class Library:
@@ -117,6 +119,10 @@ def unpacked_sdk(world: World) -> Path:
     return world.directory / "package/src/index.js"
 
 
+def pick(value: Json, names: list[str]) -> Json:
+    return {name: value[name] for name in names if name in value}
+
+
 def missing_parts(result: Json) -> set[str]:
     """Of an archived proposal, whose content a node can withhold."""
     return set((result.get("archive") or {}).get("missing", []))
@@ -127,6 +133,10 @@ def difference(honest: Any, forged: Any, path: str = "") -> str | None:
         names = list(honest | forged)
         if missing_parts(forged) - missing_parts(honest):  # It says that it lacks the empty fields.
             names = [name for name in names if forged.get(name) and name != "archive"]
+        if "timeline" in missing_parts(forged) - missing_parts(honest):
+            honest = honest | {"history": honest["history"][-1:]}  # The state keeps the last step.
+            names = [name for name in names if name not in TIMELINE]
+            forged = forged | {"tally": forged["tally"] | pick(honest["tally"], TIMELINE)}
         pairs = [(name, honest.get(name, ...), forged.get(name, ...)) for name in names]
     elif not isinstance(honest, list) or not isinstance(forged, list):
         is_same = type(honest) is type(forged) and honest == forged
