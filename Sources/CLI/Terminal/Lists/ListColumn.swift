@@ -97,7 +97,9 @@ struct ListTitle {
             Self.thirdPartyWords.contains(word)
                 || Self.thirdPartyPrefixes.contains(where: word.hasPrefix)
         }
-        isNumeric = title == "#" || words.contains(where: Self.numberWords.contains)
+        // `Comment count` is no amount, but `Count` alone may be one.
+        let countsText = words == ["tx", "count"] || words == ["comment", "count"]
+        isNumeric = title == "#" || countsText || words.contains(where: Self.numberWords.contains)
         isFamiliar =
             isNumeric
             || words.contains {

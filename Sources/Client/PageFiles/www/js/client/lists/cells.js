@@ -100,7 +100,8 @@ export function readTitle(title) {
   }
   while (unit[0] === 'in') unit.shift();
   const meaning = meaningOf(words) ?? doubtAbout(wordsOf(title));
-  const isNumeric = title === '#' || words.some((word) => NUMBER_WORD.test(word));
+  const countsText = ['tx count', 'comment count'].includes(words.join(' '));
+  const isNumeric = title === '#' || countsText || words.some((word) => NUMBER_WORD.test(word));
   return {
     meaning,
     /** Whether the title explains numbers that are not amounts. */
