@@ -32,8 +32,8 @@ FEEDS = {
 requested = []
 
 
-def respond(request, node):
-    requested.append(request.path)
+def respond(request, node, log=requested):
+    log.append(request.path)
     policy = {"Content-Security-Policy": "script-src 'unsafe-inline'"}
     if request.path.startswith("/moved/"):
         request.reply(308, headers={"Location": request.path.removeprefix("/moved")})
@@ -50,14 +50,14 @@ def runs_script(browser, origin, path):
     return browser.run("const ran = 'stolen' in localStorage; localStorage.clear(); return ran")
 
 
-def attack_wallet(node, mock, wallet):
-    with Browser() as browser:
+def attack_wallet(node, wallet):
+    # Direct visits get their own server, because the browser may request their icon late.
+    with serve(lambda request: respond(request, node, [])) as mock, Browser() as browser:
         for path in ATTACKS:
             assert runs_script(browser, mock, path), f"{path} is harmless even without a defence"
             requested.clear()
             assert not runs_script(browser, wallet, path), f"{path} ran at the wallet's origin"
-            # The direct visit to the mock may request its icon late.
-            assert set(requested) - {"/favicon.ico"} == {path}, requested
+            assert set(requested) == {path}, requested
             headers = api.request(wallet + path).headers
             assert headers["Content-Security-Policy"] == "sandbox; default-src 'none'"
             assert headers["X-Content-Type-Options"] == "nosniff"
@@ -86,7 +86,7 @@ with Devnet("hostile") as net, serve(lambda request: respond(request, net.node))
     net.expect_error(f"{command}/moved", f"redirects to {mock};")
     with net.background(command):
         wait_for("`althing open`", lambda: is_listening(port))
-        attack_wallet(net.node, mock, f"http://127.0.0.1:{port}")
+        attack_wallet(net.node, f"http://127.0.0.1:{port}")
     with Browser() as browser:
         check_forgeries(browser, net)
 print(f"`althing open` blocked {len(ATTACKS | FEEDS)} attacks by a hostile node")
