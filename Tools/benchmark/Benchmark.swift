@@ -75,6 +75,9 @@ struct Benchmark: AsyncParsableCommand {
     @Option(help: "Only these voting workloads.")
     var workload: [VotingFigures.Workload] = []
 
+    @Option(help: "Only the cold actions whose names contain this text.")
+    var action: [String] = []
+
     @Option(help: "Another binary to measure in turns, for voting, launch and audience.")
     var baseline: [String] = []
 
@@ -231,8 +234,8 @@ struct Benchmark: AsyncParsableCommand {
         }
         if only.contains(.cold), let size = sizes.max() {
             try await ColdBlockFigures.measure(
-                program: programs[0], holders: size, validators: validators, barrier: barrier,
-                into: &report)
+                program: programs[0], holders: size, validators: validators, actions: action,
+                barrier: barrier, into: &report)
         }
     }
 

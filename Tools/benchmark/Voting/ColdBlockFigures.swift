@@ -13,14 +13,16 @@ struct ColdBlockFigures {
 
     private let chain: VotingChain
 
+    /// - Parameter words: measures only the actions whose names contain one of them, if any.
     static func measure(
-        program: Program, holders count: Int, validators: Int, barrier: Barrier?,
-        into report: inout Report
+        program: Program, holders count: Int, validators: Int, actions words: [String],
+        barrier: Barrier?, into report: inout Report
     ) async throws {
         let holders = await Holders(count: count, signers: blocks * Limits.blockTransactionsMax)
         let figures = ColdBlockFigures(
             chain: try VotingChain(holders, for: [program], validators: validators))
-        for (name, actions) in figures.payments + figures.staking + figures.governance {
+        for (name, actions) in figures.payments + figures.staking + figures.governance
+        where words.isEmpty || words.contains(where: name.contains) {
             try await figures.chain.restart(with: program, after: barrier)
             await report.attempt { try await figures.measure(name, actions, into: &$0) }
         }
