@@ -10,10 +10,10 @@ final class DedicatedThread: SerialExecutor {
         let jobs = jobs
         let executor = UnownedSerialExecutorBox()
         let thread = Thread {
-            // Foundation hands a name to the system only if the thread itself sets it, and Linux
-            // takes none of more than 15 bytes.
-            Thread.current.name = name
             while let batch = jobs.receive(until: nil) {
+                // Foundation hands a name to the system only if the thread itself sets it, after
+                // `start` has returned. Linux takes none of more than 15 bytes.
+                if Thread.current.name != name { Thread.current.name = name }
                 for job in batch {
                     executor.run(job)
                 }
