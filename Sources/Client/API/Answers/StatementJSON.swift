@@ -15,7 +15,8 @@ public struct SignedAmountJSON: TextForm, Hashable {
     }
 
     public init?(form text: String) {
-        guard let value = Int128(text), value.magnitude <= UInt64.max else { return nil }
+        // A report's turnover can exceed any balance. Sums of 2^39 such values still fit.
+        guard let value = Int128(text), value.magnitude < 1 << 88 else { return nil }
         self.value = value
     }
 
