@@ -282,7 +282,7 @@ let tests: [Target] = [
         name: "StorageTests",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Host", "Storage", "CRocksDB",
-            "LegacyStorage", "Metering", "HomeDirectory",
+            "LegacyStorage", "Metering", "HomeDirectory", "Ledger", "LedgerFixtures",
         ]),
     .testTarget(
         name: "APITests",

@@ -64,7 +64,11 @@ import Testing
                 let (disk, expected) = readers[random.next(below: readers.count)]
                 let (account, first) = (random.next(below: 4), random.next(below: 2 * records))
                 let lower = Self.key(account, first < records ? first : nil)
-                let upper = Self.key(account, random.next(below: 2) == 0 ? records / 2 : 255)
+                let upper = random.pick([
+                    Self.key(account, records / 2), Self.key(account, 255),
+                    SampleKeys.end(of: Self.key(account)),
+                ])
+                try #require(disk.value(for: lower) == expected.value(for: lower))
                 try #require(
                     disk.firstEntry(from: lower, to: upper)
                         == expected.firstEntry(from: lower, to: upper))

@@ -14,8 +14,14 @@ import Cryptography
 /// Leaves are verified against the trie whenever they are read, so damaged storage cannot produce a
 /// wrong root or proof.
 public struct StateTree: Sendable {
+    /// A large update is divided into 16 subtrees, which share no node.
+    private static let partBits = 4
+    /// Fewer writes are hashed before another thread would be of use.
+    static let dividedWritesMin = 128
+
     public private(set) var hashes: HashTrie
     public let leaves: any LeafReader
+    public var workers: any Workers = SerialWorkers()
     /// The changes that `leaves` does not include, oldest first.
     private var layers: [[TreeLeaf]] = []
 
@@ -54,28 +60,53 @@ public struct StateTree: Sendable {
     }
 
     private func changes(from origin: StateChanges.Origin, version: UInt64) -> StateChanges {
-        let (writes, bytes) = (origin.writes, origin.writes.rows.bytes)
-        let leaves = (0..<writes.count).map { place in
-            let write = writes.write(at: place)
-            return TreeLeaf(
-                key: Self.keyHash(in: bytes, write.key),
-                value: write.value.map { Self.valueHash(in: bytes, $0) })
+        let writes = origin.writes
+        let bits = writes.count < Self.dividedWritesMin ? 0 : Self.partBits
+        let workers: any Workers = bits == 0 ? SerialWorkers() : workers
+        let hashed = workers.map(1 << bits) { part in
+            Self.leaves(
+                of: writes, (part * writes.count) >> bits..<((part + 1) * writes.count) >> bits)
         }
+        let leaves = Array(hashed.joined())
         let order = leaves.keyOrder()
-        var update = TreeUpdate(self, changes: order.map { leaves[$0] })
-        let hashes = update.run()
+        let sorted = order.map { leaves[$0] }
+        let parts = workers.map(1 << bits) {
+            update(KeyPrefix(index: $0, bits: bits), with: sorted)
+        }
+        let hashes = HashTrie(joining: parts.map(\.hashes)[...])
         var isKept = [Bool](repeating: true, count: leaves.count)
-        for index in update.ineffective { isKept[order[index]] = false }
+        for index in parts.flatMap(\.ineffective) { isKept[order[index]] = false }
         return StateChanges(
             version: version, writeList: writes.filtered(isKept),
             keyHashes: leaves.indices.filter { isKept[$0] }.map { leaves[$0].key },
             leaves: order.filter { isKept[$0] }.map { leaves[$0] }, hashes: hashes, origin: origin)
     }
 
+    private static func leaves(of writes: WriteList, _ places: Range<Int>) -> [TreeLeaf] {
+        let bytes = writes.rows.bytes
+        return places.map { place in
+            let write = writes.write(at: place)
+            return TreeLeaf(
+                key: keyHash(in: bytes, write.key),
+                value: write.value.map { valueHash(in: bytes, $0) })
+        }
+    }
+
     /// - Precondition: the changes are sorted by key, each key once.
     public func hashes(after changes: [TreeLeaf]) -> HashTrie {
-        var update = TreeUpdate(self, changes: changes)
-        return update.run()
+        update(.whole, with: changes).hashes
+    }
+
+    /// The subtree at `prefix` after the changes, and the indices of those that had no effect.
+    private func update(_ prefix: KeyPrefix, with changes: [TreeLeaf])
+        -> (hashes: HashTrie, ineffective: [Int])
+    {
+        // Each job gets its own arrays, or the threads would contend for their reference counts.
+        var tree = self
+        if prefix != .whole { tree.layers = layers.map { Array($0[$0.range(under: prefix)]) } }
+        let range = changes.range(under: prefix)
+        var update = TreeUpdate(tree, changes: Array(changes[range]))
+        return (update.run(at: prefix), update.ineffective.map { $0 + range.lowerBound })
     }
 
     /// - Precondition: the changes were made over this tree.

@@ -15,7 +15,11 @@ struct TreeUpdate {
         self.changes = changes
     }
 
-    mutating func run() -> HashTrie { update(tree.hashes, at: .whole, changes.indices) }
+    /// - Precondition: all changes lie under the prefix, which ends above `HashTrie.depthMin`.
+    mutating func run(at prefix: KeyPrefix) -> HashTrie {
+        let old = tree.hashes.descendant(prefix.index(bits: prefix.bits), bits: prefix.bits)
+        return update(old, at: prefix, changes.indices)
+    }
 
     private mutating func update(_ old: HashTrie, at prefix: KeyPrefix, _ range: Range<Int>)
         -> HashTrie

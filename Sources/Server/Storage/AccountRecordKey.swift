@@ -1,5 +1,6 @@
 import Codec
 import Host
+import StateTree
 
 /// Keys of the `accounts` column. A state key starts with its kind and then an address; the column
 /// swaps the two, so that one seek finds everything that a transaction reads about its sender.
@@ -21,11 +22,16 @@ enum AccountRecordKey {
 
     /// Whether a range lies within one kind of record of one account.
     static func covers(from lower: [UInt8], to upper: [UInt8]) -> Bool {
-        guard covers(lower) else { return false }
-        var end = lower.copy(0..<prefixBytes)
+        covers(lower) && !BytesKey.precedes(end(ofPrefix: lower), upper)
+    }
+
+    /// The first key after all that share this key's kind and address.
+    static func end(ofPrefix key: [UInt8]) -> [UInt8] {
+        var end = key.copy(0..<prefixBytes)
         while end.last == .max { end.removeLast() }
+        guard !end.isEmpty else { return StateLimits.keysEnd }
         end[end.count - 1] += 1
-        return !BytesKey.precedes(end, upper)
+        return end
     }
 
     static func address(of key: [UInt8]) -> [UInt8] { key.copy(kindBytes..<prefixBytes) }

@@ -2,8 +2,9 @@ import Codec
 import StateTree
 import Synchronization
 
-/// Recent scans of what belongs to one address: all its account records, or a range such as a
-/// validator's stake history. Admission loads them, and execution reuses them.
+/// Recent scans of what belongs to one address: all its account records, its records of one other
+/// kind, or a range such as a validator's stake history. Admission loads them, and execution reuses
+/// them.
 ///
 /// A scan holds until a write under its address. Addresses share slots; a collision only causes a
 /// miss.
@@ -20,6 +21,12 @@ final class ScanCache: Sendable {
         /// - Precondition: the key is that of an account record.
         init(accountOf key: [UInt8]) {
             self.key = CacheKey(AccountRecordKey.address(of: key) + [0])
+            slot = ScanCache.slot(of: key)
+        }
+
+        /// The records that share a key's kind and address.
+        init(prefixOf key: [UInt8]) {
+            self.key = CacheKey(key.copy(0..<AccountRecordKey.prefixBytes) + [2])
             slot = ScanCache.slot(of: key)
         }
 

@@ -8,6 +8,8 @@ import StateTree
 /// The state at one finalized height, while later blocks are committed: what queries read and
 /// blocks are executed over.
 public struct Snapshot: CommittedState {
+    private static let readAheadMax = 8
+
     public let status: StateStatus
     private(set) var values: StoredValues
     let cache: StateCache
@@ -43,9 +45,8 @@ public struct Snapshot: CommittedState {
         }
         let value: [UInt8]?
         // A recipient's balance is all that is read of its account, and a seek costs more.
-        if AccountRecordKey.covers(key),
-            let known = accountRecord(from: key, loads: !key.starts(with: AccountRecordKey.balance))
-        {
+        let loads = AccountRecordKey.covers(key) && !key.starts(with: AccountRecordKey.balance)
+        if let known = scannedEntry(from: key, loads: loads) {
             value = known?.key == key ? known?.value : nil
         } else {
             value = values.value(for: key)
@@ -59,13 +60,19 @@ public struct Snapshot: CommittedState {
         if !fillsCache { WorkMeter.current?.addRow(value) }
     }
 
-    /// The account's first record from `key` on. The outer nil means that it is not cached.
-    private func accountRecord(from key: [UInt8], loads: Bool) -> StateEntry?? {
-        let account = ScanCache.Subject(accountOf: key)
-        var scan = cache.scans.scan(of: account, at: status.version)
+    /// The first entry from `key` on, in the scan of the key's address. It may be of a later kind.
+    /// The outer nil means that no cached scan covers the key.
+    private func scannedEntry(from key: [UInt8], loads: Bool) -> StateEntry?? {
+        guard key.count >= AccountRecordKey.prefixBytes else { return nil }
+        let isAccountRecord = AccountRecordKey.covers(key)
+        let subject: ScanCache.Subject =
+            isAccountRecord ? .init(accountOf: key) : .init(prefixOf: key)
+        var scan = cache.scans.scan(of: subject, at: status.version)
         if scan == nil, loads, fillsCache {
-            let loaded = values.records(of: AccountRecordKey.address(of: key))
-            cache.scans.found(loaded, of: account, at: status.version)
+            let loaded =
+                isAccountRecord
+                ? values.records(of: AccountRecordKey.address(of: key)) : readAhead(from: key)
+            cache.scans.found(loaded, of: subject, at: status.version)
             scan = loaded
         }
         guard let known = scan?.firstEntry(from: key) else { return nil }
@@ -73,11 +80,24 @@ public struct Snapshot: CommittedState {
         return .some(known)
     }
 
+    /// The first records of one kind and address, because the ledger asks for the others next.
+    private func readAhead(from prefix: [UInt8]) -> Scan {
+        let end = AccountRecordKey.end(ofPrefix: prefix)
+        let entries = search(from: prefix, to: end, limit: Self.readAheadMax)
+        return Scan(from: prefix, entries, isComplete: entries.count < Self.readAheadMax)
+    }
+
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
-        if AccountRecordKey.covers(from: lower, to: upper),
-            let known = accountRecord(from: lower, loads: true)
-        {
-            return known.flatMap { BytesKey.precedes($0.key, upper) ? $0 : nil }
+        if lower.count >= AccountRecordKey.prefixBytes {
+            let order = BytesKey.order(upper, AccountRecordKey.end(ofPrefix: lower))
+            // Reading ahead for a narrower range could walk over rows that it does not pay for.
+            let isWhole = order == 0 && lower.count == AccountRecordKey.prefixBytes
+            if order <= 0,
+                let known = scannedEntry(
+                    from: lower, loads: isWhole || AccountRecordKey.covers(lower))
+            {
+                return known.flatMap { BytesKey.precedes($0.key, upper) ? $0 : nil }
+            }
         }
         guard let range = ScanCache.Subject(from: lower, to: upper) else {
             return search(from: lower, to: upper, limit: 1).first
@@ -86,11 +106,9 @@ public struct Snapshot: CommittedState {
             charge(cached: known?.value)
             return known
         }
-        // Read ahead from an account's first record, because the ledger asks for the others next.
-        let limit = fillsCache && lower.count == AccountRecordKey.prefixBytes ? 8 : 1
-        let entries = search(from: lower, to: upper, limit: limit)
+        let entries = search(from: lower, to: upper, limit: 1)
         if fillsCache {
-            let scan = Scan(from: lower, entries, isComplete: entries.count < limit)
+            let scan = Scan(from: lower, entries, isComplete: entries.isEmpty)
             cache.scans.found(scan, of: range, at: status.version)
         }
         return entries.first
@@ -122,7 +140,11 @@ public struct Snapshot: CommittedState {
 
     // MARK: Tree
 
-    public var tree: StateTree { treeStore.tree }
+    public var tree: StateTree {
+        var tree = treeStore.tree
+        tree.workers = ConcurrentWorkers()
+        return tree
+    }
 
     var treeStore: TreeStore {
         do { return try loadTree(.silent) } catch { database.failRead("\(error)") }

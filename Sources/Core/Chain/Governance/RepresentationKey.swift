@@ -93,6 +93,10 @@ extension StateKeyRange {
     /// All lots that representatives were lent from.
     public static let lentLots = StateKeyRange(.governance, kind: 23)
 
+    public static func receivedTraces(of account: Address) -> StateKeyRange {
+        StateKeyRange(.governance, kind: 19, account)
+    }
+
     /// Everything that is remembered of what a representative was lent.
     public static func receivedTraces(
         of account: Address, _ group: TopicGroup

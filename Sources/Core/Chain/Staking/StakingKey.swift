@@ -338,10 +338,14 @@ extension StateKeyRange {
         StateKeyRange(.staking, kind: 57, validator).from(exit)
     }
 
+    public static func bucketTraces(of account: Address) -> StateKeyRange {
+        StateKeyRange(.staking, kind: StakingKey.bucketTraceKind, account)
+    }
+
     /// Everything that is remembered of an account's positions in buckets whose exit is at least
     /// `exit`.
     public static func bucketTraces(of account: Address, from exit: Epoch) -> StateKeyRange {
-        StateKeyRange(.staking, kind: StakingKey.bucketTraceKind, account).from(UInt8(1)).from(exit)
+        bucketTraces(of: account).from(UInt8(1)).from(exit)
     }
 }
 

@@ -162,6 +162,8 @@ struct TransactionRoutes: RouteGroup {
     private func refusals(of transactions: [SignedTransaction]) async -> [Refusal?] {
         // Other threads check these, out of the meter's sight.
         WorkMeter.charge(transactions.reduce(0) { $0 + max(1, $1.signatures.count) }, .signature)
+        WorkMeter.charge(
+            transactions.reduce(0) { $0 + $1.transaction.actions.dropFirst().count }, .seek)
         var refusals = await node.submit(transactions)
         for (index, transaction) in zip(refusals.indices, transactions) {
             guard refusals[index] != nil else { continue }

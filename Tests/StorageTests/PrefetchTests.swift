@@ -1,0 +1,149 @@
+import Chain
+import Codec
+import Cryptography
+import Ledger
+import Metering
+import StateTree
+import Testing
+
+@testable import LedgerFixtures
+@testable import Storage
+
+/// After admission and prefetch, execution finds a transaction's own records in the cache.
+@Suite struct PrefetchTests {
+    enum Sample: CaseIterable {
+        case transfers, newRecipient, ballot, representatives, delegate, undelegate, redelegate
+        case setMode, profile, invitation, session, account, committee
+    }
+
+    private static let validator = Community.operators[0]
+    private static let amount = Amount(100 * Community.token)
+
+    private let directory: TemporaryDirectory
+    private let database: Database
+    private var chain: AuditedChain
+
+    /// Every member has stake with one validator and a representative, and a vote is open.
+    init() throws {
+        chain = AuditedChain(Community.genesis(.newest, Parameters.standard.rehearsal))
+        for (index, member) in Community.members.enumerated() {
+            let stake = Amount(1_000 * Community.token)
+            let actions: [Action] = [
+                .staking(.delegate(validator: Self.validator, amount: stake)),
+                Self.choose([Self.stranger(9, index)], for: .treasury),
+            ]
+            try chain.append([chain.signed(chain.transaction(actions, from: member))])
+        }
+        let deposit = try GovernanceQueries.classify([], over: chain.state).requiredDeposit
+        let draft = ProposalDraft(title: "t", body: "", decisions: [], deposit: deposit)
+        let submit = chain.transaction([.submitProposal(draft)], from: Self.validator)
+        try chain.append([chain.signed(submit)])
+        try chain.append()
+
+        directory = try TemporaryDirectory()
+        database = try Database(path: directory.path("db"))
+        // As on a chain that is old enough to trim its stake history.
+        var state = Overlay(base: MemoryState())
+        for entry in chain.state.entries { state.set(entry.key, to: entry.value) }
+        state.set(StateKey.staking(.traceHorizon).bytes, to: Height(1).encoded())
+        StateStore(database: database, retention: 1).commit(
+            StateTree.apply(state.takeWrites(), version: 0, over: MemoryState()), sync: false)
+    }
+
+    private static func stranger(_ number: Int, _ member: Int) -> Address {
+        Address(Digest(.address, [UInt8(number), UInt8(member)]).bytes)
+    }
+
+    private static func choose(_ accounts: [Address], for group: TopicGroup) -> Action {
+        let list = accounts.map { Representative(account: $0, weight: 2_500) }
+        return .representation(RepresentationAction(group: group, representatives: list))
+    }
+
+    private func actions(_ sample: Sample, of member: Int) throws -> [Action] {
+        let (amount, validator) = (Self.amount, Self.validator)
+        let (key, part) = (Community.newcomerKeys[member], StakeAmount.tokens(amount))
+        let strangers = (0..<4).map { Self.stranger($0, member) }
+        switch sample {
+        case .transfers:
+            return Community.operators[3 * member..<3 * member + 3].map {
+                .transfer(to: $0, asset: .native, amount: amount)
+            }
+        case .newRecipient: return [.transfer(to: strangers[0], asset: .native, amount: amount)]
+        case .ballot:
+            let view = try #require(GovernanceQueries.proposal(ProposalID(1), over: chain.state))
+            return [view.approval]
+        case .representatives: return [Self.choose(strangers, for: .general)]
+        case .delegate: return [.staking(.delegate(validator: validator, amount: amount))]
+        case .undelegate: return [.staking(.undelegate(from: .pool(validator), amount: part))]
+        case .redelegate:
+            let target = Community.operators[5]
+            return [.staking(.redelegate(from: .pool(validator), to: target, amount: part))]
+        case .setMode: return [.staking(.setMode(validator: validator, .paying))]
+        case .profile: return [.community(.setProfile(PublicProfile(name: "Ada")))]
+        case .invitation:
+            return [.community(.createInvitation(key: key, amount: amount, lifetime: 60_000))]
+        case .session:
+            let session = Session(
+                key: .ed25519(key), may: [.vote], until: chain.head.timestamp.advanced(by: 60_000),
+                lane: 1, daily: [AssetBalance(amount: amount)])
+            return [.account(.grant(session))]
+        case .account:
+            return [.account(.create(Custody(SignerSet(Community.keys[6 + member]))))]
+        case .committee:
+            return [.committee(.create(name: "board", Roster(strangers, threshold: 2)))]
+        }
+    }
+
+    /// The cost of the database reads that only the first execution of a transaction needs.
+    private func coldCost(of sample: Sample, prefetches: Bool, isRepeatSender: Bool = false) throws
+        -> Int
+    {
+        let state = try #require(StateStore(database: database, retention: 1).snapshot())
+        let transactions = try (0..<2).map {
+            chain.signed(
+                chain.transaction(try actions(sample, of: $0), from: Community.members[$0]))
+        }
+        func cost(_ transaction: SignedTransaction) throws -> Int {
+            let (simulation, meter) = WorkMeter.measure {
+                try? Ledger.simulate(transaction, context: chain.nextBlock, over: state)
+            }
+            try #require(try #require(simulation).failure == nil)
+            return meter.nanoseconds
+        }
+        // Another member's transaction caches the records that both share.
+        _ = try cost(transactions[0])
+        let (signed, rules) = (transactions[1], Rules(over: state))
+        // As after the sender's previous transaction: its values are cached, but not its scan.
+        let key = StateKey.account(signed.transaction.sender).bytes
+        if isRepeatSender { state.cache.found(chain.state.value(for: key), for: key, at: 0) }
+        try Ledger.admit(
+            signed, at: chain.nextBlock.height, time: chain.head.timestamp, over: state,
+            rules: rules)
+        if prefetches { Ledger.prefetch(signed.transaction, over: state) }
+        return try cost(signed) - cost(signed)
+    }
+
+    @Test(arguments: Sample.allCases)
+    func `execution reads no record of its own from the database`(sample: Sample) throws {
+        #expect(try coldCost(of: sample, prefetches: false) > 0)
+        // The key of a redelegation's new lot depends on the block.
+        let remaining = sample == .redelegate ? Work.row.nanoseconds : 0
+        #expect(try coldCost(of: sample, prefetches: true) == remaining)
+    }
+
+    @Test(arguments: [Sample.ballot, .delegate])
+    func `a repeat sender's stake history is read again`(sample: Sample) throws {
+        #expect(try coldCost(of: sample, prefetches: true, isRepeatSender: true) == 0)
+    }
+
+    @Test func `a transaction that names many accounts gets a bounded number of reads`() throws {
+        let state = try #require(StateStore(database: database, retention: 1).snapshot())
+        let actions = (0..<Limits.transactionActionsMax).map { index in
+            let members = (0..<Roster.membersMax).map { Self.stranger($0, index) }
+            return Action.committee(.create(name: "board", Roster(members, threshold: 1)))
+        }
+        let transaction = chain.transaction(actions, from: Community.members[0])
+        let (_, meter) = WorkMeter.measure { Ledger.prefetch(transaction, over: state) }
+        #expect(meter.nanoseconds == (15 + actions.count) * Work.seek.nanoseconds)
+    }
+}
