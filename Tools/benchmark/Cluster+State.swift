@@ -61,9 +61,18 @@ extension Cluster {
         return seeds
     }
 
-    /// Writes a small database in the newest format, and returns the rows that identify its chain.
+    /// Release 0.4 shares the layout of new databases, and would refuse only their format number.
+    private func create(at path: String) throws -> NodeTables {
+        let tables = NodeTables(database: try Database(path: path))
+        if genesis.revision <= .four {
+            tables.write([.put(.meta, MetaKey.format.bytes, bigEndian(5))])
+        }
+        return tables
+    }
+
+    /// Writes a small database in the newest layout, and returns the rows that identify its chain.
     private func writeProbe(at path: String) throws -> [RowWrite] {
-        let blocks = BlockStore(NodeTables(database: try Database(path: path)))
+        let blocks = BlockStore(try create(at: path))
         var rows: [RowWrite] = []
         blocks.putGenesisHash(genesis.hash, in: &rows)
         blocks.tables.commit(Ledger.genesis(genesis).changes, with: rows)
@@ -78,8 +87,9 @@ extension Cluster {
             database = try LegacyDatabase.seed(
                 at: folder + "/legacy-seed", state.writes, rows: rows)
         } else {
-            database = try Database(path: folder + "/seed")
-            NodeTables(database: database).commit(state, with: rows)
+            let tables = try create(at: folder + "/seed")
+            tables.commit(state, with: rows)
+            database = tables.database
         }
         // Otherwise the nodes would replay and compact the whole state while they are measured.
         database.emptyLog()

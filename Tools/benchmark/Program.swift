@@ -21,7 +21,7 @@ struct Program: Hashable {
         guard process.terminationStatus == 0 || output.contains("newer") else {
             throw CommandError(
                 "benchmark.unsupported", "\(path) cannot open the benchmark's home:\n\(output)",
-                hint: "for release 0.3, pass --protocol 3")
+                hint: "pass --protocol with a version that this release knows")
         }
         return process.terminationStatus == 0
     }
