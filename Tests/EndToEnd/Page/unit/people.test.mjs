@@ -12,7 +12,7 @@ const { renameKey } = await module('client/keys');
 const session = await module('client/session');
 const { beginScreen, shownAddresses } = await module('client/text/labels');
 const { claimsOf } = await module('client/transactions/pending');
-const { loadPayees, loadProfiles, matchingPeople, rankedPeople } =
+const { loadPayees, loadDirectory, matchingPeople, rankedPeople } =
   await module('components/people');
 const search = await module('screens/search');
 
@@ -22,6 +22,7 @@ const [own, contact, payee, impostor, lookalike] = [1, 2, 3, 4, 5].map((byte) =>
 session.chain.protocolVersion = 5;
 await renameKey({ id: '01'.repeat(32) }, 'Erin');
 await session.callIt(contact, 'Mum');
+responses.committees = { items: [] };
 
 function publish(names) {
   const entry = ([address, name]) => ({ address, profile: { name }, topics: [] });
@@ -34,7 +35,7 @@ test('contacts and earlier payees rank above a namesake who has paid the user', 
   responses[`accounts/${own}/history`] = { items: [transfer(impostor, own), transfer(own, payee)] };
   responses.labels = { items: [{ address: payee, kind: 'profile', name: 'Zoë Ash' }] };
   beginScreen();
-  const people = rankedPeople({ ...(await loadPayees()), ...(await loadProfiles()) });
+  const people = rankedPeople({ ...(await loadPayees()), ...(await loadDirectory()) });
   assert.deepEqual(
     matchingPeople(people, ' ZOE ').map(({ address, role, warning }) => [address, role, !!warning]),
     [
@@ -50,7 +51,7 @@ test('contacts and earlier payees rank above a namesake who has paid the user', 
 
 test('a namesake is flagged even if only one spelling matches', async () => {
   publish({ [impostor]: 'Nora', [lookalike]: 'N0ra' });
-  const found = matchingPeople(rankedPeople(await loadProfiles()), 'nora');
+  const found = matchingPeople(rankedPeople(await loadDirectory()), 'nora');
   assert.deepEqual(
     found.map(({ warning }) => warning),
     ['Another account has a similar name'],
@@ -85,6 +86,15 @@ test('a committee gives tasks once the member has acted in it or a vote has fund
   assert.deepEqual(
     trusted.map(({ name }) => name),
     ['acted', 'budget', 'spend'],
+  );
+});
+
+test('every committee is found by name, after the profiles that it could imitate', async () => {
+  publish({ [payee]: 'Spam' });
+  responses.committees = { items: [{ address: impostor, name: 'spammers' }] };
+  assert.deepEqual(
+    matchingPeople(rankedPeople(await loadDirectory()), 'spam').map(({ role }) => role),
+    ['Public profile', 'Committee that lists you', 'Committee'],
   );
 });
 

@@ -2,7 +2,8 @@
 // the node learns neither the address book nor what the user types into a form.
 
 import { DELEGATES_MAX, listDelegates } from '../client/governance/delegates.js';
-import { hasCommunity } from '../client/protocol.js';
+import { list } from '../client/node.js';
+import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import {
   accounts,
   book,
@@ -10,6 +11,7 @@ import {
   checkedIdentity,
   common,
   electedNames,
+  memberships,
   monikers,
   offeredMemberships,
 } from '../client/session.js';
@@ -19,12 +21,14 @@ import { payeesOf } from './intents.js';
 
 /**
  * @typedef {import('../client/session.js').Identity & {role: string, names: string[]}} Person
- * @typedef {{payees?: string[], profiles?: Map<string, string>, isPartial?: boolean}} Sources
+ * @typedef {{payees?: string[], profiles?: Map<string, string>, committees?: Record<string, any>[],
+ *   isPartial?: boolean}} Sources
  */
 
 /** Each payer takes up to three requests. */
 const PAYERS_MAX = 6;
 const PAYEES_MAX = 100;
+const COMMITTEES_MAX = 200;
 
 /** @returns {Promise<Sources>} whom this browser's accounts and their committees have paid */
 export async function loadPayees() {
@@ -38,12 +42,17 @@ export async function loadPayees() {
   };
 }
 
-/** @returns {Promise<Sources>} the published names, by descending voting power; never throws */
-export async function loadProfiles() {
-  const all = hasCommunity(chain) ? await listDelegates().catch(() => null) : [];
+/** @returns {Promise<Sources>} profiles by descending voting power, and committees; never throws */
+export async function loadDirectory() {
+  const [all, committees] = await Promise.all([
+    hasCommunity(chain) ? listDelegates().catch(() => null) : [],
+    hasCommittees(chain) ? list('committees', {}, COMMITTEES_MAX).catch(() => null) : [],
+  ]);
   return {
     profiles: new Map(all?.map(({ address, profile }) => [address, profile.name])),
-    isPartial: !all || all.length >= DELEGATES_MAX,
+    committees: committees ?? [],
+    isPartial:
+      !all || all.length >= DELEGATES_MAX || !committees || committees.length >= COMMITTEES_MAX,
   };
 }
 
@@ -51,7 +60,7 @@ export async function loadProfiles() {
  * Anyone can declare any name, so the accounts that the user has dealt with come first.
  * @type {(sources: Sources) => Person[]}
  */
-export function rankedPeople({ payees = [], profiles = new Map() }) {
+export function rankedPeople({ payees = [], profiles = new Map(), committees = [] }) {
   /** @type {Map<string, Person>} */
   const people = new Map();
   /** @type {(role: string, kind: string, entries: Iterable<string[]>) => void} */
@@ -79,6 +88,8 @@ export function rankedPeople({ payees = [], profiles = new Map() }) {
   add('Community funds', 'module', [[chain.treasury, 'Treasury']]);
   add('Validator', 'validator', monikers);
   add('Public profile', 'profile', profiles);
+  add('Committee that lists you', 'committee', named(memberships));
+  add('Committee', 'committee', named(committees));
   return withNamesakes([...people.values()]);
 }
 

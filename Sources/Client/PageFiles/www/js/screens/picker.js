@@ -4,7 +4,7 @@
 import { chain } from '../client/session.js';
 import { draw, html } from '../components/dom.js';
 import { accountTag, small } from '../components/parts.js';
-import { loadPayees, loadProfiles, matchingPeople, rankedPeople } from '../components/people.js';
+import { loadPayees, loadDirectory, matchingPeople, rankedPeople } from '../components/people.js';
 
 /** @typedef {import('../components/people.js').Person} Person */
 
@@ -23,7 +23,7 @@ let popup = null;
 async function loadSources() {
   if (Date.now() - loadedAtMs < CACHE_MS) return;
   loadedAtMs = Date.now();
-  for (const load of [loadPayees, loadProfiles]) {
+  for (const load of [loadPayees, loadDirectory]) {
     people = rankedPeople(Object.assign(sources, await load()));
     redraw();
   }

@@ -5,7 +5,7 @@ import { get } from '../client/node.js';
 import { html } from '../components/dom.js';
 import { accountTag, bdi, goTo, heading, link, listed, paragraph, prose, section, soft, whoAt }
   from '../components/parts.js';
-import { loadPayees, loadProfiles, matchingPeople, rankedPeople } from '../components/people.js';
+import { loadPayees, loadDirectory, matchingPeople, rankedPeople } from '../components/people.js';
 
 const PEOPLE_MAX = 20;
 
@@ -13,7 +13,7 @@ export async function load({ query, state }) {
   const q = query.get('q')?.trim() ?? '';
   // A profile that is named after an address or a hash must not outrank its subject.
   const isName = q && !addressBytes(q) && !/^(\d+|[\da-f]{64})$/i.test(q);
-  state.sources ??= Promise.all(isName ? [loadPayees(), loadProfiles()] : []);
+  state.sources ??= Promise.all(isName ? [loadPayees(), loadDirectory()] : []);
   const found = q ? (await get('search', { q })).items : [];
   const sources = Object.assign({}, ...await state.sources);
   const matches = isName ? matchingPeople(rankedPeople(sources), q) : [];
