@@ -117,3 +117,11 @@ test('a sentence calls a stream by its kind, if that is known', async () => {
   assert.match(mainText(fill('{stream}', { stream: 4 })), /^budget 4 .*Payroll/);
   assert.equal(mainText(fill('{stream}', { stream: 5 })), 'stream 5');
 });
+
+test('a milestone payment says what the grant has paid before', async () => {
+  const { intents } = await module('components/intents');
+  const text = (paidBefore) =>
+    mainText(intents([{ type: 'payFromStream', stream: 5, to: payee, amount: '1', paidBefore }]));
+  assert.match(text('0'), /from stream 5, as its first payment$/);
+  assert.match(text('2000000'), /from stream 5, after earlier payments of 2 ALT$/);
+});

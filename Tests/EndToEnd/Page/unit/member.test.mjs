@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { mainText, module, responses } from '../support/app.mjs';
+import { mainText, markup, module, responses } from '../support/app.mjs';
 
 const { invitationStake } = await module('client/accounts/joining');
 const { renameKey } = await module('client/keys');
@@ -88,6 +88,32 @@ test('an active multisig does not hide its signer’s vote, whose title stays ve
   const text = tasks(...(await loadTasks((_, ask) => ask(), voting)));
   assert.match(text, /1 vote to cast.*Roof.*Vote as Erin/);
   assert.doesNotMatch(text, /Forged|Vote as Board/);
+});
+
+test('a committee’s tasks need no switch, and end once a motion covers them', () => {
+  const owner = { id: 'crew', address: 'crew', name: 'crew', member: erin.address };
+  const claims = [
+    { text: 'Stream 1', path: 'do/claim-stream?id=1', amount: 1, stream: 1 },
+    { text: 'Deposit refund', path: 'do/refunds?ids=2', amount: 1 },
+  ];
+  const wallet = { claims, stake: { ...stake, claimable: 1 } };
+  const own = agenda(wallet, [{ id: 3, mine: { power: '1' } }], owner);
+  const links = (...pending) =>
+    markup(taskList([{ ...own, pending }])).match(/[\w/-]+(?=[^"]*as=crew)(?=\?)/g);
+  const all = ['/proposals/3', '/do/claim-stream', '/do/refunds', '/do/collect'];
+  assert.deepEqual(
+    links({ type: 'castBallot', proposal: 4 }, { type: 'claimStream', stream: 2 }),
+    all,
+  );
+  assert.equal(
+    links(
+      { type: 'castRanking', proposal: 3 },
+      { type: 'claimStream', stream: 1 },
+      { type: 'claimDeposit' },
+      { type: 'claimStake' },
+    ),
+    null,
+  );
 });
 
 test('the key changes of every account come first, then every kind of claim', () => {

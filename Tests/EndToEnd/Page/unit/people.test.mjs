@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { module, responses } from '../support/app.mjs';
+import { mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { markRead, unreadReplies } = await module('client/governance/replies');
-const { awaitingMotion, trustedMemberships } = await module('client/governance/roles');
+const { pendingActions, pendingMilestone, trustedMemberships } =
+  await module('client/governance/roles');
 const { setMuted } = await module('client/governance/thread');
 const { renameKey } = await module('client/keys');
 const session = await module('client/session');
@@ -100,10 +101,35 @@ test('every committee is found by name, after the profiles that it could imitate
 
 test('only a motion for the same milestone replaces its task', async () => {
   responses['committees/jury/motions'] = { items: [{ id: 1 }] };
-  responses['motions/1'] = { actions: [{ type: 'payFromStream', stream: 2, paidBefore: '0' }] };
-  const due = async (id, claimed) =>
-    (await awaitingMotion('jury', [{ stream: { id, claimed } }])).length;
-  assert.deepEqual([await due(2, '0'), await due(2, '5'), await due(3, '0')], [0, 1, 1]);
+  responses['motions/1'] = {
+    id: 1,
+    actions: [{ type: 'payFromStream', stream: 2, paidBefore: '0' }],
+  };
+  const pending = await pendingActions('jury');
+  const motion = (id, claimed) => pendingMilestone(pending, { id, claimed })?.motion;
+  assert.deepEqual([motion(2, '0'), motion(2, '5'), motion(3, '0')], [1, undefined, undefined]);
+});
+
+test('a link can act only for one of the user’s committees', () => {
+  assert.deepEqual([null, 'acted'].map(session.actorFor), [own, 'acted']);
+  for (const other of [own, payee])
+    assert.throws(() => session.actorFor(other), { code: 'page.committee' });
+});
+
+test('a grant links to the open motion instead of offering a second one', async () => {
+  const { streamActions } = await module('components/stream-actions');
+  const managed = { manager: 'acted', available: '5', milestones: [{ label: 'a', amount: '5' }] };
+  const stream = { id: 2, claimed: '0', managed };
+  const recall = () => new Promise(() => {});
+  const text = (...pending) =>
+    mainText(streamActions({ state: {}, recall, data: { stream, unit: session.chain, pending } }));
+  assert.match(text(), /Approve milestone.*Close this grant/);
+  const shown = text(
+    { type: 'payFromStream', stream: 2, paidBefore: '0', motion: 7 },
+    { type: 'closeStream', stream: 2, motion: 8 },
+  );
+  assert.match(shown, /See motion 7.*See motion 8/);
+  assert.doesNotMatch(shown, /Approve milestone|Close this grant/);
 });
 
 test('a reply is unread until it is opened, answered or muted', async () => {

@@ -30,7 +30,6 @@ import {
   caution,
   folded,
   form,
-  goTo,
   icon,
   link,
   listed,
@@ -42,7 +41,7 @@ import {
   soft,
 } from './parts.js';
 import { profileStatement } from './profile.js';
-import { rosterChange, voteLinks } from './proposals.js';
+import { ballotPath, rosterChange, voteLinks } from './proposals.js';
 import { series } from './say.js';
 import { markedOnce, sure } from './verification.js';
 
@@ -358,7 +357,7 @@ export function nominationPanel(page) {
 const POINTS_PROBLEM = 'Give each chosen candidate 1 to 100 points.';
 
 /** @param {Fields} page */
-const storageKey = ({ data }) => `ballot.${data.proposal.contentHash}.${me.address}`;
+const storageKey = ({ data }) => `ballot.${data.proposal.contentHash}.${data.voter}`;
 
 /**
  * The selection survives a visit to the review or to a candidate's account.
@@ -458,15 +457,13 @@ function preview({ proposal, weight }, shares) {
  * @param {Fields} page
  */
 export function electionBallot(page) {
-  const { data, state, id } = page;
+  const { data, state } = page;
   state.selection ??= JSON.parse(sessionStorage.getItem(storageKey(page)) ?? '{"points":{}}');
   const { shares, problem, field } = readSelection(data.proposal, state.selection);
   const submit = reading(() => {
     if (problem) throw new Mistake(field, problem);
-    return goTo('do/elect', {
-      id,
-      shares: shares.map(({ candidate, weight }) => `${candidate}-${weight}`),
-    });
+    const weights = shares.map(({ candidate, weight }) => `${candidate}-${weight}`);
+    location.hash = `#/${ballotPath(page, 'elect', { shares: weights })}`;
   });
   const count = countElection(data.proposal);
   const outlook = problem
@@ -476,5 +473,5 @@ export function electionBallot(page) {
       <div class="preview stack" aria-live="polite">${outlook}</div>
       <button class="button">Review vote</button></form>
     ${small('Or vote No to seat nobody. Any sitting members then stay.')}
-    ${voteLinks(id, ['no', 'abstain', 'veto'])}`;
+    ${voteLinks(page, ['no', 'abstain', 'veto'])}`;
 }

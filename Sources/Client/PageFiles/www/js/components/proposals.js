@@ -249,11 +249,16 @@ export function secondCallNotice(proposal) {
 }
 
 /**
- * Each link opens the review of that vote.
- * @type {(id: string, answers: string[]) => unknown}
+ * The review of a ballot, for the committee that the proposal's link names, if any.
+ * @type {(page: Fields, deed: string, choice: Fields) => string}
  */
-export const voteLinks = (id, answers) => paragraph(answers.map((answer) =>
-  link(asked('do/vote', { id, answer }), untranslated(capital(answer)), 'button plain')), 'votes');
+export const ballotPath = ({ id, query }, deed, choice) =>
+  asked(`do/${deed}`, { id, ...choice, ...(query.get('as') && { as: query.get('as') }) });
+
+/** @type {(page: Fields, answers: string[]) => unknown} */
+export const voteLinks = (page, answers) => paragraph(answers.map((answer) =>
+  link(ballotPath(page, 'vote', { answer }), untranslated(capital(answer)), 'button plain')),
+'votes');
 
 /** What the reader's own stake does in a vote. */
 function mine({ mine: weight, options, election }) {

@@ -5,8 +5,8 @@ import { rankedResult, rankingProblem, rejectingRest } from '../client/governanc
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
 import { rankingRows } from './options.js';
-import { bold, button, goTo, paragraph, select, soft, userText } from './parts.js';
-import { voteLinks } from './proposals.js';
+import { bold, button, paragraph, select, soft, userText } from './parts.js';
+import { ballotPath, voteLinks } from './proposals.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -45,17 +45,17 @@ function rankMenus({ data: { proposal }, set }, ranks) {
 
 /** @param {Fields} page */
 export function rankingForm(page) {
-  const { data, state, id } = page;
+  const { data, state } = page;
   const { options } = data.proposal;
   const { ranks = Array(options.length + 1).fill(0) } = state;
   const problem = rankingProblem(ranks, options.length);
   const submit = reading(() => {
     if (problem)
       throw new Mistake(`rank${ranks.includes(0) ? ranks.indexOf(0) : options.length}`, problem);
-    return goTo('do/rank', { id, ranks });
+    location.hash = `#/${ballotPath(page, 'rank', { ranks })}`;
   });
   // Without `novalidate`, an error that the reject button has fixed would still block the form.
   return html`<form class="stack" novalidate @submit="${submit}">${rankMenus(page, ranks)}
     <div class="preview" aria-live="polite">${paragraph(problem) || preview(data, ranks)}</div>
-    <button class="button">Review vote</button></form>${voteLinks(id, ['abstain', 'veto'])}`;
+    <button class="button">Review vote</button></form>${voteLinks(page, ['abstain', 'veto'])}`;
 }

@@ -126,7 +126,8 @@ const writers = {
   amount: (amount, { asset }) => amountOf(amount, asset),
   returned: (amount, { asset }) => amountOf(amount, asset),
   paidBefore: (amount, { asset }) => (amount == null ? ''
-    : ['. To prevent paying twice, its earlier payments must total ', amountOf(amount, asset)]),
+    : Number(amount) ? [', after earlier payments of ', amountOf(amount, asset)]
+      : ', as its first payment'),
   over: exactDuration, cliff: exactDuration, expires: exactDuration,
   milestones: (all) => all.map(({ label, amount, asset, after }, index) => [index > 0 && '; ',
     amountOf(amount, asset), ' for ', userText(label),

@@ -1,6 +1,7 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
 import { chainNow } from '../client/clock.js';
+import { pendingMilestone } from '../client/governance/roles.js';
 import { canActAs, chain, me } from '../client/session.js';
 import { asTyped, date, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
@@ -40,6 +41,16 @@ const review = (stream, draft, action) => {
     ...draft,
   });
 };
+
+/**
+ * Replaces the button of an action that a committee is already deciding.
+ * @type {(action: Fields | undefined, purpose: string) => unknown}
+ */
+const pendingNotice = (action, purpose) =>
+  action && [
+    paragraph(`A motion to ${purpose} is open.`),
+    paragraph(link(`motions/${action.motion}`, `See motion ${action.motion}`, 'button')),
+  ];
 
 /** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
 function paymentForm(stream, unit, page) {
@@ -125,10 +136,10 @@ function managerSection(stream, unit, page) {
     'Next milestone',
     next.unpaid > BigInt(managed?.available)
       ? soft(`You can approve it from ${date(next.fromMs)}.`)
-      : [
+      : (pendingNotice(pendingMilestone(page.data.pending, stream), 'pay this milestone') ?? [
           paragraph(button('Approve milestone', approve, '')),
           folded('Pay a different amount', paymentForm(stream, unit, page)),
-        ],
+        ]),
     paragraph([userText(next.label), `: ${inUnits(next.unpaid, unit)}`]),
   );
 }
@@ -192,9 +203,11 @@ function closeSection(stream, sender) {
   return paragraph(button(title, close, 'plain slim'));
 }
 
-/** @param {{data: {stream: Stream, unit: Unit, validators: Validator[]}}} page */
+/** @param {{data: {stream: Stream, unit: Unit, validators: Validator[], pending: Fields[]}}} page */
 export function streamActions(page) {
-  const { stream, unit, validators } = page.data;
+  const { stream, unit, validators, pending } = page.data;
+  /** @param {string} wanted */
+  const pendingOf = (wanted) => pending.find(({ type }) => type === wanted);
   const { id, managed, vesting, recipient, claimable, schedule } = stream;
   if (managed) {
     const closer = [managed.manager, recipient].find(canActAs);
@@ -210,14 +223,16 @@ export function streamActions(page) {
             link(`keys/use?account=${managed.manager}`, 'add that account'),
             ' to make payments.',
           ]),
-      closer && closeSection(stream, closer),
+      pendingNotice(pendingOf('closeStream'), 'close it') ??
+        (closer && closeSection(stream, closer)),
     ];
   }
   // The last claim removes a vesting stream, even if it pays nothing.
   const canClaim = claimable !== '0' || (vesting && schedule.endMs <= chainNow());
   return (
     canActAs(recipient) && [
-      canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button')),
+      pendingNotice(pendingOf('claimStream'), 'claim it') ??
+        (canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button'))),
       vesting && vesting.stakeable !== '0' && stakeSection(stream, validators, page),
     ]
   );

@@ -4,7 +4,12 @@ import { rightsOf } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
 import { markRead, unreadReplies } from '../client/governance/replies.js';
-import { awaitingMotion, motionsFor, trustedMemberships } from '../client/governance/roles.js';
+import {
+  motionsFor,
+  pendingActions,
+  pendingMilestone,
+  trustedMemberships,
+} from '../client/governance/roles.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
@@ -47,17 +52,15 @@ import { sure } from './verification.js';
  */
 /**
  * @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null,
- *   motions?: Fields[] | null, terms?: Fields[] | null}} Agenda null: failed
+ *   motions?: Fields[] | null, terms?: Fields[] | null, pending?: Fields[] | null}} Agenda
+ *   null: failed
  */
 
 /** An election with nominations, a vote and a timelock takes several weeks. */
 const TERM_NOTICE_MS = 45 * 86_400_000;
 
-/** These screens find the right committee themselves, so the active account can stay. */
-const STREAM_PATHS = /^(streams\/|do\/claim-stream)/;
-
 /** @type {(owner: Fields, newest?: Promise<{items: Fields[]}>) => Promise<Fields>} */
-async function loadWallet({ address, member }, newest) {
+async function loadWallet({ address }, newest) {
   const proposals = (await newest)?.items;
   const recent = list(`accounts/${address}/history`, {}, 100);
   const streams = list('streams', { recipient: address });
@@ -66,9 +69,7 @@ async function loadWallet({ address, member }, newest) {
     wards: wardsOf(recent),
     claims: claimsOf(address, recent, streams, proposals),
     replies: unreadReplies(address, recent).catch(() => null),
-    milestones: streams
-      .then((all) => dueMilestones(address, all))
-      .then((due) => (member ? awaitingMotion(address, due) : due)),
+    milestones: streams.then((all) => dueMilestones(address, all)),
     stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
   });
 }
@@ -136,6 +137,11 @@ export async function loadTasks(recall, voting, newest) {
                 'gov',
               ).catch(() => null)
             : [],
+        pending: owner.member
+          ? recall(`pending.${owner.address}`, () => pendingActions(owner.address), 'gov').catch(
+              () => null,
+            )
+          : [],
         votes: votesOf(owner.address).catch(() => null),
         terms: endingTerms(owner.address, () =>
           recall('contested', contestedCommittees, 'gov'),
@@ -153,9 +159,20 @@ function securityTasks({ address, change, recovery }) {
   return [[change ? 'Pending key change' : 'Account recovery', detail, 'Review', 'wallet']];
 }
 
-/** @type {(proposals: Fields[]) => Task[]} */
-function voteTasks(proposals) {
-  const due = proposals
+/**
+ * Whether an open motion already does this. That motion is then the task.
+ * @type {(agenda: Agenda, type: RegExp, fields?: Fields) => boolean}
+ */
+const isPending = ({ pending }, type, fields = {}) =>
+  (pending ?? []).some(
+    (action) =>
+      type.test(action.type) && Object.keys(fields).every((key) => action[key] === fields[key]),
+  );
+
+/** @type {(agenda: Agenda) => Task[]} */
+function voteTasks(agenda) {
+  const due = (agenda.votes ?? [])
+    .filter(({ id }) => !isPending(agenda, /^cast/, { proposal: id }))
     .filter(({ mine }) => mine && !mine.ballot && mine.power !== '0')
     .sort((one, other) => one.endsAtMs - other.endsAtMs);
   if (!due.length) return [];
@@ -189,14 +206,6 @@ const termTask = ({ address, name, appointed, termEnded, termEndMs }) => [
   ],
   'Propose',
   `propose/${appointed ? 'appoint' : 'election'}?name=${name}`,
-];
-
-/** @type {(claim: import('../client/transactions/pending.js').Claim) => Task} */
-const claimTask = ({ text, path, amount, asset }) => [
-  text,
-  sure(null, amountOf(amount, asset)),
-  'Claim',
-  path,
 ];
 
 /** @type {(milestone: Fields) => Task} */
@@ -238,6 +247,25 @@ function stakeClaims(stake) {
     .map(([name, amount, from]) => [name, sure(from, chain.staked(amount)), 'Claim', 'do/collect']);
 }
 
+/** @type {(agenda: Agenda) => Task[]} */
+function claimTasks(agenda) {
+  if (!agenda.wallet) return [];
+  /** @type {import('../client/transactions/pending.js').Claim[]} */
+  const claims = agenda.wallet.claims;
+  /** @type {Task[]} */
+  const tasks = claims
+    .filter(({ stream }) => !isPending(agenda, /^claim(Stream|Deposit)$/, { stream }))
+    .map(({ text, path, amount, asset }) => [
+      text,
+      sure(null, amountOf(amount, asset)),
+      'Claim',
+      path,
+    ]);
+  return isPending(agenda, /^claimStake$/)
+    ? tasks
+    : [...tasks, ...stakeClaims(agenda.wallet.stake)];
+}
+
 /** @param {Agenda[]} agendas */
 export const hasNothing = (agendas) =>
   agendas.length > 0 &&
@@ -272,19 +300,26 @@ function firstSteps(agenda, agendas, setup) {
  */
 const TASK_KINDS = [
   ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
-  ({ votes }) => voteTasks(votes ?? []),
+  voteTasks,
   motionTasks,
   ({ terms }) => terms?.map(termTask) ?? [],
-  ({ wallet }) => wallet?.milestones.map(milestoneTask) ?? [],
+  ({ wallet, pending }) =>
+    [...(wallet?.milestones ?? [])]
+      .filter(({ stream }) => !pendingMilestone(pending ?? [], stream))
+      .map(milestoneTask),
   ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),
-  ({ wallet }) => (wallet ? [...wallet.claims.map(claimTask), ...stakeClaims(wallet.stake)] : []),
+  claimTasks,
   firstSteps,
 ];
 
 /** @param {{owner: Fields, task: Task}} entry */
-function row({ owner, task: [subject, detail, label, path, onOpen] }) {
-  const worksAsMember = owner.member && (onOpen || STREAM_PATHS.test(path));
-  const mustSwitch = me && owner.id !== me.id && !worksAsMember;
+function row({ owner, task: [subject, detail, label, target, onOpen] }) {
+  // A committee's tasks open motions, which its member signs without switching accounts.
+  const mustSwitch = me && owner.id !== me.id && !owner.member;
+  const path =
+    owner.member && !onOpen
+      ? `${target}${target.includes('?') ? '&' : '?'}as=${owner.address}`
+      : target;
   const isNamed = accounts.length > 1 || owner.member || mustSwitch;
   const about = `${isNamed ? `as ${owner.name}: ` : ''}${subject}`;
   const role = owner.member ? who(owner.address) : bdi(owner.name);
@@ -331,8 +366,8 @@ export function taskList(agendas, drafts = [], setup = '') {
     ),
   );
   const failed = agendas.filter(
-    ({ wallet, votes, motions, terms }) =>
-      !wallet || !votes || [motions, terms, wallet.replies].includes(null),
+    ({ wallet, votes, motions, terms, pending }) =>
+      !wallet || !votes || [motions, terms, pending, wallet.replies].includes(null),
   );
   if (!entries.length && !failed.length) return null;
   return section('tasks', 'To do', [

@@ -15,7 +15,7 @@ import { get, list, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
-import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
+import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot, verdict } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
@@ -240,15 +240,15 @@ export async function move(query) {
   };
 }
 
-export async function collect() {
-  const stake = await get(`accounts/${me.address}/stake`, { limit: 100 });
+export async function collect({ as }) {
+  const stake = await get(`accounts/${actorFor(as)}/stake`, { limit: 100 });
   const matured = maturedStake(stake);
   return {
     title: `Claim ${chain.exact(BigInt(stake.claimable) + matured)}`,
     lead: matured > 0n ? 'of unbonded stake and rewards.' : 'of staking rewards.',
     costRemark: matured > 0n && protocolVersion(chain) >= 3
       && 'The unbonded stake can pay this fee, even if your balance is empty.',
-    ...becomesFree, action: { type: 'claimStake' }, command: 'stake claim',
+    ...becomesFree, sender: as, action: { type: 'claimStake' }, command: 'stake claim',
   };
 }
 
@@ -281,8 +281,8 @@ function caveat(all) {
 }
 
 /** What the reviews of all ballots share. */
-async function voting(proposal, id, { isInFavour, rows = [], fields, answer }) {
-  const weight = await get(`gov/proposals/${id}/votes/${me.address}`);
+async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, answer }) {
+  const weight = await get(`gov/proposals/${id}/votes/${actorFor(as)}`);
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
@@ -294,6 +294,7 @@ async function voting(proposal, id, { isInFavour, rows = [], fields, answer }) {
   const unread = isInFavour && caveat(await held(proposal));
   const { restructuring, rosters } = await seatingNotices(proposal);
   return {
+    sender: as, back: [`proposals/${id}${as ? `?as=${as}` : ''}`, 'Back to the proposal'],
     warning: [restructuring, await proposalWarnings(proposal), slateWarning(proposal),
       await contractWarning(proposal.actions)],
     terms: [
@@ -324,7 +325,7 @@ const MEANINGS = {
     may burn its deposit.`,
 };
 
-export const vote = about('castBallot', async (proposal, { id, answer }) => {
+export const vote = about('castBallot', async (proposal, { id, as, answer }) => {
   if (!answers.includes(answer)) {
     throw pageProblem('no_answer', 'This link has no valid vote option.',
       'Open the proposal and choose one.');
@@ -332,13 +333,13 @@ export const vote = about('castBallot', async (proposal, { id, answer }) => {
   const fields = { weights: ballot(answer) };
   const rows = [MEANINGS[answer] && [capital(answer), MEANINGS[answer]]];
   return {
-    ...await voting(proposal, id, { isInFavour: answer === 'yes', rows, fields, answer }),
+    ...await voting(proposal, { id, as }, { isInFavour: answer === 'yes', rows, fields, answer }),
     title: html`Vote <span class="${answer}" translate="no">${capital(answer)}</span>`,
     command: `gov vote ${id} ${answer}`,
   };
 });
 
-export const rank = about('castRanking', async (proposal, { id, ranks: text = '' }) => {
+export const rank = about('castRanking', async (proposal, { id, as, ranks: text = '' }) => {
   const { options } = proposal;
   const given = text.split(',').map((each) => Number(parseQuery('ranking', each, parseInteger)));
   const problem = isRanked(proposal) ? rankingProblem(given, options.length)
@@ -346,14 +347,14 @@ export const rank = about('castRanking', async (proposal, { id, ranks: text = ''
   if (problem) throw pageProblem('ranking', 'The ranking in this link is invalid.', problem);
   const ranks = compacted(given);
   return {
-    ...await voting(proposal, id,
+    ...await voting(proposal, { id, as },
       { isInFavour: ranks.at(-1) > 1, rows: rankingRows(ranks, options), fields: { ranks } }),
     title: 'Confirm your ranking',
     command: `gov vote ${id} ${quoted(`--rank=${rankArgument(ranks, options)}`)}`,
   };
 });
 
-export const elect = about('castAllocation', async (proposal, { id, shares: text = '' }) => {
+export const elect = about('castAllocation', async (proposal, { id, as, shares: text = '' }) => {
   const { allocationProblem, candidateIdentity, sharesText, spreadWarning } =
     await import('../client/governance/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
@@ -367,7 +368,7 @@ export const elect = about('castAllocation', async (proposal, { id, shares: text
   })]];
   const fields = { candidatesHash: await candidatesHash(proposal.election.candidates), shares };
   const warning = spreadWarning(proposal.election, shares);
-  const review = await voting(proposal, id, { isInFavour: true, rows, fields });
+  const review = await voting(proposal, { id, as }, { isInFavour: true, rows, fields });
   return {
     ...review,
     title: 'Confirm your candidates',
@@ -413,18 +414,19 @@ const claimDeposit = about('claimDeposit', (proposal) => ({
     && caution('care', depositLoss(proposal)),
 }));
 
-export async function refunds({ ids: text = '' }) {
+export async function refunds({ as, ids: text = '' }) {
+  const owner = actorFor(as);
   const ids = [...new Set(text.split(',', REFUNDS_MAX).map((id) =>
     String(parseQuery('proposal', id, parseInteger))))];
   const rows = await Promise.all(ids.map(async (id) => {
     const proposal = await get(`gov/proposals/${id}`);
-    const amount = await depositRefund(proposal, me.address, list);
+    const amount = await depositRefund(proposal, owner, list);
     return [`Proposal ${id}`, [userText(titleOf(proposal)), ': ', sure(null, chain.exact(amount))],
-      amount > candidateRefund(proposal, me.address) && depositLoss(proposal)];
+      amount > candidateRefund(proposal, owner) && depositLoss(proposal)];
   }));
   return {
     back: ['', 'Back to Home'], title: 'Claim your deposits', terms: rows, done: 'Claimed',
-    actions: ids.map((proposal) => ({ type: 'claimDeposit', proposal })),
+    sender: as, actions: ids.map((proposal) => ({ type: 'claimDeposit', proposal })),
     command: ids.map((id) => `gov claim ${id}`),
   };
 }

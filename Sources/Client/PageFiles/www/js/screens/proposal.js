@@ -12,7 +12,7 @@ import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
 import { isRanked, slatesIn } from '../client/governance/ranking.js';
 import { ballotCacheMs } from '../client/refresh.js';
-import { chain, me } from '../client/session.js';
+import { actorFor, chain, me } from '../client/session.js';
 import { signersOf } from '../client/accounts/signers.js';
 import { answers, verdict } from '../client/governance/tally.js';
 import { Thread, mutedAuthors } from '../client/governance/thread.js';
@@ -59,15 +59,16 @@ async function cachedBallots(state, limit, proposal, weight) {
   return state.ballots.items;
 }
 
-export function load({ id, recall, state }) {
+export function load({ id, query, recall, state }) {
   state.thread ??= new Thread();
   state.ballotsMax ??= BALLOTS_PER_PAGE;
   const path = `gov/proposals/${id}`;
   return recall(`proposal${state.ballotsMax}`, async () => {
     const [proposal, { ballotsMax }] = [provenProposal(id), state];
-    const weight = me && get(`${path}/votes/${me.address}`);
+    const voter = actorFor(query.get('as'));
+    const weight = me && get(`${path}/votes/${voter}`);
     const data = await gather({
-      proposal, ballotsMax, weight,
+      proposal, ballotsMax, voter, weight,
       // Only explains why an account cannot vote.
       staking: weight?.then(({ power }) => power === '0' && get('staking')),
       votes: Promise.all([proposal, weight])
@@ -349,16 +350,20 @@ const weighs = (name, weight, remark, action) => html`<div class="power">
   <h2 class="small soft">${name}</h2><p class="weight">${weight}</p></div>
   ${small(remark)}${action}`;
 
+/** @param {string} voter */
+const powerTitle = (voter) =>
+  (voter === me.address && !me.member ? 'Your voting power' : ['Voting power of ', who(voter)]);
+
 /** Why somebody without a key, or without stake, cannot vote. */
-function bystander({ proposal, weight, staking }) {
+function bystander({ proposal, voter, weight, staking }) {
   if (!me) {
     return weighs('Your vote', 'You need a wallet', hasCrypto
       ? 'Setup takes about three minutes.' : 'Voting needs HTTPS.',
     link('wallet', 'Open the wallet', 'button'));
   }
   if (canCastBallot(weight)) return null;
-  if (exclusionText(weight)) return weighs('Your voting power', 'None', exclusionText(weight));
-  return weighs('Your voting power', 'None', html`${who(me.address)} had no stake at this
+  if (exclusionText(weight)) return weighs(powerTitle(voter), 'None', exclusionText(weight));
+  return weighs(powerTitle(voter), 'None', html`${who(voter)} had no stake at this
     vote’s snapshot, block ${proposal.snapshot}. New stake counts in
     ${eligibleVotes(chain, staking)}.`,
   link('validators', 'Stake for future votes', 'button plain'));
@@ -376,12 +381,12 @@ const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weigh
     : 'has not voted'} with your ${chain.staked(power)}</span>`),
 small('Your own vote overrides theirs.')];
 
-const ownVote = (data) => [weighs('Your voting power', sure(null, chain.staked(data.weight.power)),
-  exclusionText(data.weight)),
-  data.weight.ballot ? paragraph(['You voted ', castBy(me.address, data.weight.ballot, data),
+const ownVote = (data) => [weighs(powerTitle(data.voter),
+  sure(null, chain.staked(data.weight.power)), exclusionText(data.weight)),
+  data.weight.ballot ? paragraph(['You voted ', castBy(data.voter, data.weight.ballot, data),
     '. You can change it until voting ends.'], 'small') : lent(data)];
 
-const ballotLinks = ({ id }) => voteLinks(id, answers);
+const ballotLinks = (page) => voteLinks(page, answers);
 
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit, canReopen }) {
@@ -418,7 +423,7 @@ function actionPanel(page) {
   if (data.proposal.status === 'voting') {
     const form = data.electionViews?.electionBallot
       ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
-    return [bystander(data) ?? [ownVote(data), costNotice(page), form(page)],
+    return [bystander(data) ?? [ownVote(data), costNotice(page, { payer: data.voter }), form(page)],
       data.proposal.proposer === me?.address && !data.proposal.election
       && !data.proposal.tally.secondCall?.started
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];

@@ -1,9 +1,10 @@
 // The list of treasury streams, and the page of one.
 
 import { validatorsWithCapacity } from '../client/accounts/staking.js';
+import { pendingActions } from '../client/governance/roles.js';
 import { checkStream, provenList, provenStream } from '../client/light/community.js';
 import { unitOf } from '../client/light/seal.js';
-import { canActAs, learnValidators } from '../client/session.js';
+import { canActAs, learnValidators, membershipIn } from '../client/session.js';
 import { capital } from '../client/text/format.js';
 import { labelOf, loadLabels } from '../client/text/labels.js';
 import { milestonesOf, streamKind } from '../client/treasury/streams.js';
@@ -53,7 +54,7 @@ export const view = ({ data }) => [
 ];
 
 /** @param {Fields} page */
-export async function loadOne({ id, data }) {
+export async function loadOne({ id, data, recall }) {
   if (data?.ended && !data.payments.problem) return data;
   await loadLabels([Number(id)]);
   const label = labelOf(Number(id));
@@ -67,9 +68,14 @@ export async function loadOne({ id, data }) {
   // Loaded once, because reordering the menu would change the user's choice.
   const validators =
     data?.validators ?? (stream.vesting ? validatorsWithCapacity(await learnValidators(), 1n) : []);
+  const committees = [...new Set([stream.managed?.manager, stream.recipient])].filter(membershipIn);
+  const pending = await Promise.all(
+    committees.map((each) => recall(`pending.${each}`, () => pendingActions(each), 'gov')),
+  );
   return {
     stream,
     validators,
+    pending: pending.flat().filter((action) => action.stream === stream.id),
     payments: isCurrent ? data.payments : await loadPayments(stream.account, stream.asset),
     unit: canActAs(stream.managed?.manager) && (await unitOf(stream.asset)),
   };

@@ -50,17 +50,25 @@ export async function motionsFor(member, trusted) {
 }
 
 /**
- * Drops the milestones that an open motion already pays, so that members do not open another.
- * @type {(committee: string, milestones: Fields[]) => Promise<Fields[]>}
+ * What a committee is already deciding, so that its members do not open a second motion for it.
+ * @param {string} committee
+ * @returns {Promise<Fields[]>} the actions of its open motions, each with its `motion`
  */
-export async function awaitingMotion(committee, milestones) {
-  if (!milestones.length) return [];
-  const open = await openMotions(committee);
-  const payments = (await Promise.all(open.map(({ id }) => get(`motions/${id}`))))
-    .flatMap(({ actions }) => actions ?? [])
-    .filter(({ type }) => type === 'payFromStream');
-  return milestones.filter(
-    ({ stream: { id, claimed } }) =>
-      !payments.some(({ stream, paidBefore }) => stream === id && paidBefore === claimed),
+export async function pendingActions(committee) {
+  const motions = await Promise.all(
+    (await openMotions(committee)).map(({ id }) => get(`motions/${id}`)),
+  );
+  return motions.flatMap(({ id, actions }) =>
+    [...(actions ?? [])].map((action) => ({ ...action, motion: id })),
   );
 }
+
+/**
+ * The pending approval of a grant's next milestone.
+ * @type {(pending: Fields[], grant: Fields) => Fields | undefined}
+ */
+export const pendingMilestone = (pending, { id, claimed }) =>
+  pending.find(
+    ({ type, stream, paidBefore }) =>
+      type === 'payFromStream' && stream === id && paidBefore === claimed,
+  );

@@ -54,7 +54,7 @@ export const dueMilestones = (reviewer, streams) =>
     return next && next.unpaid <= BigInt(stream.managed.available) ? [{ ...next, stream }] : [];
   });
 
-/** @typedef {{text: string, path: string, amount: string, asset?: number}} Claim */
+/** @typedef {{text: string, path: string, amount: string, asset?: number, stream?: number}} Claim */
 
 /**
  * A single claim for the refunds of all these proposals, if they have any.
@@ -98,6 +98,7 @@ export async function claimsOf(address, recent, streams, newest = []) {
     path: `do/claim-stream?id=${each.id}`,
     amount: each.claimable,
     asset: each.asset,
+    stream: each.id,
   }));
   const refunds = await refundClaims(address, [
     ...[...proposals('deposited', 'proposalSubmitted')].filter((id) => !claimed.has(id)),
