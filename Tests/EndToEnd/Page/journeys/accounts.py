@@ -584,7 +584,9 @@ def recover(world, owner, key, device):
     world.look("recovery-link")
     path = re.search(r"#(/recovery\S+)", browser.text())[1]
     code = re.search(r"(\d{4} ){5}\d{4}", browser.text())[0]
-    world.on(device, path, "Only a guardian")
+    world.on(device, path, code)
+    world.on("liar", path, "neither the new key nor")
+    assert code not in browser.text()
     world.on("friend", path.replace(key, "bob"), "link is invalid")
     world.on("friend", path.replace(key, "11" * 32), "Check code")
     assert code not in browser.text()
@@ -604,6 +606,7 @@ def recover(world, owner, key, device):
     browser.wait("Guardians are voting on new keys")
     browser.go(f"#/accounts/{owner}", "Once they agree, you can stop it")
     world.check_proven()
+    world.on("friend", path, "nothing more to do")
     world.run("account", "recover", owner, "--keys", key, "--from", "carol")
 
 

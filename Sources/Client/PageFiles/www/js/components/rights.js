@@ -5,7 +5,7 @@ import { chainNow } from '../client/clock.js';
 import { date, exactDuration } from '../client/text/format.js';
 import { lookUp } from '../client/text/labels.js';
 import { isProven } from '../client/light/seal.js';
-import { chain, keyring, nameOf, whoText } from '../client/session.js';
+import { chain, isMine, keyring, nameOf, whoText } from '../client/session.js';
 import { among, keyText, signersOf } from '../client/accounts/signers.js';
 import { html, live } from './dom.js';
 import { handOver } from './forms.js';
@@ -78,6 +78,14 @@ export function formerKeyWarning(multisigs = []) {
     paragraphs(multisigs.map(({ address }) => who(address))));
 }
 
+/** @param {import('../client/accounts/authority.js').RecoveryProgress} progress */
+export function recoveryText({ stage, approvals, needed, atMs }) {
+  if (stage === 'done') return 'The new key controls the account.';
+  if (stage === 'agreed') return `The new key takes control on ${date(atMs)}.`;
+  return `${stage === 'stopped' ? 'The current keys stopped this recovery. ' : ''}Guardian approvals: ${
+    approvals.length} of ${needed}.`;
+}
+
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
 export function alerts(account, staking) {
   const { address, guardians, change, recovery, isWard } = account;
@@ -106,6 +114,7 @@ export function alerts(account, staking) {
       [paragraphs(recovery.votes.map(({ guardian, untilMs }) =>
         [who(guardian), ` has voted. The vote expires on ${date(untilMs)}.`])),
       small(`${guardians.needed} guardians must vote for the same keys.`)],
-      isWard && link(`keys/recover?account=${address}`, 'Vote on recovery', 'button plain')),
+      isWard && !recovery.votes.some(({ guardian }) => isMine(guardian))
+        && link(`keys/recover?account=${address}`, 'Vote on recovery', 'button plain')),
   ];
 }

@@ -1,6 +1,12 @@
 // The home page's to-do list, for all accounts in this browser and their committees.
 
-import { rightsOf } from '../client/accounts/authority.js';
+import {
+  isKeyReplaced,
+  recoveryProgress,
+  requestedRecovery,
+  rightsOf,
+} from '../client/accounts/authority.js';
+import { toHex } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
 import { markRead, unreadReplies } from '../client/governance/replies.js';
@@ -18,6 +24,7 @@ import {
   accounts,
   actAs,
   chain,
+  isMine,
   maturedStake,
   me,
   membershipIn,
@@ -30,9 +37,11 @@ import { claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending
 import { html } from './dom.js';
 import {
   act,
+  asked,
   bdi,
   button,
   icon,
+  link,
   listed,
   prose,
   section,
@@ -42,6 +51,7 @@ import {
   who,
 } from './parts.js';
 import { titleOf } from './proposals.js';
+import { recoveryText } from './rights.js';
 import { amountOf } from './say.js';
 import { sure } from './verification.js';
 
@@ -59,13 +69,26 @@ import { sure } from './verification.js';
 /** An election with nominations, a vote and a timelock takes several weeks. */
 const TERM_NOTICE_MS = 45 * 86_400_000;
 
+/**
+ * The recovery that a wallet has asked for, until the account is added to this browser.
+ * @param {Fields} owner
+ */
+async function loadRecovery({ address, publicKey }) {
+  const account = requestedRecovery(address);
+  if (!account || !publicKey || isMine(account)) return undefined;
+  const key = toHex(publicKey);
+  return { account, key, progress: await recoveryProgress(await rightsOf(account), key) };
+}
+
 /** @type {(owner: Fields, newest?: Promise<{items: Fields[]}>) => Promise<Fields>} */
-async function loadWallet({ address }, newest) {
+async function loadWallet(owner, newest) {
+  const { address } = owner;
   const proposals = (await newest)?.items;
   const recent = list(`accounts/${address}/history`, {}, 100);
   const streams = list('streams', { recipient: address });
   return gather({
     account: rightsOf(address),
+    recovery: loadRecovery(owner),
     wards: wardsOf(recent),
     claims: claimsOf(address, recent, streams, proposals),
     replies: unreadReplies(address, recent).catch(() => null),
@@ -158,6 +181,17 @@ function securityTasks({ address, change, recovery }) {
   const detail = [icon('alert', 'care'), ' Control of ', who(address), ' may change.'];
   return [[change ? 'Pending key change' : 'Account recovery', detail, 'Review', 'wallet']];
 }
+
+/** @type {(request: Fields) => Task} */
+function recoveryTask({ account, key, progress }) {
+  const detail = [who(account), ' ', recoveryText(progress)];
+  return progress.stage === 'done'
+    ? ['Account recovered', detail, 'Add to wallet', `keys/use?account=${account}`]
+    : ['Recovery under way', detail, 'Open', asked('recovery', { account, key })];
+}
+
+/** @type {Task} */
+const REPLACED_TASK = ['Key replaced', 'This wallet can no longer sign.', 'Review', 'wallet'];
 
 /**
  * Whether an open motion already does this. That motion is then the task.
@@ -283,6 +317,7 @@ const SETUP_TASKS = {
  */
 function firstSteps(agenda, agendas, setup) {
   const all = agendas.filter(({ owner }) => !owner.member);
+  if (all.some(({ wallet }) => wallet?.recovery)) return [];
   if (all.some(({ wallet }) => wallet?.stake.bonded !== '0' || stakeClaims(wallet.stake).length))
     return [];
   const funded = all.filter(({ wallet }) => nativeOf(wallet?.account) !== '0');
@@ -291,7 +326,18 @@ function firstSteps(agenda, agendas, setup) {
   if (setup) return [SETUP_TASKS[setup]];
   return funded.length
     ? [['Stake to vote', `Stake earns rewards and ${stakeVotes(chain)}.`, 'Stake', 'validators']]
-    : [['Get tokens', `You need ${chain.symbol} to stake and vote.`, 'Receive', 'wallet']];
+    : [
+        [
+          'Get tokens',
+          [
+            `You need ${chain.symbol} to stake and vote. Lost an account? `,
+            link('recovery', 'Ask your guardians'),
+            '.',
+          ],
+          'Receive',
+          'wallet',
+        ],
+      ];
 }
 
 /**
@@ -300,6 +346,7 @@ function firstSteps(agenda, agendas, setup) {
  */
 const TASK_KINDS = [
   ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
+  ({ wallet }) => (wallet?.recovery ? [recoveryTask(wallet.recovery)] : []),
   voteTasks,
   motionTasks,
   ({ terms }) => terms?.map(termTask) ?? [],
@@ -360,11 +407,20 @@ function electionTasks({ owner: { address } }, drafts) {
 export function taskList(agendas, drafts = [], setup = '') {
   /** @type {typeof TASK_KINDS} */
   const kinds = [...TASK_KINDS, (agenda) => electionTasks(agenda, drafts)];
-  const entries = kinds.flatMap((tasksOf) =>
-    agendas.flatMap((each) =>
-      tasksOf(each, agendas, setup).map((task) => ({ owner: each.owner, task })),
-    ),
+  const replaced = agendas
+    .filter(({ wallet }) => wallet && isKeyReplaced(wallet.account))
+    .map(({ owner }) => owner);
+  const able = agendas.filter(
+    ({ owner }) => !replaced.some(({ address }) => address === (owner.member ?? owner.address)),
   );
+  const entries = [
+    ...replaced.map((owner) => ({ owner, task: REPLACED_TASK })),
+    ...kinds.flatMap((tasksOf) =>
+      able.flatMap((each) =>
+        tasksOf(each, able, setup).map((task) => ({ owner: each.owner, task })),
+      ),
+    ),
+  ];
   const failed = agendas.filter(
     ({ wallet, votes, motions, terms, pending }) =>
       !wallet || !votes || [motions, terms, pending, wallet.replies].includes(null),

@@ -248,7 +248,7 @@ export async function collect({ as }) {
     lead: matured > 0n ? 'of unbonded stake and rewards.' : 'of staking rewards.',
     costRemark: matured > 0n && protocolVersion(chain) >= 3
       && 'The unbonded stake can pay this fee, even if your balance is empty.',
-    ...becomesFree, sender: as, action: { type: 'claimStake' }, command: 'stake claim',
+    ...becomesFree, sender: as || undefined, action: { type: 'claimStake' }, command: 'stake claim',
   };
 }
 
@@ -294,7 +294,7 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
   const unread = isInFavour && caveat(await held(proposal));
   const { restructuring, rosters } = await seatingNotices(proposal);
   return {
-    sender: as, back: [`proposals/${id}${as ? `?as=${as}` : ''}`, 'Back to the proposal'],
+    sender: as || undefined, back: [`proposals/${id}${as ? `?as=${as}` : ''}`, 'Back to the proposal'],
     warning: [restructuring, await proposalWarnings(proposal), slateWarning(proposal),
       await contractWarning(proposal.actions)],
     terms: [
@@ -426,7 +426,7 @@ export async function refunds({ as, ids: text = '' }) {
   }));
   return {
     back: ['', 'Back to Home'], title: 'Claim your deposits', terms: rows, done: 'Claimed',
-    sender: as, actions: ids.map((proposal) => ({ type: 'claimDeposit', proposal })),
+    sender: as || undefined, actions: ids.map((proposal) => ({ type: 'claimDeposit', proposal })),
     command: ids.map((id) => `gov claim ${id}`),
   };
 }

@@ -239,7 +239,7 @@ function use({ data, query, state, set }) {
 
 /** @type {(deed: Record<string, any>, rightsVersion?: number) => void} */
 export const reviewDeed = ({ command, ...rest }, rightsVersion) =>
-  handOver('rights', { ...rest, command: `account ${command}`, sender: me.address, rightsVersion,
+  handOver('rights', { sender: me.address, ...rest, command: `account ${command}`, rightsVersion,
     back: [location.hash.slice(2), 'Back to the form'] });
 
 export function view(page) {

@@ -1,18 +1,25 @@
-// Social recovery by link: the owner's request, and the guardian's decision on it.
-// Anybody can write such a link, so it leads no further than a review.
+// Social recovery by link. Owner and guardians open the same link, and each sees its progress and
+// their own next step. Anybody can write such a link, so it leads no further than a review.
 
-import { checkCode, rightsOf } from '../client/accounts/authority.js';
-import { alone } from '../client/accounts/signers.js';
+import {
+  checkCode,
+  recoveryProgress,
+  requestRecovery,
+  requestedRecovery,
+  rightsOf,
+} from '../client/accounts/authority.js';
+import { alone, among } from '../client/accounts/signers.js';
 import { addressBytes } from '../client/address.js';
 import { toHex } from '../client/bytes.js';
 import { verified } from '../client/light/seal.js';
-import { pageProblem } from '../client/node.js';
-import { chain, me } from '../client/session.js';
-import { inputs, read, reading } from '../components/forms.js';
+import { get, pageProblem } from '../client/node.js';
+import { accounts, chain, isMine, keyring, me, personalAddress } from '../client/session.js';
+import { Mistake, inputs, read, reading } from '../components/forms.js';
 import {
   asked,
   asking,
   bold,
+  button,
   caution,
   column,
   copy,
@@ -22,42 +29,44 @@ import {
   link,
   mono,
   paragraph,
-  soft,
+  paragraphs,
   terms,
 } from '../components/parts.js';
-import { guardiansShown } from '../components/rights.js';
+import { alerts, guardiansShown, recoveryText } from '../components/rights.js';
 import { forms, reviewDeed } from './keys.js';
 
-/** @typedef {{account: string, key: string, code: string, guardians: any}} Request */
+/** @typedef {Record<string, any>} Fields */
 
 /** @type {(message: string, hint: string) => Error} */
 const problem = (message, hint) => pageProblem('recovery', message, hint);
 
-/** @param {{query: URLSearchParams}} page */
+/** @param {Fields} page */
 export async function load({ query }) {
-  const account = query.get('account')?.toLowerCase() ?? '';
-  const isGuardian = query.has('key');
-  const key = query.get('key') ?? (me?.publicKey && toHex(me.publicKey));
-  if (!isGuardian && !(key && account)) return {};
-  if (!addressBytes(account, chain.prefix) || !/^[\da-f]{64}$/.test(key)) {
+  if (!query.has('key')) return null;
+  const [address, key] = ['account', 'key'].map((name) => query.get(name)?.toLowerCase() ?? '');
+  if (!addressBytes(address, chain.prefix) || !/^[\da-f]{64}$/.test(key))
     throw problem('This recovery link is invalid.', 'Ask the owner to send it again.');
-  }
-  if (!isGuardian && account === me.address) {
-    throw problem('This is your active account.', 'Create a new wallet, and ask from there.');
-  }
-  const { guardians } = await verified(rightsOf(account));
-  if (!guardians) throw problem('This account has no guardians.', 'Check its address.');
-  if (isGuardian && (me?.member || !guardians.accounts.includes(me?.address))) {
-    throw problem(
-      'Only a guardian of this account can approve its recovery.',
-      'Open the link in the browser that has your wallet, and switch to your guardian account.',
-    );
-  }
-  const code = await checkCode(alone({ kind: 'ed25519', publicKey: key }));
-  return { request: { account, key, code, guardians } };
+  const account = await verified(rightsOf(address));
+  if (!account.guardians) throw problem('This account has no guardians.', 'Check its address.');
+  const newKey = { kind: 'ed25519', publicKey: key };
+  const guardian = [personalAddress(), ...accounts.map((each) => each.address)].find((each) =>
+    account.guardians.accounts.includes(each),
+  );
+  // A guardian may lend the owner a browser, which then has both wallets.
+  const isOwner = among(keyring, newKey) && guardian !== personalAddress();
+  return {
+    account,
+    key,
+    role: isOwner ? 'owner' : guardian ? 'guardian' : 'other',
+    guardian,
+    code: await checkCode(alone(newKey)),
+    progress: await recoveryProgress(account, key),
+    staking: isMine(address) && (await get('staking')),
+  };
 }
 
-function chooseAccount() {
+/** @param {Fields} page */
+function chooseAccount({ query }) {
   const title = 'Ask your guardians';
   if (!me?.publicKey) {
     return heading(title, ['First ', link('wallet?new', 'create a wallet'), ' for your new key.']);
@@ -65,43 +74,88 @@ function chooseAccount() {
   const fields = [
     { name: 'account', type: 'account', description: 'lost account', required: true },
   ];
+  /** @param {FormData} typed */
+  const create = async (typed) => {
+    const account = /** @type {Fields} */ (read(fields, typed, '0', [])).account.toLowerCase();
+    if (account === me.address)
+      throw new Mistake('0.account', 'This is your active wallet. Ask from a new wallet.');
+    // Without a response, the link's screen reports the failure.
+    const rights = await rightsOf(account).catch(() => null);
+    if (rights && !rights.guardians)
+      throw new Mistake('0.account', 'This account has no guardians. Check its address.');
+    await requestRecovery(me.address, account);
+    goTo('recovery', { account, key: toHex(me.publicKey) });
+  };
   return asking(
     title,
     'Your guardians can give this wallet’s key control of an account that you lost.',
-    reading((/** @type {FormData} */ typed) => goTo('recovery', read(fields, typed, '0', []))),
-    inputs(fields, '0', { typed: {} }),
+    reading(create),
+    inputs(fields, '0', { typed: { '0.account': query.get('account') } }),
     'Create link',
   );
 }
 
-/** @param {Request} request */
-function share({ account, key, code, guardians }) {
-  const url = `${location.href.split('#')[0]}#/${asked('recovery', { account, key })}`;
+/** @type {(data: Fields, ...rows: unknown[]) => unknown} */
+const facts = ({ account, progress }, ...rows) =>
+  terms([
+    ['Account', inFull(account.address)],
+    ...rows,
+    ['Status', [paragraph(recoveryText(progress)), paragraphs(progress.approvals.map(inFull))]],
+  ]);
+
+/** @param {Fields} data */
+function ownerView(data) {
+  const { account, key, code, progress, staking } = data;
+  const { address, guardians } = account;
+  const requester = accounts.find(
+    (each) => requestedRecovery(each.address) === address && toHex(each.publicKey ?? []) === key,
+  );
+  if (progress.stage === 'done') {
+    // Anybody can give their account this key, and then send a link that recommends it.
+    const next = requester ? `keys/use?account=${address}` : 'discover';
+    return column(
+      heading('Account recovered'),
+      facts(data),
+      !isMine(address) && paragraph(link(next, 'Add to wallet', 'button')),
+    );
+  }
+  if (progress.stage === 'agreed') {
+    return column(
+      heading('Your guardians have approved', 'Home tells you when the account is yours again.'),
+      facts(data),
+      staking && alerts(account, staking),
+    );
+  }
+  const url = `${location.href.split('#')[0]}#/${asked('recovery', { account: address, key })}`;
+  const forget = () => requestRecovery(requester.address).then(() => goTo('', {}));
   return column(
     heading('Send this link to your guardians', 'Then meet or call each, and read out the code.'),
     paragraph([mono(url), copy(url, 'Copy link', '')], 'row'),
-    terms([
-      ['Check code', bold(mono(code))],
-      ['Account', inFull(account)],
-      ['Guardians', guardiansShown(guardians)],
-    ]),
-    soft('After the delay, open “Find your account” on Home.'),
+    facts(data, ['Check code', bold(mono(code))]),
+    terms([['Guardians', guardiansShown(guardians)]]),
+    requester && paragraph(button('Remove from Home', forget, 'plain slim')),
   );
 }
 
-/** @param {Request} request */
-function decide({ account, key, code }) {
-  const review = async () => reviewDeed(await forms.recover.deed({ account, keys: [{ key }] }));
+/** @param {Fields} data */
+function decide(data) {
+  const { account, key, code, guardian } = data;
+  const review = async () =>
+    reviewDeed({
+      ...(await forms.recover.deed({ account: account.address, keys: [{ key }] })),
+      sender: guardian,
+      next: [location.hash.slice(2), 'See the recovery'],
+    });
   return asking(
     'Give this account a new key?',
     'You are one of its guardians.',
     review,
     [
-      terms([
-        ['Account', inFull(account)],
+      facts(
+        data,
         ['New key', mono(key), 'Gets full control of the account and its funds.'],
         ['Check code', bold(mono(code))],
-      ]),
+      ),
       caution(
         'care',
         'Confirm with the owner in person.',
@@ -113,8 +167,24 @@ function decide({ account, key, code }) {
   );
 }
 
-/** @param {{data: {request?: Request}, query: URLSearchParams}} page */
-export function view({ data: { request }, query }) {
-  if (!request) return chooseAccount();
-  return query.has('key') ? decide(request) : share(request);
+/** @param {Fields} page */
+export function view(page) {
+  const { data } = page;
+  if (!data) return chooseAccount(page);
+  const { account, role, guardian, progress, staking } = data;
+  if (role === 'owner') return ownerView(data);
+  const isOpen = ['asking', 'stopped'].includes(progress.stage);
+  if (role === 'guardian' && isOpen && !progress.approvals.includes(guardian)) return decide(data);
+  // No check code: an owner who read out the code of a thief's link would confirm the thief's key.
+  const lead =
+    role === 'guardian'
+      ? 'You have nothing more to do.'
+      : isOpen &&
+        `This browser has neither the new key nor a guardian’s wallet. To approve the recovery,
+        open the link where you have that wallet.`;
+  return column(
+    heading('Account recovery', lead),
+    facts(data),
+    staking && alerts(account, staking),
+  );
 }

@@ -2,13 +2,12 @@
 // and the comparison with the paper. Words and seed live in the visit alone and are gone when one
 // leaves the page.
 
-import { keysOf, rightsOf } from '../client/accounts/authority.js';
+import { isKeyReplaced, rightsOf } from '../client/accounts/authority.js';
 import { fromHex, hasCrypto } from '../client/bytes.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
   from '../client/keys.js';
 import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
-import { among } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon, identicon,
   link, listed, paragraph, save, section, shell, small, soft, trouble }
@@ -98,15 +97,6 @@ function go(page, step, change) {
   document.getElementById('step')?.focus();
 }
 
-/**
- * Whether the account's keys were changed to ones that this browser does not have.
- * @param {string} address
- */
-async function isRotatedAway(address) {
-  const { keys } = await keysOf(await rightsOf(address), keyring);
-  return !keys.some((key) => among(keyring, key));
-}
-
 async function keep(page, name, seed) {
   try {
     await actAs(await keepKey(name || 'wallet', seed));
@@ -118,7 +108,7 @@ async function keep(page, name, seed) {
     document.getElementById('result')?.focus();
     return;
   }
-  const isReplaced = await isRotatedAway(me.address).catch(() => false);
+  const isReplaced = await rightsOf(me.address).then(isKeyReplaced, () => false);
   go(page, 'ready', { seed, isReplaced, words: null, found: await search(page) });
 }
 

@@ -9,9 +9,10 @@ import { ProvenState } from '../light/blocks.js';
 import { resultOf } from '../light/result.js';
 import { blockOf, proven } from '../light/seal.js';
 import { get } from '../node.js';
-import { chain } from '../session.js';
+import { accounts, chain, keyring } from '../session.js';
+import { readRecord, updateRecord } from '../storage.js';
 import { signers } from '../wire.js';
-import { signersOf, weightOf } from './signers.js';
+import { alone, among, isSameSet, signersOf, weightOf } from './signers.js';
 
 /** @typedef {{kind: string, publicKey: string}} Key */
 /** @typedef {Record<string, any>} Fields */
@@ -95,6 +96,15 @@ export async function formerKeyUses({ address, authority }) {
 export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
 
 /**
+ * Whether a wallet of this browser has lost its account to other keys, as after a recovery.
+ * @param {Fields} account
+ */
+export const isKeyReplaced = ({ address, authority, sessions = [] }) =>
+  accounts.some((own) => own.address === address && own.publicKey) &&
+  authority.type !== 'unknown' &&
+  ![...signersOf(authority).keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
+
+/**
  * What a guardian's vote names.
  * @param {Fields} set
  */
@@ -108,4 +118,35 @@ export const hashOf = async (set) => toHex(await digest('alt.signers.v1', encode
 export async function checkCode(set) {
   const digits = String(BigInt(`0x${await hashOf(set)}`)).slice(-24);
   return digits.replace(/\d{4}\B/g, '$& ');
+}
+
+/**
+ * The lost account for which a wallet has created a recovery link.
+ * @type {(wallet: string) => string | undefined}
+ */
+export const requestedRecovery = (wallet) => readRecord('recoveries')?.[wallet];
+
+/** @type {(wallet: string, account?: string) => Promise<void>} no account removes the request */
+export const requestRecovery = (wallet, account) =>
+  updateRecord('recoveries', (all) => ({ ...all, [wallet]: account }));
+
+/**
+ * @typedef {object} RecoveryProgress
+ * @property {'asking' | 'agreed' | 'stopped' | 'done'} stage
+ * @property {string[]} approvals the guardians whose votes for this key are waiting for others
+ * @property {number} [needed]
+ * @property {number} [atMs] when an agreed recovery takes effect
+ */
+
+/** @type {(account: Fields, publicKey: string) => Promise<RecoveryProgress>} */
+export async function recoveryProgress({ authority, guardians, recovery }, publicKey) {
+  const wanted = alone({ kind: 'ed25519', publicKey });
+  const hash = await hashOf(wanted);
+  const approvals = [...(recovery?.votes ?? [])]
+    .filter(({ signersHash }) => signersHash === hash)
+    .map(({ guardian }) => guardian);
+  if (isSameSet(signersOf(authority), wanted)) return { stage: 'done', approvals: [] };
+  const isAgreed = recovery?.authority && isSameSet(signersOf(recovery.authority), wanted);
+  const stage = isAgreed ? (recovery.stopped ? 'stopped' : 'agreed') : 'asking';
+  return { stage, approvals, needed: guardians?.needed, atMs: recovery?.atMs };
 }

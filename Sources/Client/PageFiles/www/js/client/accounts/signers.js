@@ -14,6 +14,11 @@ export const alone = (key) => ({ keys: [{ ...key, weight: 1 }], threshold: 1 });
 export const signersOf = ({ keys, threshold, publicKey = '' }) =>
   (keys ? { keys, threshold } : alone({ kind: 'ed25519', publicKey }));
 
+/** @type {(one: Record<string, any>, other: Record<string, any>) => boolean} */
+export const isSameSet = (one, other) => one.threshold === other.threshold
+  && one.keys.length === other.keys.length && one.keys.every((key, index) =>
+  keyText(key) === keyText(other.keys[index]) && key.weight === other.keys[index].weight);
+
 export const weightOf = ({ keys }, signed) =>
   keys.reduce((sum, key) => sum + (among(signed, key) ? key.weight : 0), 0);
 

@@ -1,6 +1,6 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
-import { keyOf, keysOf } from '../accounts/authority.js';
+import { isKeyReplaced, keyOf, keysOf } from '../accounts/authority.js';
 import { Reader, concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { readIdentity } from '../light/genesis.js';
@@ -9,7 +9,7 @@ import { atPrice, automaticFee } from './fees.js';
 import { capital, duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
-import { Problem, get, getBytes, list, post, sleep } from '../node.js';
+import { Problem, get, getBytes, list, pageProblem, post, sleep } from '../node.js';
 import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
@@ -117,6 +117,10 @@ export async function plan(sender, actions, options = {}) {
   const chosen = choose(useful(keys, sets), sets);
   const head = { height, timeMs };
   let isShortened = false;
+  if (!chosen && isKeyReplaced(account)) {
+    throw pageProblem('key_replaced', 'This wallet’s key was replaced, so it cannot sign.',
+      'Use the device that has the new key, or restore that key here.');
+  }
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
     if (protocolVersion(chain) >= 3) {

@@ -1,0 +1,105 @@
+// Social recovery: what the owner, the guardians and the old device see at each stage.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, markup, module, responses } from '../support/app.mjs';
+
+const { hashOf, isKeyReplaced, recoveryProgress, requestRecovery } = await module(
+  'client/accounts/authority',
+);
+const { alone } = await module('client/accounts/signers');
+const { addressText } = await module('client/address');
+const { toHex } = await module('client/bytes');
+const { keepKey } = await module('client/keys');
+const session = await module('client/session');
+const { plan } = await module('client/transactions/transaction');
+const { taskList } = await module('components/tasks');
+const { view } = await module('screens/recovery');
+
+await session.actAs(await keepKey('new', new Uint8Array(32).fill(1)));
+session.chain.parameters = [{ name: 'staking.warmUp', value: 0 }];
+const { me } = session;
+const key = toHex(me.publicKey);
+const [lost, ann, bo] = [2, 3, 4].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
+const [own, foreign] = [key, '22'.repeat(32)].map((publicKey) => ({ type: 'key', publicKey }));
+const votes = [
+  { guardian: ann, signersHash: await hashOf(alone({ kind: 'ed25519', publicKey: key })) },
+  { guardian: bo, signersHash: '00' },
+];
+const accountAt = (change) => ({
+  address: lost,
+  authority: foreign,
+  guardians: { accounts: [ann, bo], needed: 2, delayMs: 1 },
+  ...change,
+});
+const STAGES = {
+  asking: accountAt({ recovery: { votes, authority: foreign, atMs: 0 } }),
+  agreed: accountAt({ recovery: { votes: [], authority: own, atMs: 0 } }),
+  stopped: accountAt({ recovery: { votes: [], authority: own, atMs: 0, stopped: true } }),
+  done: accountAt({ authority: own }),
+};
+
+async function screen(stage, role, guardian) {
+  const account = STAGES[stage];
+  const progress = await recoveryProgress(account, key);
+  return view({ data: { account, key, role, guardian, progress, code: 'CODE' } });
+}
+
+test('only votes and agreements for the link’s key count as progress', async () => {
+  for (const [stage, account] of Object.entries(STAGES))
+    assert.equal((await recoveryProgress(account, key)).stage, stage);
+  assert.deepEqual((await recoveryProgress(STAGES.asking, key)).approvals, [ann]);
+});
+
+test('only the new key’s holder and a deciding guardian see the check code', async () => {
+  assert.match(mainText(await screen('asking', 'owner')), /Copy link.*CODE.*1 of 2/);
+  assert.match(mainText(await screen('asking', 'guardian', bo)), /CODE.*The code matches/);
+  assert.doesNotMatch(mainText(await screen('asking', 'other')), /CODE|Copy link/);
+});
+
+test('a guardian is asked again only after a stop', async () => {
+  for (const stage of Object.keys(STAGES)) {
+    const text = mainText(await screen(stage, 'guardian', ann));
+    assert.equal(text.includes('The code matches'), stage === 'stopped', stage);
+  }
+});
+
+test('only an account that this wallet asked for skips the ownership review', async () => {
+  assert.match(markup(await screen('done', 'owner')), /#\/discover/);
+  await requestRecovery(me.address, lost);
+  assert.match(markup(await screen('done', 'owner')), /#\/keys\/use/);
+});
+
+const stake = { items: [], claimable: '0', bonded: '0' };
+function home(authority, wallet, open = []) {
+  const account = { address: me.address, authority, balances: [] };
+  return mainText(
+    taskList([
+      { owner: me, votes: open, wallet: { account, stake, wards: [], claims: [], ...wallet } },
+    ]),
+  );
+}
+
+test('Home follows a requested recovery instead of asking for tokens', async () => {
+  const during = async (stage) =>
+    home(own, {
+      recovery: { account: lost, key, progress: await recoveryProgress(STAGES[stage], key) },
+    });
+  assert.match(home(own), /Get tokens.*Ask your guardians/);
+  assert.match(await during('asking'), /Recovery under way.*1 of 2/);
+  assert.match(await during('agreed'), /takes control on/);
+  assert.match(await during('done'), /Account recovered.*Add to wallet/);
+  assert.doesNotMatch(await during('asking'), /Get tokens/);
+});
+
+test('a replaced key gets no tasks and no signature request, unlike a co-signer', async () => {
+  const text = home(foreign, {}, [{ id: 1, mine: { power: '1' } }]);
+  assert.match(text, /Key replaced/);
+  assert.doesNotMatch(text, /vote to cast|Get tokens/);
+  responses.status = { height: 1, timeMs: 0 };
+  responses[`accounts/${me.address}`] = { address: me.address, authority: foreign };
+  await assert.rejects(plan(me.address, [{ type: 'claimStake' }]), { code: 'page.key_replaced' });
+  const keys = [own, foreign].map((each) => ({ ...each, kind: 'ed25519', weight: 1 }));
+  assert.equal(isKeyReplaced({ address: me.address, authority: { keys, threshold: 2 } }), false);
+  assert.equal(isKeyReplaced(accountAt()), false);
+});
