@@ -202,7 +202,7 @@ class Debate(Story):
         browser.wait("Cheaper.")
         self.see("ranked", "A slate’s signers have changed")
         browser.press("Review vote")
-        self.confirm("review-ranking", "You reject\n“Wait a year”", "Vote recorded")
+        self.confirm("review-ranking", "You reject\n\n3. “Wait a year”", "Vote recorded")
         for path in ("proposals", "proposals/2", f"accounts/{self.vectors['draft']['proposer']}"):
             browser.open(f"{self.net.page}/#/{path}")
             self.see(path[:10].replace("/", "-"), "“Carol” = “Crew” > None > “Wait a year”")

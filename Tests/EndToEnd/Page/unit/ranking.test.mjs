@@ -81,6 +81,21 @@ test('a link cannot complete a ranking or tie with None', async () => {
     await assert.rejects(deeds.rank({ id: 2, ranks }), { code: 'page.ranking' }, ranks);
 });
 
+test('a ranking’s review names each option once, in order, with its actions', async () => {
+  responses[`gov/proposals/2/votes/undefined`] = { power: '1', lent: [] };
+  const { terms } = await deeds.rank({ id: 2, ranks: '2,1,4,3' });
+  const text = mainText(terms.filter(Boolean));
+  assert.deepEqual(text.match(/You [a-z]+|\d\. “[^”]+”/g), [
+    'You accept',
+    '1. “Crew”',
+    '2. “Carol”',
+    'You reject',
+    '4. “Wait a year”',
+  ]);
+  for (const { label } of proposal.options) assert.equal(text.split(`“${label}”`).length, 2, label);
+  assert.match(text, /“Wait a year”Nothing executes/);
+});
+
 test('closing gaps and rejecting the rest keep the voter’s order', () => {
   assert.deepEqual(ranking.compacted([4, 2, 2, 9]), [2, 1, 1, 3]);
   assert.deepEqual(ranking.rejectingRest([0, 4, 0, 0]), [3, 1, 3, 2]);

@@ -49,10 +49,18 @@ function open(file) {
   }
 }
 
-const signingPage = (transaction, outcome) =>
+const signingPage = (transaction, outcome, current) =>
   sign.view({
     state: { transaction, signatures: [], dropped: [] },
-    data: { simulation, outcome, sets: [], alike: [], status: { height: 1, timeMs: 0 }, pace: 500 },
+    data: {
+      simulation,
+      outcome,
+      current,
+      sets: [],
+      alike: [],
+      status: { height: 1, timeMs: 0 },
+      pace: 500,
+    },
   });
 
 function pages(transaction) {
@@ -230,4 +238,31 @@ test('a parameter change shows its old and new values unfolded', () => {
   const changes = [{ type: 'parameter', key: 'gov.textPlaces', old: '1', new: '2' }];
   const dryRun = { changes, height: 1, timeMs: 1, unknownRecipients: [] };
   assert.match(mainText(proposal.effect({ proposal: { actions, dryRun } })), /from 1.*→ to 2/);
+});
+
+test('a parameter change that names no old value shows the current one', async () => {
+  const { effects } = await module('components/say');
+  chain.parameters = [{ name: 'gov.textPlaces', value: 1 }];
+  const text = (value) =>
+    mainText(effects({ actions: [{ type: 'setParameter', name: 'gov.textPlaces', value }] }));
+  assert.deepEqual(
+    [text(2), text(1)],
+    ['gov.textPlaces: 2 (currently 1 (unverified))', 'gov.textPlaces: 1'],
+  );
+});
+
+test('a co-signer reads that keys stay only if they equal the proven ones', () => {
+  const key = (digits, weight = 1) => ({ kind: 'ed25519', publicKey: digits.repeat(32), weight });
+  const signers = { keys: [key('11'), key('22')], threshold: 2 };
+  const transaction = { ...envelope, memo: '', actions: [{ type: 'setAuthority', signers }] };
+  const text = (current) => mainText(signingPage(transaction, undefined, current));
+  assert.match(text(structuredClone(signers)), /Keeps its keys/);
+  for (const current of [
+    false,
+    { ...signers, threshold: 1 },
+    { ...signers, keys: [key('11')] },
+    { ...signers, keys: [key('11'), key('33')] },
+    { ...signers, keys: [key('11'), key('22', 2)] },
+  ])
+    assert.match(text(current), /replaces all current keys/);
 });

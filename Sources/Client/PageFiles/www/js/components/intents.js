@@ -6,7 +6,7 @@ import { exactDuration, inUnits } from '../client/text/format.js';
 import { get, list } from '../client/node.js';
 import { compacted, isRanked, rankingProblem } from '../client/governance/ranking.js';
 import { accounts, book, chain, resembles } from '../client/session.js';
-import { fileText } from '../client/accounts/signers.js';
+import { fileText, isSameSet } from '../client/accounts/signers.js';
 import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
@@ -44,7 +44,7 @@ export async function labelledRanking({ type, proposal: id, contentHash: signed,
   if (type !== 'castRanking') return [];
   const found = await get(`gov/proposals/${id}`)
     .then(async (each) => await contentHash(each) === signed && each).catch(() => null);
-  return found && isValid(ranks, found.options?.length) ? rankingRows(ranks, found.options)
+  return found && isValid(ranks, found.options?.length) ? rankingRows(ranks, found)
     : [['Options', caution('care', `Cannot match this ranking to the options of proposal ${id}.`)]];
 }
 
@@ -116,7 +116,7 @@ const words = {
   setStakeMode: 'Sets the reward mode of its stake with {validator} to {mode}',
   claimStake: 'Claims its staking rewards and unbonded stake',
   claimReturn: 'Claims returned stake from slashing escrow {escrow}',
-  setAuthority: (each, keepsKeys) => (keepsKeys
+  setAuthority: (each, current) => (current && isSameSet(each.signers, current)
     ? authority('Keeps its keys', 'Any session keys are revoked.')(each).reverse()
     : authority('Sets its keys to', `This replaces all current keys and revokes all session
     keys. The address and its funds are unchanged.`)(each)),
@@ -152,11 +152,11 @@ const words = {
 /**
  * Rows for `terms`.
  * @param {Record<string, any>[]} actions
- * @param {boolean} [keepsKeys] whether `setAuthority` repeats the sender's proven keys
+ * @param {Record<string, any>} [current] the sender's proven signers, which an action may keep
  */
-export const intents = (actions, keepsKeys) => actions.flatMap((action) => {
+export const intents = (actions, current) => actions.flatMap((action) => {
   const own = words[action.type];
-  if (typeof own !== 'string') return own(action, keepsKeys);
+  if (typeof own !== 'string') return own(action, current);
   const [, verb, rest] = /(\w+) (.*)/s.exec(own);
   return [[verb, fill(rest, action, inFull)]];
 });

@@ -8,7 +8,6 @@ import {
   listed,
   paragraph,
   paragraphs,
-  rankingText,
   untranslated,
   userText,
   who,
@@ -70,18 +69,32 @@ export const slateWarning = ({ slates = [] }) =>
   );
 
 /**
- * Review rows that say what a complete ranking accepts and rejects.
- * @type {(ranks: number[], options: {label: string}[]) => unknown[][]}
+ * Review rows that name each option of a complete ranking once, best first.
+ * @param {number[]} ranks
+ * @param {Fields} proposal
+ * @param {boolean} [withActions] whether each option lists what it would execute
+ * @returns {unknown[][]}
  */
-export function rankingRows(ranks, options) {
-  const order = rankGroups(ranks).flat();
-  const none = order.indexOf(options.length);
-  /** @param {number[]} indexes */
-  const names = (indexes) =>
-    indexes.length ? series(indexes.map((index) => userText(options[index].label))) : 'No option';
+export function rankingRows(ranks, proposal, withActions) {
+  const options = optionsOf(proposal);
+  const groups = rankGroups(ranks).map((group) => group.map((index) => options[index]));
+  const none = groups.findIndex(([option]) => !option);
+  /** @param {Option} option */
+  const card = ({ index, label, actions }) => [
+    paragraph(bold([untranslated(`${ranks[index]}. `), userText(label)])),
+    actionSentences(actions),
+  ];
+  /** @param {Option[][]} part */
+  const shown = (part) => {
+    if (!part.length) return 'No option';
+    if (withActions) return listed('options', part.flat(), card);
+    return part.map((tied, at) => [
+      at > 0 && ', then ',
+      series(tied.map(({ label }) => userText(label))),
+    ]);
+  };
   return [
-    ['Ranking', rankingText(ranks, options), untranslated(rankingText(ranks))],
-    ['You accept', names(order.slice(0, none))],
-    ['You reject', names(order.slice(none + 1))],
+    ['You accept', shown(groups.slice(0, none))],
+    ['You reject', shown(groups.slice(none + 1))],
   ];
 }

@@ -17,7 +17,7 @@ function preview({ proposal, weight }, ranks) {
   const outcome =
     leader == null ? 'no option would qualify' : [userText(options[leader].label), ' would lead'];
   return [
-    rankingRows(ranks, options).map(([name, value]) => paragraph([bold(`${name}: `), value])),
+    rankingRows(ranks, proposal).map(([name, value]) => paragraph([bold(`${name}: `), value])),
     soft(['With this vote, ', outcome, '.']),
   ];
 }

@@ -308,11 +308,22 @@ export const profileFields = (profile) => series(['name', 'statement', 'link']
   .filter((name) => profile[name]).map((name) => [`the ${name} `,
     name === 'name' ? untranslated(userText(profile.name)) : userText(profile[name])]));
 
+/**
+ * A change need not name the value that it replaces. The node's current value then stands in.
+ * @param {Record<string, any>} action with its own texts
+ */
+function parameterText({ name, text, expectedText }) {
+  if (expectedText) {
+    return html`${name}: ${expectedText}
+      <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> ${text}`;
+  }
+  const value = chain.parameter(name);
+  const current = value == null ? text : settingText(value, name);
+  return html`${name}: ${text}${current !== text && [' (currently ', sure(null, current), ')']}`;
+}
+
 const decisions = {
-  setParameter: ({ name, text, expectedText }) =>
-    html`${name}: ${expectedText ? html`${expectedText}
-      <span class="arrow" aria-hidden="true">→</span><span class="hear">becomes</span> `
-        : ''}${text}`,
+  setParameter: parameterText,
   spend: spendText,
   stream: streamText,
   recallStream: 'The treasury cancels {stream}, pays what is claimable and takes back the rest.',

@@ -148,7 +148,7 @@ async function draftedActions() {
 
 export async function rights() {
   const draft = await learnKeys(draftOf('rights'));
-  return { done: 'Account updated', ...draft, terms: intents(draft.actions, draft.keepsKeys) };
+  return { done: 'Account updated', ...draft, terms: intents(draft.actions, draft.current) };
 }
 
 // MARK: Stake
@@ -299,7 +299,9 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
       await contractWarning(proposal.actions)],
     terms: [
       ...rows,
-      [isRanked(proposal) ? 'Options' : 'If it passes', [sentences(proposal), rosters]],
+      // A ranking's rows already list the options.
+      fields.ranks ? ['If one wins', ['No other option executes.', particulars(proposal), rosters]]
+        : [isRanked(proposal) ? 'Options' : 'If it passes', [sentences(proposal), rosters]],
       unread && ['Before you sign', unread],
       isOpen && exclusionText(weight) && ['Not counted', exclusionText(weight)],
     ],
@@ -348,7 +350,8 @@ export const rank = about('castRanking', async (proposal, { id, as, ranks: text 
   const ranks = compacted(given);
   return {
     ...await voting(proposal, { id, as },
-      { isInFavour: ranks.at(-1) > 1, rows: rankingRows(ranks, options), fields: { ranks } }),
+      { isInFavour: ranks.at(-1) > 1, fields: { ranks },
+        rows: rankingRows(ranks, proposal, true) }),
     title: 'Confirm your ranking',
     command: `gov vote ${id} ${quoted(`--rank=${rankArgument(ranks, options)}`)}`,
   };

@@ -115,7 +115,7 @@ export const forms = {
       return { title: `${all[0] ? 'Confirm' : 'Remove'} guardians`,
         command: `guardians ${all[0] ? `${all} --needed ${needed} --delay ${spanText(delayMs)}`
           : '--none'}`,
-        keepsKeys: true,
+        current: set,
         actions: authorityActions(set, all[0] && { accounts: all, needed, delayMs }) };
     },
   },

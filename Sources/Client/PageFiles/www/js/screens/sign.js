@@ -2,12 +2,12 @@
 // is read from its bytes.
 
 import { createdAccount } from '../client/address.js';
-import { learnKeys, rightsOf } from '../client/accounts/authority.js';
+import { keysOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
 import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
 import { atPrice, splitStorageCosts } from '../client/transactions/fees.js';
 import { date } from '../client/text/format.js';
 import { reserveLane } from '../client/transactions/lanes.js';
-import { lie } from '../client/light/seal.js';
+import { isProven, lie } from '../client/light/seal.js';
 import { Problem, contact, get, pageProblem } from '../client/node.js';
 import { outcomeOfFile } from '../client/transactions/outcome.js';
 import { chain, keyring } from '../client/session.js';
@@ -74,15 +74,17 @@ export async function load(page) {
   const { transaction, signatures } = state;
   if (!transaction || state.isBusy || state.result) return page.data ?? null;
   const { sender, feePayer, actions } = await learnKeys(transaction);
+  const account = await rightsOf(sender);
   // A submission attempt invalidates the cached status.
   return { ...await page.recall(`facts${state.attempts}`, async () => ({
     ...await standing(transaction), pace: await blockTime(), motions: await motionsIn(transaction),
     warning: await contractWarning(
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
+    current: isProven(account) && await keysOf(account, keyring),
     rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
     alike: await likenesses(sender, actions.flatMap(({ to }) => to ?? [])),
   })),
-  sets: await setsOf(transaction, await rightsOf(sender), feePayer && await rightsOf(feePayer),
+  sets: await setsOf(transaction, account, feePayer && await rightsOf(feePayer),
     [...await learnKeys(signatures), ...keyring]) };
 }
 
@@ -197,7 +199,8 @@ export function view(page) {
   const payments = paymentsIn(actions);
   const summary = [['Sender', inFull(sender)],
     payments.length > 1 && ['Total', bold([totals(payments), ` in ${payments.length} payments`])],
-    ...intents(actions), ...data.rankings ?? [],
+    // Once a key change has executed, its keys are the current ones.
+    ...intents(actions, simulation.code === 'ok' && data.current), ...data.rankings ?? [],
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];
   const details = allFields(wire.transaction, transaction);
   const nonSigners = signatures.filter((each) => !sets.some(({ keys }) => among(keys, each)));
