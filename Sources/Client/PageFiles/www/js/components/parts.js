@@ -242,6 +242,19 @@ export const table = (columns, items, caption) => html`<table class="cards" role
     ? html`<td role="cell" data-name="${name || null}" class="${tone}">${cell(item)}</td>`
     : html`<th role="rowheader" scope="row">${cell(item)}</th>`))}</tr>`)}</tbody></table>`;
 
+const ROWS_FIRST = 10;
+const ROWS_PER_STEP = 50;
+
+/**
+ * Draws the start of a long list, with a button for more. A screen can have one such list.
+ * @type {(page: Record<string, any>, items: any[], draw: (shown: any[]) => unknown) => unknown}
+ */
+export function stepwise({ state: { rowCount = ROWS_FIRST }, set }, items, draw) {
+  return [draw(items.slice(0, rowCount)), items.length > rowCount && paragraph([
+    button('Show more', () => set({ rowCount: rowCount + ROWS_PER_STEP })),
+    html`<span class="small soft">${rowCount} of ${items.length} shown</span>`], 'row')];
+}
+
 export const terms = (rows) => html`<dl class="terms">${rows.filter(Boolean).map(
   ([name, value, remark]) => html`<div><dt>${name}</dt>
     <dd>${value}${small(remark)}</dd></div>`)}</dl>`;

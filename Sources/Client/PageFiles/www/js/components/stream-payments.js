@@ -7,13 +7,13 @@ import { totalAmount } from '../client/treasury/streams.js';
 import { html } from './dom.js';
 import { statementDownloads } from './downloads.js';
 import {
-  button,
   caution,
   link,
   paragraph,
   section,
   small,
   soft,
+  stepwise,
   table,
   time,
   trouble,
@@ -28,7 +28,6 @@ import { gapNotice } from './statements.js';
 /** Both keep the screen within the node's rate limit. */
 const PAGES_MAX = 20;
 const ASSETS_MAX = 5;
-const ROWS_PER_STEP = 50;
 
 /**
  * Stake from a vesting stream is a payment, so its return counts as a negative one.
@@ -88,7 +87,6 @@ export function paymentSection(page) {
   const { statement, problem } = page.data.payments;
   if (problem) return section('payments', 'Payments', trouble(problem));
   const { address, asset } = statement;
-  const { paymentRows = ROWS_PER_STEP } = page.state;
   const rows = outflows(statement).reverse();
   const paid = rows.filter(({ counterparty }) => counterparty !== chain.treasury);
   const count = paid.filter(({ amount }) => amount > 0n).length;
@@ -121,15 +119,10 @@ export function paymentSection(page) {
       gapNotice(statement),
       completenessNotice(statement, page.data.stream),
       statementDownloads(page, statement, `payments-${page.id}`),
-      rows.length ? table(columns, rows.slice(0, paymentRows)) : soft('No payments recorded.'),
-      paragraph(
-        [
-          rows.length > paymentRows &&
-            button('Older payments', () => page.set({ paymentRows: paymentRows + ROWS_PER_STEP })),
-          link(`statements/${address}?asset=${asset}`, 'Statement for a period'),
-        ],
-        'row',
-      ),
+      rows.length
+        ? stepwise(page, rows, (shown) => table(columns, shown))
+        : soft('No payments recorded.'),
+      paragraph(link(`statements/${address}?asset=${asset}`, 'Statement for a period')),
     ],
     rows.length > 0 && small(summary),
   );

@@ -22,6 +22,7 @@ import {
   section,
   small,
   soft,
+  stepwise,
   table,
   terminal,
   who,
@@ -31,7 +32,6 @@ import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-const ROWS_MAX = 500;
 /** Ends the list of a node that never stops paging. */
 const BALLOTS_MAX = 100_000;
 
@@ -81,7 +81,7 @@ export function view(page) {
   const { proposal, ballots } = page.data;
   /** @param {string} mark */
   const exporter = (mark) => exclusively(page, 'export', () => download(page.data, mark));
-  const largest = [...ballots].sort((one, other) => other.power - one.power).slice(0, ROWS_MAX);
+  const largest = [...ballots].sort((one, other) => other.power - one.power);
   /** @type {Parameters<typeof table>[0]} */
   const columns = [
     ['Voter', ({ voter }) => who(voter)],
@@ -114,8 +114,7 @@ export function view(page) {
     section(
       'voters',
       `Voters: ${grouped(ballots.length)}`,
-      ballots.length > 0 && table(columns, largest),
-      ballots.length > ROWS_MAX && small(`The ${ROWS_MAX} largest are shown. The file has all.`),
+      ballots.length > 0 && stepwise(page, largest, (shown) => table(columns, shown)),
     ),
     terminal(`gov votes ${proposal.id} --csv ballots.csv`),
   ];

@@ -58,6 +58,8 @@ import { totals } from '../components/say.js';
 /** @typedef {Fields & {run: Run, statuses: BatchStatus[], plans: Fields[]}} Data */
 /** @typedef {Fields & {data: Data}} Page */
 
+const INVITATIONS_LISTED_MAX = 10;
+
 /**
  * Each dry run covers one batch, so only the total shows whether the list would stop halfway.
  * @type {(sender: string, actions: Fields[], costs: bigint) => Promise<void>}
@@ -430,7 +432,10 @@ export function view(page) {
       section(
         `batch${at}`,
         `Transaction ${at + 1} of ${statuses.length}`,
-        listed('payees', batch.rows, rowView),
+        // Invitations have no addresses to check.
+        expires && actions.length > INVITATIONS_LISTED_MAX
+          ? folded(`${batch.rows.length} invitations`, listed('payees', batch.rows, rowView))
+          : listed('payees', batch.rows, rowView),
         batchStatus(run, batch, statuses[at]),
       ),
     ),

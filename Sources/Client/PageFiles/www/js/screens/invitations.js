@@ -23,10 +23,12 @@ import {
   form,
   heading,
   link,
+  paragraph,
   section,
   select,
   small,
   soft,
+  stepwise,
   table,
   who,
 } from '../components/parts.js';
@@ -62,13 +64,13 @@ async function guestsIn(typed, element) {
       ? undefined
       : parseField(typed, 'amount', parsePositiveAmount, chain);
   if (members) {
-    const { titles, guests } = listGuests(members, amount);
+    const { titles, kept, guests } = listGuests(members, amount);
     return {
       titles,
       guests,
       notes: [
         `${guests.length} of ${members.rows.length} rows have no address.`,
-        ...listSummary(members, guests),
+        ...listSummary(members, guests, undefined, kept),
       ],
     };
   }
@@ -144,45 +146,68 @@ const cancel = ({ id }) =>
     done: 'Invitation cancelled',
   });
 
-/** @param {{open: Fields[], ended: Fields[]}} data */
-function overview({ open, ended }) {
+/** @param {Fields} invitation */
+function status({ expiresMs, member }) {
+  if (member) return html`<span>Accepted by ${who(member)}</span>`;
+  return expiresMs ? `Open until ${date(expiresMs)}` : 'Refunded';
+}
+
+/** @param {Fields[]} invitations */
+const invitationTable = (invitations) =>
+  table(
+    [
+      [
+        'Invitation',
+        ({ id, run, label }) => html`<span>#${id} ${run && link(`bulk/${run}`, bdi(label))}</span>`,
+      ],
+      ['Amount', (each) => sure(each.source, chain.exact(each.amount)), 'n'],
+      ['Status', (each) => sure(each.source, status(each))],
+      [
+        '',
+        (each) =>
+          each.expiresMs &&
+          button(
+            html`Cancel<span class="hear"> invitation ${each.id}</span>`,
+            () => cancel(each),
+            'plain slim',
+          ),
+      ],
+    ],
+    invitations,
+  );
+
+/** @param {Fields} page */
+function overview(page) {
+  /** @type {Record<string, Fields[]>} */
+  const { open, ended } = page.data;
   const started = savedRuns().filter(({ batches }) => batches.some(isStarted));
   const known = new Map(
     started.flatMap(({ id, batches }) =>
-      rowsOf(batches).map(({ action, label }) => [action.key, link(`bulk/${id}`, bdi(label))]),
+      rowsOf(batches).map(({ action, label }) => [action.key, { run: id, label }]),
     ),
   );
-  const own = ended
-    .filter(({ funder }) => funder === me.address)
-    .map((each) => ({ ...each, id: each.invitation }));
-  const all = [...open, ...own].sort((one, other) => other.id - one.id);
-  /** @param {Fields} invitation */
-  const status = ({ expiresMs, member }) => {
-    if (member) return html`<span>Accepted by ${who(member)}</span>`;
-    return expiresMs ? `Open until ${date(expiresMs)}` : 'Refunded';
-  };
+  const own = ended.filter(({ funder }) => funder === me.address);
+  /** @type {Fields[]} */
+  const all = [
+    ...open.map((each) => ({ ...each, ...known.get(each.key), source: each })),
+    ...own
+      .map((each) => ({ ...each, id: each.invitation }))
+      .sort((one, other) => other.id - one.id),
+  ];
   if (!all.length) return soft('No invitations yet.');
+  const accepted = own.filter(({ member }) => member).length;
+  const { filter = '' } = page.state;
+  const matches = all.filter(({ id, label = '' }) =>
+    `#${id} ${label}`.toLowerCase().includes(filter),
+  );
+  /** @param {{target: HTMLInputElement}} event */
+  const search = ({ target }) => page.set({ filter: target.value.trim().toLowerCase() });
   return [
-    table(
-      [
-        ['Invitation', ({ id, key }) => html`<span>#${id} ${known.get(key)}</span>`],
-        ['Amount', (each) => sure(each, chain.exact(each.amount)), 'n'],
-        ['Status', (each) => sure(each, status(each))],
-        [
-          '',
-          (each) =>
-            each.expiresMs &&
-            button(
-              html`Cancel<span class="hear"> invitation ${each.id}</span>`,
-              () => cancel(each),
-              'plain slim',
-            ),
-        ],
-      ],
-      all,
-    ),
-    small(`Shows up to ${grouped(SHOWN_MAX)} open invitations, and those that ended recently.
-      Choose a name to download its list’s links again.`),
+    paragraph(`${grouped(open.length)}${open.length < SHOWN_MAX ? '' : ' or more'} open. Recently ended:
+      ${accepted} accepted, ${own.length - accepted} refunded.`),
+    html`<div class="narrow" @input="${search}">${field({ name: 'filter', label: 'Find by name or number', type: 'search' })}</div>`,
+    matches.length ? stepwise(page, matches, invitationTable) : soft('No matching invitation.'),
+    small('Choose a name to download its list’s links again.'),
   ];
 }
 
@@ -196,5 +221,5 @@ export const view = (page) =>
       unfinishedRuns(me.address),
     ),
     section('new', 'Invite members', creation(page)),
-    section('sent', 'Your invitations', overview(page.data)),
+    section('sent', 'Your invitations', overview(page)),
   ];

@@ -16,6 +16,7 @@ import {
   numbered,
   paragraph,
   section,
+  stepwise,
   table,
   terminal,
   terms,
@@ -42,9 +43,9 @@ export const load = ({ query, recall }) =>
   );
 
 /** @param {Fields} page */
-export const view = ({ data }) => [
+export const view = (page) => [
   heading('Streams', 'Treasury funds that are paid out over time.'),
-  data.length ? streamTable(data) : paragraph('No streams.'),
+  page.data.length ? stepwise(page, page.data, streamTable) : paragraph('No streams.'),
   paragraph([
     'For those that have ended, see the ',
     link('statements/consolidated', 'consolidated statement'),

@@ -184,5 +184,5 @@ export function listGuests(list, standard) {
   list.finish();
   if (!guests.length)
     throw new ListError('every row has an address or the amount 0, so nobody needs a link');
-  return { titles: kept.map((at) => names[at]), guests };
+  return { titles: kept.map((at) => names[at]), kept, guests };
 }

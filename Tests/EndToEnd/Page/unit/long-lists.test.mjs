@@ -1,0 +1,35 @@
+// Lists stay short on a phone, however many entries they have.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, module } from '../support/app.mjs';
+
+const { renameKey } = await module('client/keys');
+const { AccountList } = await module('client/lists/account-list');
+const { listGuests, listSummary } = await module('client/lists/entries');
+const session = await module('client/session');
+const { view } = await module('screens/invitations');
+
+await renameKey({ id: '01'.repeat(32) }, 'Erin');
+await session.openAccounts();
+session.chain.parameters = [
+  { name: 'staking.minDelegation', value: '1' },
+  { name: 'fees.priceFloor', value: { numerator: 1, denominator: 1 } },
+];
+
+test('300 invitations are counted, and shown in steps or by search', () => {
+  const open = Array.from({ length: 299 }, (_, id) => ({ id, amount: '1', expiresMs: 1 }));
+  const ended = [{ invitation: 299, amount: '1', funder: session.me.address }];
+  const recall = () => new Promise(() => {});
+  const text = (state) => mainText(view({ state, recall, data: { open, ended } }));
+  assert.match(text({}), /299 open. Recently ended: 0 accepted, 1 refunded.*10 of 300 shown/);
+  assert.equal(text({}).match(/#\d+/g).length, 10);
+  assert.doesNotMatch(text({ rowCount: 310 }), /Show more/);
+  assert.deepEqual(text({ filter: '#257' }).match(/#\d+/g), ['#257']);
+});
+
+test('columns that go into the links file are not called ignored', () => {
+  const list = new AccountList('Name,E-mail,Team,Amount\nZoë,zoe@a.test,Red,5\n');
+  const { guests, kept } = listGuests(list);
+  assert.doesNotMatch(listSummary(list, guests, undefined, kept).join(), /Ignored/);
+});
