@@ -110,7 +110,10 @@ test('a statement that is off by one unit fails', async () => {
 test('reading resumes after a rate limit, and only a full read reconciles', async (context) => {
   const statement = await serve().read(2);
   assert.deepEqual(statement.assets, [0, 3]);
-  assert.match(screen(statement), /lacks blocks 1 to 7.*Only the first entries.*More entries/);
+  assert.match(
+    screen(statement),
+    /lacks blocks 1 to 7.*Only the first entries.*Totals so far.*Load later entries/,
+  );
   context.mock.method(globalThis, 'fetch', () => Response.json({}, { status: 429 }), { times: 1 });
   assert.match(screen(await statement.read(2)), /equals the closing balance.*Compounded reward/);
 });
@@ -154,4 +157,28 @@ test('a consolidated statement names each entry’s account, and needs a newer n
     ),
     /,account,purpose,.*"Account a, consolidated",.*,ab,c,"Budget: a,'=1","'@Bo","'=Pier","d"\r/s,
   );
+});
+
+test('yearly totals count rewards once, and leave out moves between balance and stake', async () => {
+  const { yearlyTotals } = await module('client/treasury/statements');
+  const entries = [
+    ['2026-12-31T23:59Z', 'reward', 0, 3],
+    ['2027-01-01', 'transfer', 9, 0],
+    ['2027-01-02', 'stake', -5, 5],
+    ['2027-01-03', 'reward', 0, 4],
+    ['2027-01-04', 'claim', 7, -7],
+    ['2027-01-05', 'transfer', -2, 0],
+  ].map(([time, kind, amount, stakeChange]) => ({
+    timeMs: Date.parse(time),
+    kind,
+    amount,
+    stakeChange,
+  }));
+  assert.deepEqual(
+    yearlyTotals(entries).flatMap(([year, kinds]) =>
+      [...kinds].map(([kind, { gained, lost }]) => `${year} ${kind} ${gained} ${lost}`),
+    ),
+    ['2027 transfer 9 -2', '2027 reward 4 0', '2026 reward 3 0'],
+  );
+  assert.match(screen(await serve().read(9)), /Totals by year.*Staking rewards/);
 });

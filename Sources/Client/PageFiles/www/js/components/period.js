@@ -1,9 +1,10 @@
 // The period and asset of a statement or report, as kept in its link.
 
+import { chainNow } from '../client/clock.js';
 import { learnUnit, units } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { html } from './dom.js';
-import { field, form, goTo, select } from './parts.js';
+import { asked, field, form, goTo, link, select } from './parts.js';
 
 /** @typedef {{since: string, until: string, asset: number}} Selection */
 
@@ -16,6 +17,17 @@ export const selectionOf = ({ query }) => ({
   until: query.get('until') ?? '',
   asset: Number(query.get('asset')) || 0,
 });
+
+export const thisYear = () => new Date(chainNow()).getUTCFullYear();
+
+/** @param {number} year */
+export const daysOf = (year) => ({ since: `${year}-01-01`, until: `${year}-12-31` });
+
+/** @type {(path: string, selection: Selection) => unknown} */
+export const yearLinks = (path, selection) =>
+  [thisYear() - 1, thisYear()].map((year) =>
+    link(asked(path, { ...selection, ...daysOf(year) }), year),
+  );
 
 /** @param {number[]} assets */
 export const learnSymbols = (assets) =>

@@ -1,7 +1,8 @@
-// Views of a statement that several screens share: missing blocks and compounded rewards.
+// Views that statements and the report share: ledgers, missing blocks and compounded rewards.
 
 import { chainNow } from '../client/clock.js';
 import { chain } from '../client/session.js';
+import { exact } from '../client/text/format.js';
 import {
   DAY_MS,
   Statement,
@@ -11,7 +12,18 @@ import {
   utcDay,
 } from '../client/treasury/statements.js';
 import { html } from './dom.js';
-import { asked, bold, caution, column, link, paragraph, small, table, trouble } from './parts.js';
+import {
+  asked,
+  bold,
+  caution,
+  column,
+  link,
+  paragraph,
+  small,
+  table,
+  trouble,
+  untranslated,
+} from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -19,6 +31,29 @@ import { sure } from './verification.js';
 const REWARD_DAYS = 30;
 /** Keeps a busy account's screen within the node's rate limit. */
 const REWARD_PAGES_MAX = 20;
+
+/** @type {(data: Fields, value: bigint | string) => unknown} */
+export function ledgerAmount({ unit }, value) {
+  const number = BigInt(value);
+  const [whole, fraction] = exact(number < 0n ? -number : number, unit.decimals).split('.');
+  return untranslated([
+    `${number < 0n ? '−' : ''}${whole}`,
+    html`<span class="fraction">${fraction && `.${fraction}`}</span>`,
+  ]);
+}
+
+/** @type {(name: unknown, cells: unknown[], tone?: string) => unknown} */
+export const ledgerRow = (name, cells, tone) =>
+  html`<tr class="${tone}"><th scope="row">${name}</th>
+    ${cells.map((cell) => html`<td class="n">${cell}</td>`)}</tr>`;
+
+/**
+ * Unlike `table`, it keeps its columns on a phone.
+ * @type {(headings: unknown[], rows: unknown) => unknown}
+ */
+export const ledger = (headings, rows) => html`<div class="scroll"><table class="ledger"><thead><tr>
+  ${headings.map((name, index) => html`<th scope="col" class="${index > 0 && 'n'}">${name}</th>`)}
+  </tr></thead><tbody>${rows}</tbody></table></div>`;
 
 /** @param {Statement} statement */
 export const gapNotice = ({ missing }) =>

@@ -2,7 +2,7 @@
 
 import { chainNow } from '../client/clock.js';
 import { unitOf } from '../client/light/seal.js';
-import { exact, inUnits, percent } from '../client/text/format.js';
+import { inUnits, percent } from '../client/text/format.js';
 import { linesOf, loadReport, monthEnd, monthlyFlow, total } from '../client/treasury/report.js';
 import { CONSOLIDATED, periodOf, utcDay } from '../client/treasury/statements.js';
 import { cashFlowPlots } from '../components/cash-flow.js';
@@ -23,14 +23,18 @@ import {
   trouble,
   untranslated,
 } from '../components/parts.js';
-import { learnSymbols, periodFlags, periodForm, selectionOf } from '../components/period.js';
-import { gapNotice } from '../components/statements.js';
+import {
+  daysOf,
+  learnSymbols,
+  periodFlags,
+  periodForm,
+  selectionOf,
+  thisYear,
+  yearLinks,
+} from '../components/period.js';
+import { gapNotice, ledger, ledgerAmount, ledgerRow } from '../components/statements.js';
 
 /** @typedef {Record<string, any>} Fields */
-
-const thisYear = () => new Date(chainNow()).getUTCFullYear();
-/** @param {number} year */
-const daysOf = (year) => ({ since: `${year}-01-01`, until: `${year}-12-31` });
 
 /** @param {Fields} page */
 export async function load(page) {
@@ -49,43 +53,20 @@ export async function load(page) {
   }
 }
 
-/** @type {(data: Fields, value: bigint | string) => unknown} */
-function amount({ unit }, value) {
-  const number = BigInt(value);
-  const [whole, fraction] = exact(number < 0n ? -number : number, unit.decimals).split('.');
-  return untranslated([
-    `${number < 0n ? '−' : ''}${whole}`,
-    html`<span class="fraction">${fraction && `.${fraction}`}</span>`,
-  ]);
-}
-
 /** @type {(data: Fields, text: unknown, filter?: Fields, account?: string) => unknown} */
 const entriesLink = ({ selection }, text, filter, account = CONSOLIDATED) =>
   link(asked(`statements/${encodeURIComponent(account)}`, { ...selection, ...filter }), text);
-
-/** @type {(name: unknown, cells: unknown[], tone?: string) => unknown} */
-const row = (name, cells, tone) =>
-  html`<tr class="${tone}"><th scope="row">${name}</th>
-    ${cells.map((cell) => html`<td class="n">${cell}</td>`)}</tr>`;
-
-/**
- * Unlike `table`, it keeps its columns on a phone.
- * @type {(headings: unknown[], rows: unknown) => unknown}
- */
-const ledger = (headings, rows) => html`<div class="scroll"><table class="ledger"><thead><tr>
-  ${headings.map((name, index) => html`<th scope="col" class="${index > 0 && 'n'}">${name}</th>`)}
-  </tr></thead><tbody>${rows}</tbody></table></div>`;
 
 /** @param {Fields} data */
 function summary(data) {
   const { report, unit } = data;
   /** @type {(name: unknown, value: bigint) => unknown} */
-  const totalRow = (name, value) => row(name, [amount(data, value)], 'total');
+  const totalRow = (name, value) => ledgerRow(name, [ledgerAmount(data, value)], 'total');
   /** @param {Fields} line */
   const lineRow = (line) => {
     const days = { since: utcDay(line.firstMs), until: utcDay(line.lastMs) };
     const name = entriesLink(data, prose(line.name), { ...days, category: line.category });
-    return row(name, [amount(data, line.amount)], 'detail');
+    return ledgerRow(name, [ledgerAmount(data, line.amount)], 'detail');
   };
   /** @param {string} name */
   const side = (name) => {
@@ -120,15 +101,15 @@ function budgets(data) {
   /** @type {Parameters<typeof table>[0]} */
   const columns = [
     ['Purpose', (line) => entriesLink(data, prose(line.name), {}, line.account)],
-    ['Budget', (line) => amount(data, available(line)), 'n'],
-    ['Spent', (line) => amount(data, -BigInt(line.spending)), 'n'],
+    ['Budget', (line) => ledgerAmount(data, available(line)), 'n'],
+    ['Spent', (line) => ledgerAmount(data, -BigInt(line.spending)), 'n'],
   ];
   if (lines.some((line) => line.returned))
-    columns.push(['Returned', (line) => amount(data, -BigInt(line.returned)), 'n']);
+    columns.push(['Returned', (line) => ledgerAmount(data, -BigInt(line.returned)), 'n']);
   if (lines.some((line) => line.unrecorded))
-    columns.push(['Unrecorded', (line) => amount(data, line.unrecorded), 'n']);
+    columns.push(['Unrecorded', (line) => ledgerAmount(data, line.unrecorded), 'n']);
   columns.push(
-    ['Remaining', (line) => amount(data, line.closing), 'n'],
+    ['Remaining', (line) => ledgerAmount(data, line.closing), 'n'],
     ['Used', (line) => (line.unrecorded ? '–' : percent(-line.spending, available(line))), 'n'],
   );
   const lead = small('A budget is the amount carried into this period, plus new funding.');
@@ -142,8 +123,8 @@ function months(data) {
   const rows = report.months.map((/** @type {Fields} */ { month, income, spending }) => {
     const since = utcDay(Math.max(sinceMs, Date.parse(month)));
     const until = utcDay(Math.min(untilMs, monthEnd(month)) - 1);
-    const cells = [amount(data, income), amount(data, spending)];
-    return row(entriesLink(data, month, { since, until }), cells, 'month');
+    const cells = [ledgerAmount(data, income), ledgerAmount(data, spending)];
+    return ledgerRow(entriesLink(data, month, { since, until }), cells, 'month');
   });
   return section('months', 'By month', [
     cashFlowPlots(monthlyFlow(report), unit),
@@ -154,12 +135,9 @@ function months(data) {
 /** @param {Fields} data */
 function controls(data) {
   const { selection, report } = data;
-  const years = [thisYear() - 1, thisYear()].map((year) =>
-    link(asked('report', { ...selection, ...daysOf(year) }), year),
-  );
   const print = button('Print', () => globalThis.print(), 'plain slim');
   return html`<div class="unprinted">
-    ${paragraph([years, report?.opening && [entriesLink(data, 'Entries and CSV'), print]], 'row')}
+    ${paragraph([yearLinks('report', selection), report?.opening && [entriesLink(data, 'Entries and CSV'), print]], 'row')}
     ${folded('Other period or asset', periodForm('report', 'Show report', selection, report?.assets))}
   </div>`;
 }

@@ -5,13 +5,20 @@ import { unitOf } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { capital, exact, inUnits } from '../client/text/format.js';
-import { CONSOLIDATED, Statement, isInCategory, periodOf } from '../client/treasury/statements.js';
+import {
+  CONSOLIDATED,
+  Statement,
+  isInCategory,
+  periodOf,
+  yearlyTotals,
+} from '../client/treasury/statements.js';
 import { html } from '../components/dom.js';
 import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';
 import {
   asked,
   bold,
   button,
+  folded,
   heading,
   inFull,
   link,
@@ -20,6 +27,7 @@ import {
   section,
   small,
   soft,
+  stepwise,
   table,
   terminal,
   terms,
@@ -27,17 +35,21 @@ import {
   userText,
   who,
 } from '../components/parts.js';
-import { learnSymbols, periodFlags, periodForm, selectionOf } from '../components/period.js';
-import { gapNotice } from '../components/statements.js';
+import {
+  learnSymbols,
+  periodFlags,
+  periodForm,
+  selectionOf,
+  yearLinks,
+} from '../components/period.js';
+import { gapNotice, ledger, ledgerAmount, ledgerRow } from '../components/statements.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/text/numbers.js').Unit} Unit */
 
-const PAGES_PER_STEP = 3;
-/** A category's entries may be spread over a year of others. */
-const FILTERED_PAGES_MAX = 100;
-const FILTERED_ENTRIES_PER_STEP = 300;
+/** Totals need the whole period. A mainnet staker gets about 15 pages of rewards a year. */
+const PAGES_PER_STEP = 50;
 /** Matches `AccountStatement.assetsMax`. */
 const ASSETS_MAX = 100;
 
@@ -46,19 +58,6 @@ const addressOf = ({ id }) => (id === 'treasury' ? chain.treasury : id);
 
 /** @param {Fields} page the report links each total to the entries of its category */
 const categoryOf = ({ id, query }) => (id === CONSOLIDATED ? query.get('category') : null);
-
-/** @type {(page: Fields, statement: Statement) => Statement['items']} */
-const shownEntries = (page, { items }) => items.filter(isInCategory(categoryOf(page)));
-
-/** @type {(page: Fields, statement: Statement) => Promise<unknown>} */
-async function readMore(page, statement) {
-  if (!categoryOf(page)) return statement.read(PAGES_PER_STEP);
-  const wanted = shownEntries(page, statement).length + FILTERED_ENTRIES_PER_STEP;
-  for (let count = 0; count < FILTERED_PAGES_MAX && !statement.isComplete; count += 1) {
-    await statement.read(1);
-    if (!page.isOpen() || shownEntries(page, statement).length >= wanted) break;
-  }
-}
 
 /** @param {Fields} page */
 export async function load(page) {
@@ -71,7 +70,7 @@ export async function load(page) {
   try {
     const statement = new Statement(addressOf(page), asset, periodOf(since, until));
     const unit = await unitOf(asset);
-    await readMore(page, statement);
+    await statement.read(PAGES_PER_STEP, page.isOpen);
     await learnSymbols(statement.assets);
     return { statement, unit };
   } catch (problem) {
@@ -80,13 +79,61 @@ export async function load(page) {
 }
 
 /** @param {Fields} page */
-const controls = (page) =>
-  periodForm(
-    `statements/${page.id}`,
-    'Show statement',
-    selectionOf(page),
-    page.data.statement?.assets,
+function controls(page) {
+  const [path, selection] = [`statements/${page.id}`, selectionOf(page)];
+  const { since, until, asset } = selection;
+  return [
+    paragraph(
+      [yearLinks(path, selection), (since || until) && link(asked(path, { asset }), 'All years')],
+      'row',
+    ),
+    folded(
+      'Other period or asset',
+      periodForm(path, 'Show statement', selection, page.data.statement?.assets),
+    ),
+  ];
+}
+
+/** @param {Fields} page */
+const periodText = (page) => {
+  const { since, until } = selectionOf(page);
+  return page.data.statement && `${since || 'Genesis'} to ${until || 'date'} (UTC)`;
+};
+
+/** @type {Record<string, string>} the other kinds need only a capital */
+const KIND_NAMES = {
+  reward: 'Staking rewards',
+  transfer: 'Transfers',
+  fee: 'Fees paid',
+  fees: 'Share of fees',
+};
+
+/** @param {Fields} data */
+function totals(data) {
+  /** @param {{gained: bigint, lost: bigint}[]} all */
+  const cells = (all) =>
+    /** @type {const} */ (['gained', 'lost']).map((side) => {
+      const sum = all.reduce((total, each) => total + each[side], 0n);
+      return sum ? ledgerAmount(data, sum) : '–';
+    });
+  const rows = yearlyTotals(data.statement.items).map(([year, kinds]) => [
+    ledgerRow(year, cells([...kinds.values()]), 'total'),
+    [...kinds].map(([kind, sums]) =>
+      ledgerRow(KIND_NAMES[kind] ?? capital(kind), cells([sums]), 'detail'),
+    ),
+  ]);
+  return (
+    rows.length > 0 &&
+    section(
+      'totals',
+      data.statement.isComplete ? 'Totals by year' : 'Totals so far',
+      ledger(['Year', 'In', 'Out'], rows),
+      small(
+        `In ${data.unit.symbol.toUpperCase()}, for the balance and stake together. Not verified.`,
+      ),
+    )
   );
+}
 
 /** @param {Fields} page */
 function summary(page) {
@@ -107,7 +154,7 @@ function summary(page) {
   const file = ['statement', page.id, since, until].filter(Boolean).join('-');
   const result = isComplete
     ? 'The opening balance plus all entries equals the closing balance.'
-    : 'Only the first entries are shown. The download has all of them.';
+    : 'Only the first entries are loaded. The download has all of them.';
   return section('summary', 'Summary', [
     gapNotice(statement),
     opening ? [terms(positions), small(result)] : soft('This node has no records of this period.'),
@@ -139,7 +186,7 @@ function entries(page) {
   /** @type {{statement: Statement, unit: Unit}} */
   const { statement, unit } = page.data;
   const { isComplete } = statement;
-  const items = shownEntries(page, statement);
+  const items = statement.items.filter(isInCategory(categoryOf(page)));
   const total = items.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
   /** @param {string | bigint} value */
   const plain = (value) => exact(value, unit.decimals);
@@ -170,11 +217,13 @@ function entries(page) {
     [
       categoryOf(page) &&
         paragraph(bold(`${isComplete ? 'Total' : 'Total so far'}: ${signed(total)}`)),
-      items.length ? table(columns, items) : isComplete && soft('No entries in this period.'),
+      items.length
+        ? stepwise(page, items, (shown) => table(columns, shown))
+        : isComplete && soft('No entries in this period.'),
       !isComplete &&
         button(
-          'More entries',
-          exclusively(page, 'entries', () => readMore(page, statement)),
+          'Load later entries',
+          exclusively(page, 'entries', () => statement.read(PAGES_PER_STEP, page.isOpen)),
         ),
       taskStatus(page, 'entries'),
     ],
@@ -188,24 +237,22 @@ function header(page) {
   /** @type {(id: string, text: string) => unknown} */
   const other = (id, text) => paragraph(link(asked(`statements/${id}`, selectionOf(page)), text));
   if (categoryOf(page)) {
-    const { since, until } = selectionOf(page);
-    const period = page.data.statement && `${since || 'Genesis'} to ${until || 'date'} (UTC)`;
     return heading(
       'Report entries',
-      period,
+      periodText(page),
       '',
       other(CONSOLIDATED, 'Show all entries of these days'),
     );
   }
   if (address === CONSOLIDATED) {
-    return heading('Consolidated statement', '', who(chain.treasury), [
+    return heading('Consolidated statement', periodText(page), who(chain.treasury), [
       soft(`The treasury and all budgets, grants and streams that it funded. Transfers between them
         are left out.`),
       other('treasury', 'Show the treasury alone'),
       controls(page),
     ]);
   }
-  return heading('Statement', '', '', [
+  return heading('Statement', periodText(page), '', [
     paragraph(inFull(address)),
     address === chain.treasury && other(CONSOLIDATED, 'Include budgets, grants and streams'),
     controls(page),
@@ -222,7 +269,7 @@ export function view(page) {
     problem
       ? trouble(problem)
       : [
-          categoryOf(page) ? gapNotice(statement) : summary(page),
+          categoryOf(page) ? gapNotice(statement) : [summary(page), totals(page.data)],
           statement.opening && entries(page),
           terminal(`account history ${subject}${flags} --csv statement.csv`),
         ],

@@ -101,9 +101,10 @@ export class Statement {
   /**
    * Continues where the last call stopped or failed. Calls must not overlap.
    * @param {number} pagesMax
+   * @param {() => boolean} [isWanted] false stops the reading
    */
-  async read(pagesMax) {
-    for (let count = 0; count < pagesMax && !this.isComplete; count += 1) {
+  async read(pagesMax, isWanted = () => true) {
+    for (let count = 0; count < pagesMax && !this.isComplete && isWanted(); count += 1) {
       const query = { ...this.period, asset: this.asset, limit: PAGE_SIZE, cursor: this.#cursor };
       this.#append(await getPage(this.address, query));
     }
@@ -154,4 +155,24 @@ export function dailyRewards(entries) {
     days.set(day, (days.get(day) ?? 0n) + BigInt(stakeChange));
   }
   return [...days].reverse();
+}
+
+/**
+ * What each kind of entry added to and took from the balance and stake together, per UTC year.
+ * Staking, unbonding and claiming only move tokens between the two, so they have no line.
+ * @param {Entry[]} entries
+ * @returns {[year: string, kinds: Map<string, {gained: bigint, lost: bigint}>][]} newest first
+ */
+export function yearlyTotals(entries) {
+  const years = new Map();
+  for (const { kind, amount, stakeChange, timeMs } of entries) {
+    const change = BigInt(amount) + BigInt(stakeChange);
+    if (!change) continue;
+    const year = utcDay(timeMs).slice(0, 4);
+    const kinds = years.get(year) ?? new Map();
+    const sums = kinds.get(kind) ?? { gained: 0n, lost: 0n };
+    sums[change > 0n ? 'gained' : 'lost'] += change;
+    years.set(year, kinds.set(kind, sums));
+  }
+  return [...years].reverse();
 }
