@@ -178,7 +178,7 @@ class Records(Debate):
         self.show(
             "treasury",
             "treasury",
-            "Spending\n700 ALT",
+            "Outflow\n700 ALT",
             "not yet paid\n5,000 ALT",
             "Budgets\n387 ALT",
             "Budget 1: Upkeep",

@@ -40,6 +40,7 @@ test('cash flow carries the balance through quiet intervals', () => {
 test('an empty treasury still has valid charts with text alternatives', () => {
   const flow = cashFlow([{ dayMs: 0, income: '0', spending: '0', balance: '0' }], 30, 0);
   const charts = markup(cashFlowCharts(flow, { symbol: 'alt', decimals: 0 }));
+  assert.doesNotMatch(charts.replace(/<[^>]*>/g, ''), /spending/i, 'only the report knows it');
   assert.doesNotMatch(charts, /NaN|Infinity/);
   assert.match(charts, /aria-label="Balance from 0 ALT to 0 ALT".*<table/s);
 });

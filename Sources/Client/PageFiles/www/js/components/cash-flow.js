@@ -10,6 +10,12 @@ import { sure } from './verification.js';
 
 /** @typedef {import('../client/treasury/treasury.js').CashFlow} CashFlow */
 
+/** @typedef {Record<'income' | 'spending', string>} Names */
+
+/** The treasury's own account also pays into budgets, which the report does not count as spent. */
+const ACCOUNT_NAMES = { income: 'Inflow', spending: 'Outflow' };
+const REPORT_NAMES = { income: 'Income', spending: 'Spending' };
+
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
 
 /**
@@ -50,8 +56,8 @@ function balanceChart(flow, unit) {
   );
 }
 
-/** @type {(flow: CashFlow, unit: Unit) => unknown} */
-function movementChart(flow, unit) {
+/** @type {(flow: CashFlow, unit: Unit, names: Names) => unknown} */
+function movementChart(flow, unit, names) {
   const { buckets, interval } = flow;
   const top = axisMax(buckets.flatMap(({ income, spending }) => [income, spending]));
   const width = Math.min(0.7, buckets.length / 10);
@@ -61,20 +67,25 @@ function movementChart(flow, unit) {
       const height = bucket[side] ? Math.max(0.02, part(bucket[side], top)) : 0;
       return html`<rect class="${side}" x="${index + (1 - width) / 2}" width="${width}"
         y="${side === 'income' ? -height : 0}" height="${height}"><title>${bucket.label}:
-        ${side} of ${inUnits(bucket[side], unit)}</title></rect>`;
+        ${names[side]} of ${inUnits(bucket[side], unit)}</title></rect>`;
     }),
   );
   // The template parser would lowercase an interpolated `viewBox`.
   const svg = html`<svg class="chart" viewBox="0 -1 1 2" preserveAspectRatio="none" role="img"
-    aria-label="Income and spending per ${interval}. A table of the values follows.">
+    aria-label="${names.income} and ${names.spending.toLowerCase()} per ${interval}. A table of the values follows.">
     <path class="axis" d="M0 0H1"/><g transform="scale(${1 / buckets.length} 1)">${bars}</g></svg>`;
-  const title = [bold('Income'), ' (up) and ', bold('spending'), ` (down) per ${interval}`];
+  const title = [
+    bold(names.income),
+    ' (up) and ',
+    bold(names.spending.toLowerCase()),
+    ` (down) per ${interval}`,
+  ];
   return plot(flow, unit, title, [top, 0, -top], svg);
 }
 
-/** @type {(flow: CashFlow, unit: Unit) => unknown} */
-export const cashFlowPlots = (flow, unit) =>
-  html`<div class="plots">${balanceChart(flow, unit)}${movementChart(flow, unit)}</div>`;
+/** @type {(flow: CashFlow, unit: Unit, names?: Names) => unknown} */
+export const cashFlowPlots = (flow, unit, names = REPORT_NAMES) =>
+  html`<div class="plots">${balanceChart(flow, unit)}${movementChart(flow, unit, names)}</div>`;
 
 /** @type {(flow: CashFlow, unit: Unit) => unknown} */
 export function cashFlowCharts(flow, unit) {
@@ -83,8 +94,8 @@ export function cashFlowCharts(flow, unit) {
   const total = (side) => buckets.reduce((sum, bucket) => sum + bucket[side], 0n);
   const totals = Object.entries({
     'Opening balance': opening,
-    Income: total('income'),
-    Spending: total('spending'),
+    [ACCOUNT_NAMES.income]: total('income'),
+    [ACCOUNT_NAMES.spending]: total('spending'),
     'Closing balance': buckets.at(-1)?.balance,
   }).map(([name, value]) => [
     name,
@@ -92,14 +103,14 @@ export function cashFlowCharts(flow, unit) {
   ]);
   return [
     figures(totals),
-    cashFlowPlots(flow, unit),
+    cashFlowPlots(flow, unit, ACCOUNT_NAMES),
     folded(
       'Chart data',
       table(
         [
           [capital(interval), ({ label }) => label],
-          ['Income', ({ income }) => inUnits(income, unit), 'n'],
-          ['Spending', ({ spending }) => inUnits(spending, unit), 'n'],
+          [ACCOUNT_NAMES.income, ({ income }) => inUnits(income, unit), 'n'],
+          [ACCOUNT_NAMES.spending, ({ spending }) => inUnits(spending, unit), 'n'],
           ['Balance', ({ balance }) => inUnits(balance, unit), 'n'],
         ],
         buckets.toReversed(),

@@ -246,7 +246,9 @@ export function view({ data }) {
   return [
     heading('Treasury', 'The DAO’s funds. Spending requires an approved proposal.'),
     html`<section>${terms(balances)}${paragraph(actions, 'row')}</section>`,
-    section('flow', 'Income and spending', markedOnce('this history', () => charts(data))),
+    section('flow', 'Cash flow', markedOnce('this history', () => charts(data)),
+      small(['Outflow includes funding for budgets and grants. For what was spent, see the ',
+        link('report', 'report'), '.'])),
     section('commitments', 'Commitments',
       markedOnce('these amounts and dates', () => commitments(data))),
     foldedSection('limits', 'Outflow limits',
