@@ -112,3 +112,21 @@ test('a period without records shows no balances', async () => {
   const report = await read((first) => Object.assign(first, empty));
   assert.match(mainText(screen(report)), /lacks blocks 3 to 7.*no records of this period/);
 });
+
+test('a node cannot keep a report, a statement or a list paging forever', async () => {
+  const { list } = await module('client/node');
+  const { CONSOLIDATED, Statement } = await module('client/treasury/statements');
+  const endless = ({ cursor = 0 }) => ({
+    assets: [],
+    missing: [],
+    items: [],
+    next: `${Number(cursor) + 1}`,
+  });
+  responses['treasury/report'] = responses['treasury/statement'] = responses.streams = endless;
+  for (const start of [
+    () => loadReport(0, {}, () => true),
+    () => new Statement(CONSOLIDATED, 0, {}).read(Infinity),
+    () => list('streams'),
+  ])
+    await assert.rejects(start, { code: 'page.too_long' });
+});

@@ -96,11 +96,22 @@ export const getBytes = async (path, query) =>
 export const gather = async (asked) => Object.fromEntries(await Promise.all(
   Object.entries(asked).map(async ([name, answer]) => [name, await answer])));
 
+/** A node can name another page forever, also after empty ones. */
+const PAGES_MAX = 1_000;
+
+/** @param {number} count the pages read so far; call this before requesting another */
+export function limitPages(count) {
+  if (count < PAGES_MAX) return;
+  throw pageProblem('too_long', `This node’s response has more than ${PAGES_MAX} pages.`,
+    'Choose a shorter period, or use another node.');
+}
+
 /** All items of a list, at most `limit`. */
 export async function list(path, query, limit = 500, question = get) {
   const items = [];
-  let cursor;
+  let [cursor, pageCount] = [undefined, 0];
   do {
+    limitPages(pageCount++);
     const size = Math.min(100, limit - items.length);
     const page = await question(path, { limit: size, ...query, cursor });
     items.push(...page.items);

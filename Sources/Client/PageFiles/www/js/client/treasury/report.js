@@ -1,6 +1,6 @@
 // Reads the treasury report, and checks that it adds up. No proof covers it.
 
-import { get, pageProblem } from '../node.js';
+import { get, limitPages, pageProblem } from '../node.js';
 import { isInCategory, utcDay } from './statements.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -58,6 +58,7 @@ export async function loadReport(asset, period, isWanted) {
   const [pages, cursors] = [/** @type {Fields[]} */ ([]), new Set()];
   let cursor;
   do {
+    limitPages(pages.length);
     cursors.add(cursor);
     /** @type {Fields} */
     const page = await get('treasury/report', { ...period, asset, cursor }).catch((error) => {

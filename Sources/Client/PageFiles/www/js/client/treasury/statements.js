@@ -1,6 +1,6 @@
 // Reads account statements, and checks that they add up. No proof covers them.
 
-import { get, pageProblem } from '../node.js';
+import { get, limitPages, pageProblem } from '../node.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -86,6 +86,7 @@ export class Statement {
   isComplete = false;
   /** @type {string | undefined} */
   #cursor;
+  #pageCount = 0;
 
   /**
    * @param {string} address
@@ -105,6 +106,7 @@ export class Statement {
    */
   async read(pagesMax, isWanted = () => true) {
     for (let count = 0; count < pagesMax && !this.isComplete && isWanted(); count += 1) {
+      limitPages(this.#pageCount);
       const query = { ...this.period, asset: this.asset, limit: PAGE_SIZE, cursor: this.#cursor };
       this.#append(await getPage(this.address, query));
     }
@@ -127,6 +129,7 @@ export class Statement {
     }
     this.items.push(...items);
     this.#cursor = next;
+    this.#pageCount += 1;
     this.isComplete = !next;
   }
 }
