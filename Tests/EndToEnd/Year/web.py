@@ -113,7 +113,7 @@ def elect(net: Community, proposal: int, names: list[str], *texts: str) -> None:
             browser.fill(f"“{name}”", " ")
         see(browser, "the election would pass")
         browser.press("Review vote")
-        sign(browser, "Confirm your candidates", "Vote recorded")
+        sign(browser, "Vote for candidates", "Vote recorded")
 
 
 def delegate_votes(net: Community, name: str, statement: str, voted_on: str) -> None:

@@ -85,7 +85,7 @@ class Election(Debate):
         browser.replace("Points for “Alice”", "3")
         self.see("ballot", "75% of your votes")
         browser.press("Review vote")
-        self.confirm("ballot-review", "Confirm your candidates", "Vote recorded")
+        self.confirm("ballot-review", "Vote for candidates", "Vote recorded")
         browser.go("#/proposals/1", "You voted 25% for")
         self.see("projection", "Tie for the last seat")
         self.record("election", "1?proof=1")

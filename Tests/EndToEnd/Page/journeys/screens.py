@@ -252,7 +252,7 @@ class Tour:
                 "do/represent?topic=treasury&account=<paul>&weight=10000": "Paul Pereira",
                 f"do/deposit?id={UNFUNDED}": "Voting opens",
                 f"do/cancel?id={DRAFT}": "Withdraw your proposal",
-                f"do/rank?id={ELECTION}&ranks=1,2,3": "Confirm your ranking",
+                f"do/rank?id={ELECTION}&ranks=1,2,3": "Vote by ranking",
                 f"do/elect?id={SPEND}&shares=<nora>-10000": "is not an election",
                 f"do/vote?id={SPEND}&answer=yes": "Vote Yes",
                 "do": "Cannot load this page",

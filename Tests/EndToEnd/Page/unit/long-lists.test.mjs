@@ -23,7 +23,7 @@ test('300 invitations are counted, and shown in steps or by search', () => {
   const recall = () => new Promise(() => {});
   const text = (state) => mainText(view({ state, recall, data: { open, ended } }));
   assert.match(text({}), /299 open. Recently ended: 0 accepted, 1 refunded.*10 of 300 shown/);
-  assert.equal(text({}).match(/#\d+/g).length, 10);
+  assert.equal(text({}).match(/#\d+/g).join(), '#299,#298,#297,#296,#295,#294,#293,#292,#291,#290');
   assert.doesNotMatch(text({ rowCount: 310 }), /Show more/);
   assert.deepEqual(text({ filter: '#257' }).match(/#\d+/g), ['#257']);
 });

@@ -184,7 +184,7 @@ function securityTasks({ address, change, recovery }) {
 
 /** @type {(request: Fields) => Task} */
 function recoveryTask({ account, key, progress }) {
-  const detail = [who(account), ' ', recoveryText(progress)];
+  const detail = [who(account), html`<br>`, recoveryText(progress)];
   return progress.stage === 'done'
     ? ['Account recovered', detail, 'Add to wallet', `keys/use?account=${account}`]
     : ['Recovery under way', detail, 'Open', asked('recovery', { account, key })];

@@ -352,7 +352,7 @@ export const rank = about('castRanking', async (proposal, { id, as, ranks: text 
     ...await voting(proposal, { id, as },
       { isInFavour: ranks.at(-1) > 1, fields: { ranks },
         rows: rankingRows(ranks, proposal, true) }),
-    title: 'Confirm your ranking',
+    title: 'Vote by ranking',
     command: `gov vote ${id} ${quoted(`--rank=${rankArgument(ranks, options)}`)}`,
   };
 });
@@ -374,7 +374,7 @@ export const elect = about('castAllocation', async (proposal, { id, as, shares: 
   const review = await voting(proposal, { id, as }, { isInFavour: true, rows, fields });
   return {
     ...review,
-    title: 'Confirm your candidates',
+    title: 'Vote for candidates',
     warning:
       [review.warning, warning && caution('care', 'Consider backing more candidates.', warning)],
     command: `gov vote ${id} --for ${sharesText(shares)}`,

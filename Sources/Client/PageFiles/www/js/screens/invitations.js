@@ -6,7 +6,7 @@ import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../client/bulk/jour
 import { checkInvitation, provenList } from '../client/light/community.js';
 import { listGuests, listSummary } from '../client/lists/entries.js';
 import { gather, get } from '../client/node.js';
-import { chain, me } from '../client/session.js';
+import { chain, me, whoText } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
 import { date, grouped } from '../client/text/format.js';
 import { parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
@@ -69,7 +69,9 @@ async function guestsIn(typed, element) {
       titles,
       guests,
       notes: [
-        `${guests.length} of ${members.rows.length} rows have no address.`,
+        ...(guests.length < members.rows.length
+          ? [`${guests.length} of ${members.rows.length} rows need a link.`]
+          : []),
         ...listSummary(members, guests, undefined, kept),
       ],
     };
@@ -190,15 +192,14 @@ function overview(page) {
   /** @type {Fields[]} */
   const all = [
     ...open.map((each) => ({ ...each, ...known.get(each.key), source: each })),
-    ...own
-      .map((each) => ({ ...each, id: each.invitation }))
-      .sort((one, other) => other.id - one.id),
-  ];
+    ...own.map((each) => ({ ...each, id: each.invitation })),
+  ].sort((one, other) => other.id - one.id);
   if (!all.length) return soft('No invitations yet.');
   const accepted = own.filter(({ member }) => member).length;
   const { filter = '' } = page.state;
-  const matches = all.filter(({ id, label = '' }) =>
-    `#${id} ${label}`.toLowerCase().includes(filter),
+  const matches = all.filter(
+    ({ id, label = '', member }) =>
+      !filter || `#${id} ${member ? whoText(member) : label}`.toLowerCase().includes(filter),
   );
   /** @param {{target: HTMLInputElement}} event */
   const search = ({ target }) => page.set({ filter: target.value.trim().toLowerCase() });

@@ -180,6 +180,7 @@ export function view(page) {
     role === 'guardian'
       ? 'You have nothing more to do.'
       : isOpen &&
+        !isMine(account.address) &&
         `This browser has neither the new key nor a guardian’s wallet. To approve the recovery,
         open the link where you have that wallet.`;
   return column(

@@ -110,24 +110,30 @@ const KIND_NAMES = {
 
 /** @param {Fields} data */
 function totals(data) {
-  /** @param {{gained: bigint, lost: bigint}[]} all */
-  const cells = (all) =>
-    /** @type {const} */ (['gained', 'lost']).map((side) => {
-      const sum = all.reduce((total, each) => total + each[side], 0n);
-      return sum ? ledgerAmount(data, sum) : '–';
-    });
-  const rows = yearlyTotals(data.statement.items).map(([year, kinds]) => [
-    ledgerRow(year, cells([...kinds.values()]), 'total'),
-    [...kinds].map(([kind, sums]) =>
-      ledgerRow(KIND_NAMES[kind] ?? capital(kind), cells([sums]), 'detail'),
-    ),
-  ]);
+  /** @type {(entry: [string, {gained: bigint, lost: bigint}]) => [string, bigint][]} */
+  const lines = ([kind, { gained, lost }]) => {
+    const name = KIND_NAMES[kind] ?? capital(kind);
+    return gained && lost
+      ? [
+          [`${name} in`, gained],
+          [`${name} out`, lost],
+        ]
+      : [[name, gained + lost]];
+  };
+  const rows = yearlyTotals(data.statement.items).map(([year, kinds]) => {
+    const all = [...kinds].flatMap(lines).sort(([, one], [, other]) => Number(other - one));
+    const net = all.reduce((sum, [, amount]) => sum + amount, 0n);
+    return [
+      ledgerRow(`${year}, net`, [ledgerAmount(data, net)], 'total'),
+      all.map(([name, amount]) => ledgerRow(name, [ledgerAmount(data, amount)], 'detail')),
+    ];
+  });
   return (
     rows.length > 0 &&
     section(
       'totals',
       data.statement.isComplete ? 'Totals by year' : 'Totals so far',
-      ledger(['Year', 'In', 'Out'], rows),
+      ledger(['Year', 'Change'], rows),
       small(
         `In ${data.unit.symbol.toUpperCase()}, for the balance and stake together. Not verified.`,
       ),
