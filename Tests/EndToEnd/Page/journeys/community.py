@@ -164,7 +164,7 @@ class Story:
         browser.press("Grant 2")
         self.see("grant", "Next milestone")
         browser.press("Approve milestone")
-        self.see("approve", "its earlier payments must total 0 ALT")
+        self.see("approve", "as its first payment")
         browser.wait("Approve milestone 1 of grant 2")
         browser.press("Details and fee")
         assert browser.text().count(f"“Dave” {short(self.dave)} 20 ALT") == 1, browser.text()

@@ -79,6 +79,8 @@ class Member(Tour):
         browser.tap("Approve milestone")
         browser.tap("Open motion")
         browser.wait("Motion opened")
+        self.go(f"streams/{GRANT}")
+        self.audit.inspect("grant-pending", "A motion to pay this milestone is open")
         assert "design" not in self.tasks()
         browser.tap("Review as Alice Ash: Motion")
         browser.tap("Approve and execute")

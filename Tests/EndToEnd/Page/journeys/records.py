@@ -160,8 +160,11 @@ class Records(Debate):
         ):
             self.browser.open(f"{self.net.page}/#/statements/{account}", "Closing balance")
             self.put({"until": day})
+            self.browser.press("Other period or asset")
             self.browser.press("Show statement")
             wait_for(self.browser.text, lambda: f"--until {day}" in self.browser.driver.page_source)
+            while "Show more" in self.browser.text():
+                self.browser.press("Show more")
             self.see(f"statement-{account[:4]}", text)
             content = self.compare_export(f"{command} --until {day}", "statement-*.csv")
             assert ("Wages" in content) == (account == "consolidated"), content
