@@ -483,7 +483,7 @@ def sign_often(world):
     assert int(world.account(dave)["balances"][0]["amount"]) == before + 200
 
 
-def meet_liar(world, address, text, change):
+def meet_liar(world, address, field, change):
     """A node that says something else about the rights of an account is caught."""
     def lie(path, body):
         if not path.startswith(f"/v1/accounts/{address}?"):
@@ -494,13 +494,13 @@ def meet_liar(world, address, text, change):
 
     world.liar.change = lie
     world.on("liar", f"/accounts/{address}")
-    world.browser.wait(f"the {text} shown here", "#notice")
+    world.browser.wait(f"It reports that “{field}", "#notice")
 
 
 def revoke_and_add_passkey(world, owner):
     """The session ends at once. Then a passkey becomes the second of two keys that must sign."""
     browser = world.browser
-    meet_liar(world, owner, "remaining daily limit",
+    meet_liar(world, owner, "sessions",
               lambda answer: answer["sessions"][0]["daily"][0].update(left="5000000"))
     world.on("laptop", "/wallet")
     world.press("Keys and recovery")
@@ -523,8 +523,8 @@ def revoke_and_add_passkey(world, owner):
     browser.wait(" Passkey, in this browser")
     sign(browser, "Account updated")
     assert [key["kind"] for key in world.account(owner)["authority"]["keys"]] == ["ed25519", "passkey"]
-    meet_liar(world, owner, "keys", lambda answer: answer["authority"].update(threshold=2))
-    meet_liar(world, owner, "rights version", lambda answer: answer.update(rightsVersion=9))
+    meet_liar(world, owner, "authority", lambda answer: answer["authority"].update(threshold=2))
+    meet_liar(world, owner, "rightsVersion", lambda answer: answer.update(rightsVersion=9))
     # A browser that has lost its data, or another one with the same passkeys, finds it again.
     world.on("phone", f"/keys/use?account={owner}", "Add an existing account")
     browser.driver.execute_cdp_cmd("WebAuthn.removeCredential", {**world.device, "credentialId": min(
@@ -585,6 +585,7 @@ def recover(world, owner, key, device):
     path = re.search(r"#(/recovery\S+)", browser.text())[1]
     code = re.search(r"(\d{4} ){5}\d{4}", browser.text())[0]
     world.on(device, path, code)
+    world.liar.change = lambda _, body: body
     world.on("liar", path, "neither the new key nor")
     assert code not in browser.text()
     world.on("friend", path.replace(key, "bob"), "link is invalid")
@@ -596,6 +597,7 @@ def recover(world, owner, key, device):
     world.press("Add row")
     browser.wait("Threshold")
     assert browser.run("return document.getElementById('0.keys.0.key').value") == key
+    browser.run("sessionStorage.clear()")  # The tab would restore this draft in the next recovery.
     world.on("friend", path, code)
     world.look("recovery-decision")
     world.press("The code matches")
