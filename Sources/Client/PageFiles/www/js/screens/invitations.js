@@ -193,7 +193,8 @@ function overview(page) {
   const all = [
     ...open.map((each) => ({ ...each, ...known.get(each.key), source: each })),
     ...own.map((each) => ({ ...each, id: each.invitation })),
-  ].sort((one, other) => other.id - one.id);
+  ];
+  all.sort((one, other) => other.id - one.id);
   if (!all.length) return soft('No invitations yet.');
   const accepted = own.filter(({ member }) => member).length;
   const { filter = '' } = page.state;
