@@ -4,9 +4,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 
-const { hashOf, isKeyReplaced, recoveryProgress, requestRecovery } = await module(
-  'client/accounts/authority',
-);
+const { hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
+  await module('client/accounts/authority');
 const { alone } = await module('client/accounts/signers');
 const { addressText } = await module('client/address');
 const { toHex } = await module('client/bytes');
@@ -14,7 +13,7 @@ const { keepKey } = await module('client/keys');
 const session = await module('client/session');
 const { plan } = await module('client/transactions/transaction');
 const { taskList } = await module('components/tasks');
-const { view } = await module('screens/recovery');
+const { askGuardians, requesterOf, view } = await module('screens/recovery');
 
 await session.actAs(await keepKey('new', new Uint8Array(32).fill(1)));
 session.chain.parameters = [{ name: 'staking.warmUp', value: 0 }];
@@ -64,10 +63,48 @@ test('a guardian is asked again only after a stop', async () => {
   }
 });
 
-test('only an account that this wallet asked for skips the ownership review', async () => {
-  assert.match(markup(await screen('done', 'owner')), /#\/discover/);
-  await requestRecovery(me.address, lost);
+const keyHistory = (...items) => {
+  responses[`accounts/${lost}/history`] = { items };
+};
+const requester = (stage) => requesterOf(STAGES[stage], key, stage, (_, ask) => ask());
+
+test('a thief’s link with a key of this browser does not make it the requester', async () => {
+  keyHistory();
+  for (const stage of Object.keys(STAGES)) assert.equal(await requester(stage), undefined, stage);
+  // As in a request from release 0.4, for which a guardian has already voted.
+  responses['txs/vote'] = { actions: [{ signers: alone(own) }] };
+  keyHistory({ tx: 'vote', events: [{ type: 'recoveryVoted' }] });
+  await askGuardians(STAGES.asking);
+  for (const stage of Object.keys(STAGES)) assert.ok(await requester(stage), stage);
   assert.match(markup(await screen('done', 'owner')), /#\/keys\/use/);
+});
+
+test('a request ends once its key has controlled the account and lost it', async () => {
+  await requestRecovery(me.address, lost);
+  keyHistory({
+    tx: 'vote',
+    events: [{ type: 'recoveryVoted' }, { type: 'recoveryAgreed', account: lost }],
+  });
+  assert.ok(await requester('stopped'));
+  assert.equal(await requester('asking'), undefined);
+  assert.equal(requestedRecovery(me.address), undefined);
+});
+
+test('the form refuses every key that the account has or had', async () => {
+  for (const [change, ...history] of [
+    [{ address: me.address }],
+    [{ authority: own }],
+    [{ authority: { keys: [foreign, own], threshold: 2 } }],
+    [{ sessions: [{ kind: 'ed25519', key }] }],
+    [{}, { events: [{ type: 'sessionRevoked', key }] }],
+    [{}, { tx: 'vote', events: [{ type: 'authorityChanged', account: lost }] }],
+  ]) {
+    keyHistory(...history);
+    await assert.rejects(askGuardians(accountAt(change)), /Ask from a new wallet/);
+  }
+  responses[`accounts/${lost}/history`] = null;
+  await assert.rejects(askGuardians(accountAt()), { status: 404 });
+  assert.equal(requestedRecovery(me.address), undefined);
 });
 
 const stake = { items: [], claimable: '0', bonded: '0' };

@@ -3,6 +3,7 @@
 
 import {
   checkCode,
+  isUsedKey,
   recoveryProgress,
   requestRecovery,
   requestedRecovery,
@@ -12,7 +13,7 @@ import { alone, among } from '../client/accounts/signers.js';
 import { addressBytes } from '../client/address.js';
 import { toHex } from '../client/bytes.js';
 import { verified } from '../client/light/seal.js';
-import { get, pageProblem } from '../client/node.js';
+import { Problem, get, pageProblem } from '../client/node.js';
 import { accounts, chain, isMine, keyring, me, personalAddress } from '../client/session.js';
 import { Mistake, inputs, read, reading } from '../components/forms.js';
 import {
@@ -40,8 +41,26 @@ import { forms, reviewDeed } from './keys.js';
 /** @type {(message: string, hint: string) => Error} */
 const problem = (message, hint) => pageProblem('recovery', message, hint);
 
+/**
+ * The wallet that asked for this recovery. Having the key is not enough: a thief can send a link
+ * with a stolen key that is still in this browser.
+ * @type {(account: Fields, key: string, stage: string, recall: Function) =>
+ *   Promise<Fields | undefined>}
+ */
+export async function requesterOf(account, key, stage, recall) {
+  const wallet = accounts.find(
+    (each) =>
+      requestedRecovery(each.address) === account.address && toHex(each.publicKey ?? []) === key,
+  );
+  if (!wallet || stage === 'done') return wallet;
+  if (!(await recall('isUsed', () => isUsedKey(account, key)))) return wallet;
+  // The request succeeded earlier, and its key has been replaced since.
+  await requestRecovery(wallet.address);
+  return undefined;
+}
+
 /** @param {Fields} page */
-export async function load({ query }) {
+export async function load({ query, recall }) {
   if (!query.has('key')) return null;
   const [address, key] = ['account', 'key'].map((name) => query.get(name)?.toLowerCase() ?? '');
   if (!addressBytes(address, chain.prefix) || !/^[\da-f]{64}$/.test(key))
@@ -52,21 +71,41 @@ export async function load({ query }) {
   const guardian = [personalAddress(), ...accounts.map((each) => each.address)].find((each) =>
     account.guardians.accounts.includes(each),
   );
+  const progress = await recoveryProgress(account, key);
   // A guardian may lend the owner a browser, which then has both wallets.
-  const isOwner = among(keyring, newKey) && guardian !== personalAddress();
+  const hasKey = among(keyring, newKey) && guardian !== personalAddress();
+  const requester = hasKey && (await requesterOf(account, key, progress.stage, recall));
+  if (hasKey && !requester) return null;
   return {
     account,
     key,
-    role: isOwner ? 'owner' : guardian ? 'guardian' : 'other',
+    requester,
+    role: requester ? 'owner' : guardian ? 'guardian' : 'other',
     guardian,
     code: await checkCode(alone(newKey)),
-    progress: await recoveryProgress(account, key),
+    progress,
     staking: isMine(address) && (await get('staking')),
   };
 }
 
+/**
+ * Records the active wallet's request.
+ * @param {Fields} account
+ */
+export async function askGuardians(account) {
+  if (!account.guardians)
+    throw new Mistake('0.account', 'This account has no guardians. Check its address.');
+  if (await isUsedKey(account, toHex(me.publicKey))) {
+    throw new Mistake(
+      '0.account',
+      'This account has used your active wallet’s key, so a thief may have it. Ask from a new wallet.',
+    );
+  }
+  await requestRecovery(me.address, account.address);
+}
+
 /** @param {Fields} page */
-function chooseAccount({ query }) {
+function chooseAccount({ query, reload }) {
   const title = 'Ask your guardians';
   if (!me?.publicKey) {
     return heading(title, ['First ', link('wallet?new', 'create a wallet'), ' for your new key.']);
@@ -77,18 +116,18 @@ function chooseAccount({ query }) {
   /** @param {FormData} typed */
   const create = async (typed) => {
     const account = /** @type {Fields} */ (read(fields, typed, '0', [])).account.toLowerCase();
-    if (account === me.address)
-      throw new Mistake('0.account', 'This is your active wallet. Ask from a new wallet.');
-    // Without a response, the link's screen reports the failure.
-    const rights = await rightsOf(account).catch(() => null);
-    if (rights && !rights.guardians)
-      throw new Mistake('0.account', 'This account has no guardians. Check its address.');
-    await requestRecovery(me.address, account);
+    try {
+      await askGuardians(await verified(rightsOf(account)));
+    } catch (error) {
+      throw error instanceof Problem ? new Mistake('0.account', error.message) : error;
+    }
     goTo('recovery', { account, key: toHex(me.publicKey) });
+    // The form may already be at the link's address.
+    await reload();
   };
   return asking(
     title,
-    'Your guardians can give this wallet’s key control of an account that you lost.',
+    'Your guardians can give this wallet’s key control of an account that you lost. Use a new wallet.',
     reading(create),
     inputs(fields, '0', { typed: { '0.account': query.get('account') } }),
     'Create link',
@@ -105,18 +144,13 @@ const facts = ({ account, progress }, ...rows) =>
 
 /** @param {Fields} data */
 function ownerView(data) {
-  const { account, key, code, progress, staking } = data;
+  const { account, key, code, progress, requester, staking } = data;
   const { address, guardians } = account;
-  const requester = accounts.find(
-    (each) => requestedRecovery(each.address) === address && toHex(each.publicKey ?? []) === key,
-  );
   if (progress.stage === 'done') {
-    // Anybody can give their account this key, and then send a link that recommends it.
-    const next = requester ? `keys/use?account=${address}` : 'discover';
     return column(
       heading('Account recovered'),
       facts(data),
-      !isMine(address) && paragraph(link(next, 'Add to wallet', 'button')),
+      !isMine(address) && paragraph(link(`keys/use?account=${address}`, 'Add to wallet', 'button')),
     );
   }
   if (progress.stage === 'agreed') {
@@ -133,7 +167,7 @@ function ownerView(data) {
     paragraph([mono(url), copy(url, 'Copy link', '')], 'row'),
     facts(data, ['Check code', bold(mono(code))]),
     terms([['Guardians', guardiansShown(guardians)]]),
-    requester && paragraph(button('Remove from Home', forget, 'plain slim')),
+    paragraph(button('Remove from Home', forget, 'plain slim')),
   );
 }
 

@@ -8,7 +8,7 @@ import { about } from '../light/answers.js';
 import { ProvenState } from '../light/blocks.js';
 import { resultOf } from '../light/result.js';
 import { blockOf, proven } from '../light/seal.js';
-import { get } from '../node.js';
+import { get, list } from '../node.js';
 import { accounts, chain, keyring } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
 import { signers } from '../wire.js';
@@ -129,6 +129,38 @@ export const requestedRecovery = (wallet) => readRecord('recoveries')?.[wallet];
 /** @type {(wallet: string, account?: string) => Promise<void>} no account removes the request */
 export const requestRecovery = (wallet, account) =>
   updateRecord('recoveries', (all) => ({ ...all, [wallet]: account }));
+
+const KEY_HISTORY_MAX = 100;
+const KEY_CHANGES = /^(accountCreated|authority(Planned|Changed)|recoveryAgreed)$/;
+
+/**
+ * Whether an account has or had this key as a signer or session key. A thief may have such a key,
+ * so nobody must vouch for it. The past comes from the node's history, which is unverified.
+ * @type {(account: Fields, publicKey: string) => Promise<boolean>}
+ */
+export async function isUsedKey({ address, authority, sessions, recovery }, publicKey) {
+  /** @param {unknown} value */
+  const namesKey = (value) => JSON.stringify(value ?? null).includes(publicKey);
+  await learnKeys({ publicKey });
+  if (homes.get(publicKey) === address || namesKey([authority, sessions])) return true;
+  // The history also names the key of the recovery that is under way.
+  if (namesKey(recovery?.authority)) return false;
+  /** @type {{tx?: string, events: Fields[]}[]} */
+  const history = await list(`accounts/${address}/history`, { kind: 'keys' }, KEY_HISTORY_MAX);
+  if (namesKey(history.map(({ events }) => events))) return true;
+  // Only the transaction of a key change names its keys. A pruning node may have dropped it.
+  const changes = history
+    .filter(
+      ({ tx, events }) =>
+        tx && events.some(({ type, account }) => account === address && KEY_CHANGES.test(type)),
+    )
+    .map(({ tx }) =>
+      get(`txs/${tx}`).catch((problem) => {
+        if (problem.status !== 404) throw problem;
+      }),
+    );
+  return namesKey((await Promise.all(changes)).map((each) => each?.actions));
+}
 
 /**
  * @typedef {object} RecoveryProgress
