@@ -125,7 +125,7 @@ test('Home follows a requested recovery instead of asking for tokens', async () 
   assert.match(home(own), /Get tokens.*Ask your guardians/);
   assert.match(await during('asking'), /Recovery under way.*1 of 2/);
   assert.match(await during('agreed'), /takes control on/);
-  assert.match(await during('done'), /Account recovered.*Add to wallet/);
+  assert.match(await during('done'), /Account recovered.*Open/);
   assert.doesNotMatch(await during('asking'), /Get tokens/);
 });
 
@@ -139,4 +139,25 @@ test('a replaced key gets no tasks and no signature request, unlike a co-signer'
   const keys = [own, foreign].map((each) => ({ ...each, kind: 'ed25519', weight: 1 }));
   assert.equal(isKeyReplaced({ address: me.address, authority: { keys, threshold: 2 } }), false);
   assert.equal(isKeyReplaced(accountAt()), false);
+});
+
+test('a request can be removed when it is done or the guardians are gone', async () => {
+  assert.match(mainText(await screen('done', 'owner')), /Add to wallet.*Remove from Home/);
+  const account = accountAt({ guardians: null });
+  const progress = await recoveryProgress(account, key);
+  const text = mainText(view({ data: { account, key, role: 'owner', progress, code: 'CODE' } }));
+  assert.match(text, /has no guardians.*Remove from Home/);
+  assert.doesNotMatch(text, /CODE/);
+  assert.match(home(own, { recovery: { account: lost, key, progress } }), /has no guardians/);
+});
+
+test('a recovery that is agreed for another key is a warning', async () => {
+  assert.match(mainText(await screen('asking', 'owner')), /approved a different key/);
+  assert.doesNotMatch(mainText(await screen('stopped', 'owner')), /different key/);
+});
+
+test('a guardian who was tricked can change the vote', async () => {
+  const { alerts } = await module('components/rights');
+  const recovery = { votes: [{ guardian: me.address, untilMs: 0 }] };
+  assert.match(markup(alerts(accountAt({ recovery, isWard: true }))), /#\/keys\/recover/);
 });

@@ -79,11 +79,16 @@ export function formerKeyWarning(multisigs = []) {
 }
 
 /** @param {import('../client/accounts/authority.js').RecoveryProgress} progress */
-export function recoveryText({ stage, approvals, needed, atMs }) {
+export function recoveryText({ stage, approvals, hasRival, needed, atMs }) {
   if (stage === 'done') return 'The new key controls the account.';
   if (stage === 'agreed') return `The new key takes control on ${date(atMs)}.`;
-  return `${stage === 'stopped' ? 'The current keys stopped this recovery. ' : ''}Guardian approvals: ${
-    approvals.length} of ${needed}.`;
+  if (!needed) return 'This account has no guardians.';
+  return [
+    hasRival && `Warning: guardians have approved a different key, which takes control on ${
+      date(atMs)}. Call them now.`,
+    stage === 'stopped' && 'The current keys stopped this recovery.',
+    `Guardian approvals: ${approvals.length} of ${needed}.`,
+  ].filter(Boolean).join(' ');
 }
 
 /** What is about to change. A guardian of the account, who cannot stop it, has `isWard`. */
@@ -114,7 +119,7 @@ export function alerts(account, staking) {
       [paragraphs(recovery.votes.map(({ guardian, untilMs }) =>
         [who(guardian), ` has voted. The vote expires on ${date(untilMs)}.`])),
       small(`${guardians.needed} guardians must vote for the same keys.`)],
-      isWard && !recovery.votes.some(({ guardian }) => isMine(guardian))
-        && link(`keys/recover?account=${address}`, 'Vote on recovery', 'button plain')),
+      isWard && link(`keys/recover?account=${address}`, recovery.votes.some(({ guardian }) =>
+        isMine(guardian)) ? 'Change your vote' : 'Vote on recovery', 'button plain')),
   ];
 }

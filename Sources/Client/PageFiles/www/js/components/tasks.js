@@ -185,9 +185,8 @@ function securityTasks({ address, change, recovery }) {
 /** @type {(request: Fields) => Task} */
 function recoveryTask({ account, key, progress }) {
   const detail = [who(account), html`<br>`, recoveryText(progress)];
-  return progress.stage === 'done'
-    ? ['Account recovered', detail, 'Add to wallet', `keys/use?account=${account}`]
-    : ['Recovery under way', detail, 'Open', asked('recovery', { account, key })];
+  const subject = progress.stage === 'done' ? 'Account recovered' : 'Recovery under way';
+  return [subject, detail, 'Open', asked('recovery', { account, key })];
 }
 
 /** @type {Task} */

@@ -66,10 +66,9 @@ export async function load({ query, recall }) {
   if (!addressBytes(address, chain.prefix) || !/^[\da-f]{64}$/.test(key))
     throw problem('This recovery link is invalid.', 'Ask the owner to send it again.');
   const account = await verified(rightsOf(address));
-  if (!account.guardians) throw problem('This account has no guardians.', 'Check its address.');
   const newKey = { kind: 'ed25519', publicKey: key };
   const guardian = [personalAddress(), ...accounts.map((each) => each.address)].find((each) =>
-    account.guardians.accounts.includes(each),
+    account.guardians?.accounts.includes(each),
   );
   const progress = await recoveryProgress(account, key);
   // A guardian may lend the owner a browser, which then has both wallets.
@@ -146,13 +145,19 @@ const facts = ({ account, progress }, ...rows) =>
 function ownerView(data) {
   const { account, key, code, progress, requester, staking } = data;
   const { address, guardians } = account;
+  const forget = () => requestRecovery(requester.address).then(() => goTo('', {}));
+  const remove = paragraph(button('Remove from Home', forget, 'plain slim'));
   if (progress.stage === 'done') {
     return column(
       heading('Account recovered'),
       facts(data),
-      !isMine(address) && paragraph(link(`keys/use?account=${address}`, 'Add to wallet', 'button')),
+      !isMine(address) && [
+        paragraph(link(`keys/use?account=${address}`, 'Add to wallet', 'button')),
+        remove,
+      ],
     );
   }
+  if (!guardians) return column(heading('This account cannot be recovered'), facts(data), remove);
   if (progress.stage === 'agreed') {
     return column(
       heading('Your guardians have approved', 'Home tells you when the account is yours again.'),
@@ -161,13 +166,12 @@ function ownerView(data) {
     );
   }
   const url = `${location.href.split('#')[0]}#/${asked('recovery', { account: address, key })}`;
-  const forget = () => requestRecovery(requester.address).then(() => goTo('', {}));
   return column(
     heading('Send this link to your guardians', 'Then meet or call each, and read out the code.'),
     paragraph([mono(url), copy(url, 'Copy link', '')], 'row'),
     facts(data, ['Check code', bold(mono(code))]),
     terms([['Guardians', guardiansShown(guardians)]]),
-    paragraph(button('Remove from Home', forget, 'plain slim')),
+    remove,
   );
 }
 
@@ -207,7 +211,7 @@ export function view(page) {
   if (!data) return chooseAccount(page);
   const { account, role, guardian, progress, staking } = data;
   if (role === 'owner') return ownerView(data);
-  const isOpen = ['asking', 'stopped'].includes(progress.stage);
+  const isOpen = account.guardians && ['asking', 'stopped'].includes(progress.stage);
   if (role === 'guardian' && isOpen && !progress.approvals.includes(guardian)) return decide(data);
   // No check code: an owner who read out the code of a thief's link would confirm the thief's key.
   const lead =

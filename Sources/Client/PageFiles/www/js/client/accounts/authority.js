@@ -166,7 +166,8 @@ export async function isUsedKey({ address, authority, sessions, recovery }, publ
  * @typedef {object} RecoveryProgress
  * @property {'asking' | 'agreed' | 'stopped' | 'done'} stage
  * @property {string[]} approvals the guardians whose votes for this key are waiting for others
- * @property {number} [needed]
+ * @property {number} [needed] absent if the account has no guardians
+ * @property {boolean} [hasRival] whether the guardians have agreed on other keys
  * @property {number} [atMs] when an agreed recovery takes effect
  */
 
@@ -180,5 +181,6 @@ export async function recoveryProgress({ authority, guardians, recovery }, publi
   if (isSameSet(signersOf(authority), wanted)) return { stage: 'done', approvals: [] };
   const isAgreed = recovery?.authority && isSameSet(signersOf(recovery.authority), wanted);
   const stage = isAgreed ? (recovery.stopped ? 'stopped' : 'agreed') : 'asking';
-  return { stage, approvals, needed: guardians?.needed, atMs: recovery?.atMs };
+  const hasRival = Boolean(recovery?.authority) && !isAgreed && !recovery.stopped;
+  return { stage, approvals, hasRival, needed: guardians?.needed, atMs: recovery?.atMs };
 }
