@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
+import { blockProof } from '../support/prover.mjs';
 
 const { hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
   await module('client/accounts/authority');
@@ -129,16 +130,30 @@ test('Home follows a requested recovery instead of asking for tokens', async () 
   assert.doesNotMatch(await during('asking'), /Get tokens/);
 });
 
-test('a replaced key gets no tasks and no signature request, unlike a co-signer', async () => {
-  const text = home(foreign, {}, [{ id: 1, mine: { power: '1' } }]);
-  assert.match(text, /Key replaced/);
+async function provenAccount(change) {
+  const { proven } = await module('client/light/seal');
+  const account = { address: me.address, authority: foreign, balances: [], ...change };
+  responses.proven = { ...account, proof: await blockProof() };
+  return proven('proven', {}, () => account, { awaitsVerdict: true });
+}
+
+test('a replaced key needs a proof, and hides every task but the alerts', async () => {
+  const open = [{ id: 1, mine: { power: '1' } }];
+  assert.match(home(foreign, {}, open), /vote to cast/);
+  assert.doesNotMatch(home(foreign, {}, open), /Key replaced/);
+  const account = await provenAccount({ recovery: { votes } });
+  const text = home(foreign, { account, wards: [{ address: ann, change: {} }] }, open);
+  assert.match(text, /Account recovery.*Pending key change.*Key replaced/);
   assert.doesNotMatch(text, /vote to cast|Get tokens/);
+});
+
+test('a replaced key gets no signature request, unlike a co-signer', async () => {
   responses.status = { height: 1, timeMs: 0 };
   responses[`accounts/${me.address}`] = { address: me.address, authority: foreign };
   await assert.rejects(plan(me.address, [{ type: 'claimStake' }]), { code: 'page.key_replaced' });
   const keys = [own, foreign].map((each) => ({ ...each, kind: 'ed25519', weight: 1 }));
-  assert.equal(isKeyReplaced({ address: me.address, authority: { keys, threshold: 2 } }), false);
-  assert.equal(isKeyReplaced(accountAt()), false);
+  assert.equal(isKeyReplaced(await provenAccount({ authority: { keys, threshold: 2 } })), false);
+  assert.equal(isKeyReplaced(await provenAccount({ address: lost })), false);
 });
 
 test('a request can be removed when it is done or the guardians are gone', async () => {

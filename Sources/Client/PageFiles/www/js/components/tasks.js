@@ -340,11 +340,10 @@ function firstSteps(agenda, agendas, setup) {
 }
 
 /**
- * The most urgent kind comes first.
+ * The tasks of an account that can sign. The most urgent kind comes first.
  * @type {((agenda: Agenda, all: Agenda[], setup: string) => Task[])[]}
  */
 const TASK_KINDS = [
-  ({ wallet }) => (wallet ? [wallet.account, ...wallet.wards].flatMap(securityTasks) : []),
   ({ wallet }) => (wallet?.recovery ? [recoveryTask(wallet.recovery)] : []),
   voteTasks,
   motionTasks,
@@ -413,6 +412,11 @@ export function taskList(agendas, drafts = [], setup = '') {
     ({ owner }) => !replaced.some(({ address }) => address === (owner.member ?? owner.address)),
   );
   const entries = [
+    ...agendas.flatMap(({ owner, wallet }) =>
+      (wallet ? [wallet.account, ...wallet.wards] : [])
+        .flatMap(securityTasks)
+        .map((task) => ({ owner, task })),
+    ),
     ...replaced.map((owner) => ({ owner, task: REPLACED_TASK })),
     ...kinds.flatMap((tasksOf) =>
       able.flatMap((each) =>

@@ -7,7 +7,7 @@ import { checkAccount } from '../light/account.js';
 import { about } from '../light/answers.js';
 import { ProvenState } from '../light/blocks.js';
 import { resultOf } from '../light/result.js';
-import { blockOf, proven } from '../light/seal.js';
+import { blockOf, isProven, proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { accounts, chain, keyring } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
@@ -99,10 +99,16 @@ export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
  * Whether a wallet of this browser has lost its account to other keys, as after a recovery.
  * @param {Fields} account
  */
-export const isKeyReplaced = ({ address, authority, sessions = [] }) =>
+export const lacksOwnKey = ({ address, authority, sessions = [] }) =>
   accounts.some((own) => own.address === address && own.publicKey) &&
   authority.type !== 'unknown' &&
   ![...signersOf(authority).keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
+
+/**
+ * Needs a proof, because the user is told to distrust the wallet, and Home drops its tasks.
+ * @param {Fields} account from `rightsOf`
+ */
+export const isKeyReplaced = (account) => isProven(account) && lacksOwnKey(account);
 
 /**
  * What a guardian's vote names.

@@ -1,6 +1,6 @@
 // How a transaction is built, tried, signed and followed until it is final.
 
-import { isKeyReplaced, keyOf, keysOf } from '../accounts/authority.js';
+import { keyOf, keysOf, lacksOwnKey } from '../accounts/authority.js';
 import { Reader, concat, digest, fromHex, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { readIdentity } from '../light/genesis.js';
@@ -117,7 +117,7 @@ export async function plan(sender, actions, options = {}) {
   const chosen = choose(useful(keys, sets), sets);
   const head = { height, timeMs };
   let isShortened = false;
-  if (!chosen && isKeyReplaced(account)) {
+  if (!chosen && lacksOwnKey(account)) {
     throw pageProblem('key_replaced', 'This wallet’s key was replaced, so it cannot sign.',
       'Use the device that has the new key, or restore that key here.');
   }
