@@ -62,5 +62,5 @@ def approve(net: Community, phone: Browser, review: list[str], result: str) -> N
 
 def fail_to_approve(net: Community, phone: Browser, motion: int) -> None:
     with visit(net, f"motions/{motion}", device=phone):
-        see(phone, "key was replaced")
-        assert not phone.text("main form"), phone.text()
+        see(phone, "key was replaced", "Request signatures")
+        assert "Approve" not in phone.text("main form"), phone.text()

@@ -147,10 +147,26 @@ test('a replaced key needs a proof, and hides every task but the alerts', async 
   assert.doesNotMatch(text, /vote to cast|Get tokens/);
 });
 
-test('a replaced key gets no signature request, unlike a co-signer', async () => {
+test('an account with cold keys is warned, and can still request signatures', async () => {
+  const { signingControls } = await module('screens/review');
+  session.chain.protocolVersion = 4;
+  session.chain.parameters.push({ name: 'consensus.blockInterval', value: 500 });
+  session.chain.parameters.push({
+    name: 'fees.priceFloor',
+    value: { numerator: 1, denominator: 1 },
+  });
   responses.status = { height: 1, timeMs: 0 };
-  responses[`accounts/${me.address}`] = { address: me.address, authority: foreign };
-  await assert.rejects(plan(me.address, [{ type: 'claimStake' }]), { code: 'page.key_replaced' });
+  responses[`accounts/${me.address}/lanes`] = { items: [] };
+  responses['txs/simulate'] = { code: 'ok', gasUsed: 1, events: [] };
+  const account = { address: me.address, sequence: 0, pendingSequence: 0, lanes: [] };
+  responses[`accounts/${me.address}`] = { ...account, authority: foreign };
+  const planned = await plan(me.address, [{ type: 'claimStake' }]);
+  const controls = signingControls({ state: {}, data: { ...planned, deed: { back: ['', ''] } } });
+  assert.match(mainText(controls), /key was replaced.*Request signatures/);
+  assert.match(markup(controls), /<button class="button plain"/);
+});
+
+test('a co-signer’s key and a third party’s key do not count as replaced', async () => {
   const keys = [own, foreign].map((each) => ({ ...each, kind: 'ed25519', weight: 1 }));
   assert.equal(isKeyReplaced(await provenAccount({ authority: { keys, threshold: 2 } })), false);
   assert.equal(isKeyReplaced(await provenAccount({ address: lost })), false);

@@ -162,6 +162,11 @@ export const note = (tone, name, content) =>
 export const caution = (tone, head, text, rest) =>
   note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
 
+export const replacedKeyWarning = () => caution('care',
+  'This wallet’s key was replaced, so it cannot sign.',
+  ['Use the device that has the new key, or ', link('wallet?new', 'restore that key'),
+    ' here. If you did not replace it, call your guardians.']);
+
 /**
  * A node's unverified warnings, with links to the proposals and motions that they name.
  * @param {{warnings?: string[]}} response

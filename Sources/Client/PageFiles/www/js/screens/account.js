@@ -16,10 +16,10 @@ import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, 
 import { among, keyText } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
-import { act, answered, avatarAndName, bold, button, caution, column, copy, field, figures,
+import { act, answered, avatarAndName, bold, button, column, copy, field, figures,
   folded, foldedSection, form, heading, icon, instant, link, listed, lookalikeWarning, more,
-  paragraph, paragraphs, prose, quiet, section, small, soft, table, terminal, terms, userText, who,
-  whoAt } from '../components/parts.js';
+  paragraph, paragraphs, prose, quiet, replacedKeyWarning, section, small, soft, table, terminal,
+  terms, userText, who, whoAt } from '../components/parts.js';
 import { profileCard } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
 import { alerts, formerKeyWarning, guardiansShown, keyShown, review, safety, sessionShown,
@@ -194,7 +194,8 @@ function keys({ account, staking, set }, mine, frame) {
       ? `Create a new wallet and send your guardians a recovery link now. Once they approve it,
         you can accept it immediately with the old keys, or wait for the recovery delay.`
       : 'Create a new wallet and switch this account to its key before the thief changes the keys.',
-    guardians && !mine && link(`recovery?account=${address}`, 'Ask your guardians'),
+    guardians && (!mine || isKeyReplaced(account))
+      && link(`recovery?account=${address}`, 'Ask your guardians'),
     guardians && link(`keys/recover?account=${address}`, 'Recovery form for guardians'),
   ])))]);
 }
@@ -244,25 +245,22 @@ export function view(page, wallet) {
   const { account, staking, set } = data;
   const { authority: { module }, guardians, sessions = [] } = account;
   const stream = module && labelOf(address)?.stream;
-  const isActive = address === me?.address;
+  const mine = address === me?.address;
   const isReplaced = isKeyReplaced(account);
-  const mine = isActive && !isReplaced;
   // A filter link opens the screen at its top, so the history that was asked for comes first.
   const isFiltered = page.query.has('kind');
   const hasKey = [...set.keys, ...sessions.map(keyOf)].some((key) => among(keyring, key));
   return html`${[account, ...data.watched].map((each) => alerts(each, staking))}
     ${heading([avatarAndName(identity), !identity.name && 'Unnamed account'],
     lookalikeWarning(address),
-    isActive ? `Your ${me.member ? 'committee' : 'wallet'}`
+    mine ? `Your ${me.member ? 'committee' : 'wallet'}`
       : `Account${identity.isDeclared ? ' with a self-declared name' : ''}`, html`
       <p class="row"><span class="code soft" translate="no">${address}</span>${copy(address)}</p>
       ${module === 'contract' && link(`contracts/${address}`, 'Use this contract', 'button')}
       ${module === 'committee' && link(`committees/${address}`, 'Members and motions', 'button')}
       ${stream && link(`streams/${stream}`, 'See its terms and payments', 'button')}
-      ${isReplaced && caution('care', 'This wallet’s key was replaced, so it cannot sign.',
-    ['Use the device that has the new key, or ', link('wallet?new', 'restore that key'),
-      ' here. If you did not replace it, call your guardians.'])}
-      ${mine ? !hasKey && !module
+      ${isReplaced && replacedKeyWarning()}
+      ${mine ? !hasKey && !module && !isReplaced
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
       ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}

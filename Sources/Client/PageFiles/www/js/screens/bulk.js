@@ -46,6 +46,7 @@ import {
   terms,
   userText,
   whoAt,
+  replacedKeyWarning,
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
 import { totals } from '../components/say.js';
@@ -287,7 +288,8 @@ function controls(page) {
   const label = plans.some(({ isWhole }) => !isWhole)
     ? 'Sign and share'
     : (openingLabel(motions?.[0]) ?? 'Sign and send');
-  return html`<p><button class="button" @click="${() => sendAll(page)}"
+  return html`${plans.some(({ isKeyMissing }) => isKeyMissing) && replacedKeyWarning()}
+    <p><button class="button" @click="${() => sendAll(page)}"
     ?disabled="${state.progress || needsLinks || contact.isLost || lie}">
     ${state.progress ?? label}</button></p>`;
 }

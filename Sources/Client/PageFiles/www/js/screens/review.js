@@ -27,7 +27,8 @@ import { linkTo, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, icon, instant, link, note, paragraph, paragraphs,
-  select, senderFlags, small, terminal, terms, trouble, whoAt } from '../components/parts.js';
+  replacedKeyWarning, select, senderFlags, small, terminal, terms, trouble, whoAt }
+  from '../components/parts.js';
 import { needsDryRun, previewText } from '../components/say.js';
 
 /** Matches `MotionContent.titleBytesMax`. */
@@ -228,7 +229,7 @@ function suggestedTitle({ memo, title, action, actions = [action] }) {
 }
 
 function form(page) {
-  const { data: { deed, problem, isWhole, sets, earlier, intent, motion }, state } = page;
+  const { data: { deed, problem, isWhole, isKeyMissing, sets, earlier, intent, motion }, state } = page;
   const back = link(...deed.back, 'button plain');
   const retry = (text) => button(text, () => location.reload(), '');
   if (state.problem?.code === 'page.repeated') {
@@ -261,7 +262,9 @@ function form(page) {
     state.signed ? '' : 'Nothing was sent.')}</div>`}
     ${isHarmless && small(['You sent the same transaction on ', instant(earlier.attempt.atMs), '. ',
     link(`sent/${earlier.attempt.id}`, 'See its result')])}
-    <p class="row"><button class="button" ?disabled="${isBusy || contact.isLost || lie}">${isBusy
+    ${isKeyMissing && replacedKeyWarning()}
+    <p class="row"><button class="${isKeyMissing ? 'button plain' : 'button'}"
+      ?disabled="${isBusy || contact.isLost || lie}">${isBusy
     ? 'Waiting for finality…' : isWhole ? label : useful(keyring, sets)[0]
       ? 'Sign and share' : 'Request signatures'}</button></p>
     ${state.isSilent && silence()}

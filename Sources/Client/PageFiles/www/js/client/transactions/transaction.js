@@ -9,7 +9,7 @@ import { atPrice, automaticFee } from './fees.js';
 import { capital, duration, pace } from '../text/format.js';
 import { sign } from '../keys.js';
 import { lanesOf, slotForFile } from './lanes.js';
-import { Problem, get, getBytes, list, pageProblem, post, sleep } from '../node.js';
+import { Problem, get, getBytes, list, post, sleep } from '../node.js';
 import { outcomeOfError } from './outcome.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, needsRightsVersion, protocolVersion }
@@ -89,8 +89,8 @@ export const blockTime = async () => Math.max(pace(await list('blocks', {}, 100)
  * @param options `rightsVersion` comes from the account data that the user reviewed. Reading it
  *   here instead would let a stale form undo a newer key change.
  *   `payerKey` is the one-time key of an invitation that pays the fee.
- * @returns also `isWhole`: whether the keys suffice, and `isShortened`: whether a reused lane
- *   limits the file's validity.
+ * @returns also `isWhole`: whether the keys suffice, `isKeyMissing`: whether the wallet's key was
+ *   replaced, and `isShortened`: whether a reused lane limits the file's validity.
  * @throws the problem that sending it would meet.
  */
 export async function plan(sender, actions, options = {}) {
@@ -117,10 +117,6 @@ export async function plan(sender, actions, options = {}) {
   const chosen = choose(useful(keys, sets), sets);
   const head = { height, timeMs };
   let isShortened = false;
-  if (!chosen && lacksOwnKey(account)) {
-    throw pageProblem('key_replaced', 'This wallet’s key was replaced, so it cannot sign.',
-      'Use the device that has the new key, or restore that key here.');
-  }
   if (!chosen) {
     // Others need time, and no other payment of the account may end it meanwhile.
     if (protocolVersion(chain) >= 3) {
@@ -135,6 +131,7 @@ export async function plan(sender, actions, options = {}) {
     isShortened = transaction.validUntil < validUntil;
   }
   return { ...await estimate(transaction, chosen ?? sets.flatMap((set) => set.keys)), sets, session,
+    isKeyMissing: !chosen && lacksOwnKey(account),
     head, isWhole: Boolean(chosen), isShortened, pace: isShortened && await blockTime() };
 }
 
