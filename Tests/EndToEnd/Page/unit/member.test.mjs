@@ -91,13 +91,15 @@ test('an active multisig does not hide its signer’s vote, whose title stays ve
 });
 
 test('a committee’s tasks need no switch, and end once a motion covers them', () => {
-  const owner = { id: 'crew', address: 'crew', name: 'crew', member: erin.address };
+  const owner = { id: 'crew', address: 'crew', name: 'crew', member: board.address };
   const claims = [
     { text: 'Stream 1', path: 'do/claim-stream?id=1', amount: 1, stream: 1 },
     { text: 'Deposit refund', path: 'do/refunds?ids=2', amount: 1 },
   ];
   const wallet = { claims, stake: { ...stake, claimable: 1 } };
   const own = agenda(wallet, [{ id: 3, mine: { power: '1' } }], owner);
+  const inactive = { ...own, owner: { ...owner, member: erin.address } };
+  assert.doesNotMatch(markup(taskList([inactive])), /as=crew/, 'a button switches wallets first');
   const links = (...pending) =>
     markup(taskList([{ ...own, pending }])).match(/[\w/-]+(?=[^"]*as=crew)(?=\?)/g);
   const all = ['/proposals/3', '/do/claim-stream', '/do/refunds', '/do/collect'];

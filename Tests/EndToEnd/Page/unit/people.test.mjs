@@ -6,7 +6,7 @@ import { mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { markRead, unreadReplies } = await module('client/governance/replies');
-const { pendingActions, pendingMilestone, trustedMemberships } =
+const { actorFor, pendingActions, pendingMilestone, trustedMemberships } =
   await module('client/governance/roles');
 const { setMuted } = await module('client/governance/thread');
 const { renameKey } = await module('client/keys');
@@ -110,10 +110,26 @@ test('only a motion for the same milestone replaces its task', async () => {
   assert.deepEqual([motion(2, '0'), motion(2, '5'), motion(3, '0')], [1, undefined, undefined]);
 });
 
-test('a link can act only for one of the user’s committees', () => {
-  assert.deepEqual([null, 'acted'].map(session.actorFor), [own, 'acted']);
-  for (const other of [own, payee])
-    assert.throws(() => session.actorFor(other), { code: 'page.committee' });
+test('a link can act only for a committee that Home trusts, and never picks the signer', async () => {
+  assert.deepEqual(await Promise.all([null, 'acted', 'budget'].map((as) => actorFor(as))), [
+    own,
+    'acted',
+    'budget',
+  ]);
+  for (const other of [own, payee, 'spam'])
+    await assert.rejects(actorFor(other), { code: 'page.committee' });
+  const acted = session.membershipIn('acted');
+  await renameKey({ id: '05'.repeat(32) }, 'Savings');
+  await session.openAccounts();
+  const members = [{ account: lookalike, active: true }];
+  const { committees } = responses;
+  responses.committees = ({ member }) => ({
+    items:
+      { [own]: [acted], [lookalike]: [{ address: 'other', name: 'other', members }] }[member] ?? [],
+  });
+  await assert.rejects(actorFor('other'), { code: 'page.committee' });
+  assert.equal(session.membershipIn('other').member, lookalike);
+  responses.committees = committees;
 });
 
 test('a grant links to the open motion instead of offering a second one', async () => {

@@ -196,18 +196,6 @@ export function membershipIn(address) {
 /** @param {string} address */
 export const canActAs = (address) => isMine(address) || Boolean(membershipIn(address));
 
-/**
- * The account that a link acts for. It can name one of the user's committees, but never a signer.
- * @param {string | null} [as] the link's parameter
- * @returns {string | undefined}
- */
-export function actorFor(as) {
-  if (!as || !me) return me?.address;
-  if (membershipIn(as)) return as;
-  throw pageProblem('committee', 'This link is for a committee that does not list you.',
-    'Open it in the browser that has a member’s wallet.');
-}
-
 /** Anyone can list an account as a member, so only active memberships are offered. */
 export const offeredMemberships = () =>
   memberships.filter(({ id, isActive, member }) => isMine(member) && (isActive || id === me.id));

@@ -131,7 +131,11 @@ async function endingTerms(member, contested) {
  */
 export async function loadTasks(recall, voting, newest) {
   const trusted = await trustedMemberships(recall).catch(() => null);
-  const committees = [...new Set(trusted?.map(({ address }) => membershipIn(address)))];
+  // One agenda for each committee, preferably as the active account.
+  const committees = [...new Set(trusted?.map(({ address }) => address))].map((address) => {
+    const own = (trusted ?? []).filter((each) => each.address === address);
+    return own.find(({ member }) => member === personalAddress()) ?? own[0];
+  });
   /** @param {string} voter */
   const votesOf = async (voter) => {
     const { items } = await voting;
@@ -359,8 +363,9 @@ const TASK_KINDS = [
 
 /** @param {{owner: Fields, task: Task}} entry */
 function row({ owner, task: [subject, detail, label, target, onOpen] }) {
-  // A committee's tasks open motions, which its member signs without switching accounts.
-  const mustSwitch = me && owner.id !== me.id && !owner.member;
+  // A committee's tasks open motions, which its member signs without switching to the committee.
+  const mustSwitch = me && (owner.member ? owner.member !== personalAddress() : owner.id !== me.id);
+  const signer = accounts.find(({ address }) => address === owner.member) ?? owner;
   const path =
     owner.member && !onOpen
       ? `${target}${target.includes('?') ? '&' : '?'}as=${owner.address}`
@@ -370,7 +375,7 @@ function row({ owner, task: [subject, detail, label, target, onOpen] }) {
   const role = owner.member ? who(owner.address) : bdi(owner.name);
   // A button, because links can come from anyone and must not choose the signing account.
   const open = async () => {
-    if (mustSwitch) await actAs(owner.id);
+    if (mustSwitch) await actAs(signer.id);
     await onOpen?.();
     location.hash = `#/${path}`;
   };

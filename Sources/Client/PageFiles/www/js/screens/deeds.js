@@ -15,7 +15,8 @@ import { get, list, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
-import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
+import { actorFor } from '../client/governance/roles.js';
+import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot, verdict } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
@@ -241,7 +242,7 @@ export async function move(query) {
 }
 
 export async function collect({ as }) {
-  const stake = await get(`accounts/${actorFor(as)}/stake`, { limit: 100 });
+  const stake = await get(`accounts/${await actorFor(as)}/stake`, { limit: 100 });
   const matured = maturedStake(stake);
   return {
     title: `Claim ${chain.exact(BigInt(stake.claimable) + matured)}`,
@@ -282,7 +283,7 @@ function caveat(all) {
 
 /** What the reviews of all ballots share. */
 async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, answer }) {
-  const weight = await get(`gov/proposals/${id}/votes/${actorFor(as)}`);
+  const weight = await get(`gov/proposals/${id}/votes/${await actorFor(as)}`);
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
@@ -418,7 +419,7 @@ const claimDeposit = about('claimDeposit', (proposal) => ({
 }));
 
 export async function refunds({ as, ids: text = '' }) {
-  const owner = actorFor(as);
+  const owner = await actorFor(as);
   const ids = [...new Set(text.split(',', REFUNDS_MAX).map((id) =>
     String(parseQuery('proposal', id, parseInteger))))];
   const rows = await Promise.all(ids.map(async (id) => {

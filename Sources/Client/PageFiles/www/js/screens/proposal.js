@@ -12,7 +12,8 @@ import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
 import { isRanked, slatesIn } from '../client/governance/ranking.js';
 import { ballotCacheMs } from '../client/refresh.js';
-import { actorFor, chain, me } from '../client/session.js';
+import { actorFor } from '../client/governance/roles.js';
+import { chain, me } from '../client/session.js';
 import { signersOf } from '../client/accounts/signers.js';
 import { answers, verdict } from '../client/governance/tally.js';
 import { Thread, mutedAuthors } from '../client/governance/thread.js';
@@ -64,8 +65,8 @@ export function load({ id, query, recall, state }) {
   state.ballotsMax ??= BALLOTS_PER_PAGE;
   const path = `gov/proposals/${id}`;
   return recall(`proposal${state.ballotsMax}`, async () => {
+    const voter = await actorFor(query.get('as'), recall);
     const [proposal, { ballotsMax }] = [provenProposal(id), state];
-    const voter = actorFor(query.get('as'));
     const weight = me && get(`${path}/votes/${voter}`);
     const data = await gather({
       proposal, ballotsMax, voter, weight,

@@ -1,7 +1,7 @@
 // The committees whose work belongs on a member's to-do list. Unverified.
 
-import { get, list } from '../node.js';
-import { isMine, learnCommittees, me, memberships } from '../session.js';
+import { get, list, pageProblem } from '../node.js';
+import { isMine, learnCommittees, me, memberships, personalAddress } from '../session.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {(name: string, ask: () => Promise<any>) => Promise<any>} Recall */
@@ -33,6 +33,25 @@ export async function trustedMemberships(recall) {
   if (own.some((each) => !isTrusted(each) && each.queue.length))
     funded.push(...(await recall('spendRecipients', spendRecipients)));
   return own.filter(isTrusted);
+}
+
+/**
+ * The account that a link acts for. Anybody can write a link, so it can name only a committee that
+ * Home trusts, and whose member is the active account.
+ * @param {string | null} [as] the link's parameter
+ * @param {Recall} [recall]
+ * @returns {Promise<string | undefined>}
+ */
+export async function actorFor(as, recall = (_, ask) => ask()) {
+  if (!as || !me) return me?.address;
+  const trusted = await trustedMemberships(recall);
+  if (trusted.some(({ address, member }) => address === as && member === personalAddress()))
+    return as;
+  throw pageProblem(
+    'committee',
+    'This link is for a committee that your active account has not joined.',
+    'Switch to a member’s account, or select the committee under Committees first.',
+  );
 }
 
 /** @param {string} committee */
