@@ -357,6 +357,6 @@ test('Home offers a candidate’s deposit without the account’s history', asyn
   const ended = { ...election([0]), id: 7, status: 'executed', deposit: { refund: 'none' } };
   responses['gov/proposals/7'] = ended;
   assert.deepEqual(await claimsOf(people[0], [], [], [ended]), [
-    { text: 'Deposit refund', path: 'do/refunds?ids=7', amount: '100' },
+    { text: 'Deposit refund', path: 'do/refunds?ids=7', amount: '100', proposals: [7] },
   ]);
 });

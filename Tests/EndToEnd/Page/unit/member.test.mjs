@@ -94,7 +94,7 @@ test('a committee’s tasks need no switch, and end once a motion covers them', 
   const owner = { id: 'crew', address: 'crew', name: 'crew', member: board.address };
   const claims = [
     { text: 'Stream 1', path: 'do/claim-stream?id=1', amount: 1, stream: 1 },
-    { text: 'Deposit refund', path: 'do/refunds?ids=2', amount: 1 },
+    { text: 'Deposit refund', path: 'do/refunds?ids=2', amount: 1, proposals: [2] },
   ];
   const wallet = { claims, stake: { ...stake, claimable: 1 } };
   const own = agenda(wallet, [{ id: 3, mine: { power: '1' } }], owner);
@@ -104,14 +104,18 @@ test('a committee’s tasks need no switch, and end once a motion covers them', 
     markup(taskList([{ ...own, pending }])).match(/[\w/-]+(?=[^"]*as=crew)(?=\?)/g);
   const all = ['/proposals/3', '/do/claim-stream', '/do/refunds', '/do/collect'];
   assert.deepEqual(
-    links({ type: 'castBallot', proposal: 4 }, { type: 'claimStream', stream: 2 }),
+    links(
+      { type: 'castBallot', proposal: 4 },
+      { type: 'claimStream', stream: 2 },
+      { type: 'claimDeposit', proposal: 9 },
+    ),
     all,
   );
   assert.equal(
     links(
       { type: 'castRanking', proposal: 3 },
       { type: 'claimStream', stream: 1 },
-      { type: 'claimDeposit' },
+      { type: 'claimDeposit', proposal: 2 },
       { type: 'claimStake' },
     ),
     null,

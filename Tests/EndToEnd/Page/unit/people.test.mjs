@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module, responses } from '../support/app.mjs';
+import { fullText, mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { markRead, unreadReplies } = await module('client/governance/replies');
@@ -99,15 +99,28 @@ test('every committee is found by name, after the profiles that it could imitate
   );
 });
 
-test('only a motion for the same milestone replaces its task', async () => {
-  responses['committees/jury/motions'] = { items: [{ id: 1 }] };
-  responses['motions/1'] = {
-    id: 1,
-    actions: [{ type: 'payFromStream', stream: 2, paidBefore: '0' }],
+const managed = { manager: 'acted', available: '5', milestones: [{ label: 'a', amount: '5' }] };
+const grant = { id: 2, asset: 0, claimed: '0', recipient: payee, managed };
+const approval = {
+  type: 'payFromStream',
+  stream: 2,
+  asset: 0,
+  to: payee,
+  amount: '5',
+  paidBefore: '0',
+};
+
+test('only the reviewer’s motion for the whole milestone replaces its task', async () => {
+  const motion = async (committee, ...actions) => {
+    responses[`committees/${committee}/motions`] = { items: [{ id: 1 }] };
+    responses['motions/1'] = { id: 1, actions };
+    return pendingMilestone(await pendingActions(committee), grant)?.motion;
   };
-  const pending = await pendingActions('jury');
-  const motion = (id, claimed) => pendingMilestone(pending, { id, claimed })?.motion;
-  assert.deepEqual([motion(2, '0'), motion(2, '5'), motion(3, '0')], [1, undefined, undefined]);
+  assert.equal(await motion('acted', approval), 1);
+  assert.equal(await motion('spam', approval), undefined);
+  assert.equal(await motion('acted', approval, { type: 'transfer' }), undefined);
+  for (const change of [{ amount: '1' }, { to: impostor }, { paidBefore: '5' }, { stream: 3 }])
+    assert.equal(await motion('acted', { ...approval, ...change }), undefined);
 });
 
 test('a link can act only for a committee that Home trusts, and never picks the signer', async () => {
@@ -132,20 +145,25 @@ test('a link can act only for a committee that Home trusts, and never picks the 
   responses.committees = committees;
 });
 
-test('a grant links to the open motion instead of offering a second one', async () => {
+test('a grant leads with its manager’s open motion, and keeps a way to act', async () => {
   const { streamActions } = await module('components/stream-actions');
-  const managed = { manager: 'acted', available: '5', milestones: [{ label: 'a', amount: '5' }] };
-  const stream = { id: 2, claimed: '0', managed };
   const recall = () => new Promise(() => {});
-  const text = (...pending) =>
-    mainText(streamActions({ state: {}, recall, data: { stream, unit: session.chain, pending } }));
-  assert.match(text(), /Approve milestone.*Close this grant/);
-  const shown = text(
-    { type: 'payFromStream', stream: 2, paidBefore: '0', motion: 7 },
-    { type: 'closeStream', stream: 2, motion: 8 },
-  );
-  assert.match(shown, /See motion 7.*See motion 8/);
-  assert.doesNotMatch(shown, /Approve milestone|Close this grant/);
+  const actions = (committee) => {
+    const pending = [
+      { ...approval, motion: 7, committee },
+      { type: 'closeStream', stream: 2, motion: 8, committee },
+    ];
+    return streamActions({
+      state: {},
+      recall,
+      data: { stream: grant, unit: session.chain, pending },
+    });
+  };
+  assert.match(mainText(actions(payee)), /Approve milestone.*Close this grant/);
+  assert.doesNotMatch(mainText(actions(payee)), /See motion/);
+  assert.match(mainText(actions('acted')), /See motion 7.*See motion 8/);
+  assert.doesNotMatch(mainText(actions('acted')), /Approve milestone|Close this grant/);
+  assert.match(fullText(actions('acted')), /Approve milestone.*Close this grant/);
 });
 
 test('a reply is unread until it is opened, answered or muted', async () => {
@@ -173,6 +191,6 @@ test('refunds are one claim, for what the ledger pays', async () => {
     return { type: 'deposited', proposal: id, account: own };
   });
   assert.deepEqual(await claimsOf(own, [{ events }], []), [
-    { text: '2 deposit refunds', path: 'do/refunds?ids=0,1', amount: '181' },
+    { text: '2 deposit refunds', path: 'do/refunds?ids=0,1', amount: '181', proposals: [0, 1] },
   ]);
 });

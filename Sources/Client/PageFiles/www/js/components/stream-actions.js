@@ -1,7 +1,7 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
 import { chainNow } from '../client/clock.js';
-import { pendingMilestone } from '../client/governance/roles.js';
+import { findPending, pendingMilestone } from '../client/governance/roles.js';
 import { canActAs, chain, me } from '../client/session.js';
 import { asTyped, date, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
@@ -43,14 +43,17 @@ const review = (stream, draft, action) => {
 };
 
 /**
- * Replaces the button of an action that a committee is already deciding.
- * @type {(action: Fields | undefined, purpose: string) => unknown}
+ * Folds away the controls of an action that a committee is already deciding.
+ * @type {(action: Fields | undefined, purpose: string, controls: unknown) => unknown}
  */
-const pendingNotice = (action, purpose) =>
-  action && [
-    paragraph(`A motion to ${purpose} is open.`),
-    paragraph(link(`motions/${action.motion}`, `See motion ${action.motion}`, 'button')),
-  ];
+const unlessPending = (action, purpose, controls) =>
+  action
+    ? [
+        paragraph(`A motion to ${purpose} is open.`),
+        paragraph(link(`motions/${action.motion}`, `See motion ${action.motion}`, 'button')),
+        controls && folded('Open another motion', controls),
+      ]
+    : controls;
 
 /** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
 function paymentForm(stream, unit, page) {
@@ -136,7 +139,7 @@ function managerSection(stream, unit, page) {
     'Next milestone',
     next.unpaid > BigInt(managed?.available)
       ? soft(`You can approve it from ${date(next.fromMs)}.`)
-      : (pendingNotice(pendingMilestone(page.data.pending, stream), 'pay this milestone') ?? [
+      : unlessPending(pendingMilestone(page.data.pending, stream), 'pay this milestone', [
           paragraph(button('Approve milestone', approve, '')),
           folded('Pay a different amount', paymentForm(stream, unit, page)),
         ]),
@@ -206,8 +209,9 @@ function closeSection(stream, sender) {
 /** @param {{data: {stream: Stream, unit: Unit, validators: Validator[], pending: Fields[]}}} page */
 export function streamActions(page) {
   const { stream, unit, validators, pending } = page.data;
-  /** @param {string} wanted */
-  const pendingOf = (wanted) => pending.find(({ type }) => type === wanted);
+  /** @type {(type: string, committee: string) => Fields | undefined} */
+  const pendingOf = (type, committee) =>
+    findPending(pending, { type, committee, stream: stream.id });
   const { id, managed, vesting, recipient, claimable, schedule } = stream;
   if (managed) {
     const closer = [managed.manager, recipient].find(canActAs);
@@ -223,16 +227,19 @@ export function streamActions(page) {
             link(`keys/use?account=${managed.manager}`, 'add that account'),
             ' to make payments.',
           ]),
-      pendingNotice(pendingOf('closeStream'), 'close it') ??
-        (closer && closeSection(stream, closer)),
+      closer &&
+        unlessPending(pendingOf('closeStream', closer), 'close it', closeSection(stream, closer)),
     ];
   }
   // The last claim removes a vesting stream, even if it pays nothing.
   const canClaim = claimable !== '0' || (vesting && schedule.endMs <= chainNow());
   return (
     canActAs(recipient) && [
-      pendingNotice(pendingOf('claimStream'), 'claim it') ??
-        (canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button'))),
+      unlessPending(
+        pendingOf('claimStream', recipient),
+        'claim it',
+        canClaim && paragraph(link(`do/claim-stream?id=${id}`, 'Claim', 'button')),
+      ),
       vesting && vesting.stakeable !== '0' && stakeSection(stream, validators, page),
     ]
   );

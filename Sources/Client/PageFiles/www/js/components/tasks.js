@@ -291,7 +291,11 @@ function claimTasks(agenda) {
   const claims = agenda.wallet.claims;
   /** @type {Task[]} */
   const tasks = claims
-    .filter(({ stream }) => !isPending(agenda, /^claim(Stream|Deposit)$/, { stream }))
+    .filter(({ stream, proposals }) =>
+      proposals
+        ? !proposals.every((proposal) => isPending(agenda, /^claimDeposit$/, { proposal }))
+        : !isPending(agenda, /^claimStream$/, { stream }),
+    )
     .map(({ text, path, amount, asset }) => [
       text,
       sure(null, amountOf(amount, asset)),

@@ -69,14 +69,14 @@ export async function loadOne({ id, data, recall }) {
   // Loaded once, because reordering the menu would change the user's choice.
   const validators =
     data?.validators ?? (stream.vesting ? validatorsWithCapacity(await learnValidators(), 1n) : []);
-  const committees = [...new Set([stream.managed?.manager, stream.recipient])].filter(membershipIn);
-  const pending = await Promise.all(
-    committees.map((each) => recall(`pending.${each}`, () => pendingActions(each), 'gov')),
-  );
+  const actor = [stream.managed?.manager, stream.recipient].find(canActAs);
+  const pending = membershipIn(actor)
+    ? await recall(`pending.${actor}`, () => pendingActions(actor), 'gov')
+    : [];
   return {
     stream,
     validators,
-    pending: pending.flat().filter((action) => action.stream === stream.id),
+    pending,
     payments: isCurrent ? data.payments : await loadPayments(stream.account, stream.asset),
     unit: canActAs(stream.managed?.manager) && (await unitOf(stream.asset)),
   };

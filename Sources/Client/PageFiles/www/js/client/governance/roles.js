@@ -1,6 +1,7 @@
 // The committees whose work belongs on a member's to-do list. Unverified.
 
 import { get, list, pageProblem } from '../node.js';
+import { milestonesOf } from '../treasury/streams.js';
 import { isMine, learnCommittees, me, memberships, personalAddress } from '../session.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -71,23 +72,40 @@ export async function motionsFor(member, trusted) {
 /**
  * What a committee is already deciding, so that its members do not open a second motion for it.
  * @param {string} committee
- * @returns {Promise<Fields[]>} the actions of its open motions, each with its `motion`
+ * @returns {Promise<Fields[]>} the actions of its open motions, each with `motion` and `committee`
  */
 export async function pendingActions(committee) {
   const motions = await Promise.all(
     (await openMotions(committee)).map(({ id }) => get(`motions/${id}`)),
   );
-  return motions.flatMap(({ id, actions }) =>
-    [...(actions ?? [])].map((action) => ({ ...action, motion: id })),
-  );
+  // Members may have to reject a motion for whatever else it does. One task claims many refunds.
+  /** @param {Fields[]} actions */
+  const isOneTask = (actions) =>
+    actions.length === 1 || actions.every(({ type }) => type === 'claimDeposit');
+  return motions
+    .filter(({ actions }) => actions && isOneTask(actions))
+    .flatMap(({ id, actions }) =>
+      [...actions].map((action) => ({ ...action, motion: id, committee })),
+    );
 }
 
+/** @type {(pending: Fields[], wanted: Fields) => Fields | undefined} */
+export const findPending = (pending, wanted) =>
+  pending.find((action) => Object.keys(wanted).every((key) => action[key] === wanted[key]));
+
 /**
- * The pending approval of a grant's next milestone.
- * @type {(pending: Fields[], grant: Fields) => Fields | undefined}
+ * The reviewer's pending approval of a grant's next milestone, in full.
+ * @type {(pending: Fields[], grant: import('../treasury/streams.js').Stream) => Fields | undefined}
  */
-export const pendingMilestone = (pending, { id, claimed }) =>
-  pending.find(
-    ({ type, stream, paidBefore }) =>
-      type === 'payFromStream' && stream === id && paidBefore === claimed,
-  );
+export function pendingMilestone(pending, grant) {
+  const next = milestonesOf(grant).find(({ unpaid }) => unpaid > 0n);
+  return findPending(pending, {
+    committee: grant.managed?.manager,
+    type: 'payFromStream',
+    stream: grant.id,
+    to: grant.recipient,
+    asset: grant.asset,
+    amount: String(next?.unpaid),
+    paidBefore: grant.claimed,
+  });
+}

@@ -54,7 +54,10 @@ export const dueMilestones = (reviewer, streams) =>
     return next && next.unpaid <= BigInt(stream.managed.available) ? [{ ...next, stream }] : [];
   });
 
-/** @typedef {{text: string, path: string, amount: string, asset?: number, stream?: number}} Claim */
+/**
+ * @typedef {{text: string, path: string, amount: string, asset?: number, stream?: number,
+ *   proposals?: number[]}} Claim
+ */
 
 /**
  * A single claim for the refunds of all these proposals, if they have any.
@@ -70,7 +73,9 @@ async function refundClaims(address, ids) {
     if (due.length === REFUNDS_MAX) break;
   }
   const text = due.length > 1 ? `${due.length} deposit refunds` : 'Deposit refund';
-  return due.length ? [{ text, path: `do/refunds?ids=${due}`, amount: `${total}` }] : [];
+  return due.length
+    ? [{ text, path: `do/refunds?ids=${due}`, amount: `${total}`, proposals: due }]
+    : [];
 }
 
 /**
