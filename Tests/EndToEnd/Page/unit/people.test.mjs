@@ -194,3 +194,23 @@ test('refunds are one claim, for what the ledger pays', async () => {
     { text: '2 deposit refunds', path: 'do/refunds?ids=0,1', amount: '181', proposals: [0, 1] },
   ]);
 });
+
+test('Home reads a committee’s motions only if they could replace a task', async () => {
+  const { loadTasks } = await module('components/tasks');
+  const requests = async (power) => {
+    const names = [];
+    const recall = (name, ask) => names.push(name) && ask();
+    responses['gov/proposals'] = { items: [{ id: 1, actions: [], mine: { power } }] };
+    await loadTasks(recall, { items: [{ id: 1 }] });
+    return names.filter((name) => name.startsWith('pending'));
+  };
+  assert.deepEqual(await requests('0'), []);
+  assert.deepEqual(await requests('1'), ['pending.acted', 'pending.other']);
+});
+
+test('a stream’s page survives a failed motion request', async () => {
+  const { loadOne } = await module('screens/streams');
+  responses['streams/2'] = { ...grant, account: payee };
+  responses['committees/acted/motions'] = { items: [{ id: 404 }] };
+  assert.deepEqual((await loadOne({ id: '2', recall: (_, ask) => ask() })).pending, []);
+});

@@ -164,18 +164,25 @@ export async function loadTasks(recall, voting, newest) {
                 'gov',
               ).catch(() => null)
             : [],
-        pending: owner.member
-          ? recall(`pending.${owner.address}`, () => pendingActions(owner.address), 'gov').catch(
-              () => null,
-            )
-          : [],
         votes: votesOf(owner.address).catch(() => null),
         terms: endingTerms(owner.address, () =>
           recall('contested', contestedCommittees, 'gov'),
         ).catch(() => null),
-      }),
+      }).then((agenda) => withPending(/** @type {Agenda} */ (agenda), recall)),
     ),
   );
+}
+
+/**
+ * Each open motion costs a request, so they load only if they could replace a task.
+ * @type {(agenda: Agenda, recall: Function) => Promise<Agenda>}
+ */
+async function withPending(agenda, recall) {
+  const { address, member } = agenda.owner;
+  const kinds = [voteTasks, milestoneTasks, claimTasks];
+  if (!member || !kinds.some((tasksOf) => tasksOf(agenda).length)) return agenda;
+  const request = recall(`pending.${address}`, () => pendingActions(address), 'gov');
+  return { ...agenda, pending: await request.catch(() => null) };
 }
 
 /** @type {(account: Fields) => Task[]} */
@@ -258,6 +265,12 @@ const milestoneTask = ({ stream, label, unpaid }) => [
   'Review',
   `streams/${stream.id}`,
 ];
+
+/** @type {(agenda: Agenda) => Task[]} */
+const milestoneTasks = ({ wallet, pending }) =>
+  [...(wallet?.milestones ?? [])]
+    .filter(({ stream }) => !pendingMilestone(pending ?? [], stream))
+    .map(milestoneTask);
 
 /** @type {(address: string, replies: import('../client/governance/replies.js').Replies) => Task} */
 function replyTask(address, replies) {
@@ -356,10 +369,7 @@ const TASK_KINDS = [
   voteTasks,
   motionTasks,
   ({ terms }) => terms?.map(termTask) ?? [],
-  ({ wallet, pending }) =>
-    [...(wallet?.milestones ?? [])]
-      .filter(({ stream }) => !pendingMilestone(pending ?? [], stream))
-      .map(milestoneTask),
+  milestoneTasks,
   ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),
   claimTasks,
   firstSteps,

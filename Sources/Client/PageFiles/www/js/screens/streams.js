@@ -70,8 +70,9 @@ export async function loadOne({ id, data, recall }) {
   const validators =
     data?.validators ?? (stream.vesting ? validatorsWithCapacity(await learnValidators(), 1n) : []);
   const actor = [stream.managed?.manager, stream.recipient].find(canActAs);
+  // Without the motions, the page only offers its buttons more prominently.
   const pending = membershipIn(actor)
-    ? await recall(`pending.${actor}`, () => pendingActions(actor), 'gov')
+    ? await recall(`pending.${actor}`, () => pendingActions(actor), 'gov').catch(() => [])
     : [];
   return {
     stream,
