@@ -33,3 +33,12 @@ test('columns that go into the links file are not called ignored', () => {
   const { guests, kept } = listGuests(list);
   assert.doesNotMatch(listSummary(list, guests, undefined, kept).join(), /Ignored/);
 });
+
+test('an invitation keeps its name after it ends', async () => {
+  const { saveRuns } = await module('client/bulk/journal');
+  const rows = [{ label: 'Zoë', action: { type: 'createInvitation', key: 'ab' } }];
+  await saveRuns({ id: 'run', batches: [{ paidBy: 'tx', rows }] });
+  const ended = [{ invitation: 1, key: 'ab', amount: '1', funder: session.me.address }];
+  const recall = () => new Promise(() => {});
+  assert.match(mainText(view({ state: {}, recall, data: { open: [], ended } })), /#1 Zoë/);
+});

@@ -192,7 +192,7 @@ function overview(page) {
   /** @type {Fields[]} */
   const all = [
     ...open.map((each) => ({ ...each, ...known.get(each.key), source: each })),
-    ...own.map((each) => ({ ...each, id: each.invitation })),
+    ...own.map((each) => ({ ...each, ...known.get(each.key), id: each.invitation })),
   ];
   all.sort((one, other) => other.id - one.id);
   if (!all.length) return soft('No invitations yet.');
