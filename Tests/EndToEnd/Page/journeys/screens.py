@@ -155,7 +155,7 @@ class Tour:
                 "treasury": "Payroll",
                 "streams": "Website",
                 "statements/treasury": "Closing balance",
-                "statements/consolidated": "March",
+                "statements/consolidated": "Totals by year",
                 "statements/consolidated?category=spending": "March",
                 "report?since=": "Budget against actual",
                 "": "deposit refunds",

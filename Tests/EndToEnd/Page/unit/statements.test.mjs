@@ -8,7 +8,7 @@ const { quoted } = await module('client/lists/csv');
 const { statementCSV } = await module('client/treasury/statement-csv');
 const { CONSOLIDATED, Statement, periodOf } = await module('client/treasury/statements');
 const { loadRewards, rewardHistory } = await module('components/statements');
-const { view } = await module('screens/statement');
+const { load, view } = await module('screens/statement');
 
 const unit = { symbol: 'alt', decimals: 6 };
 const time = '2027-01-31T12:00:00.000Z';
@@ -181,4 +181,34 @@ test('yearly totals count rewards once, and leave out moves between balance and 
     ['2027 transfer 9 -2', '2027 reward 4 0', '2026 reward 3 0'],
   );
   assert.match(screen(await serve().read(9)), /Totals by year.*Staking rewards/);
+});
+
+/** Opens a consolidated statement with one entry on each of 12 pages. */
+async function openLong(query, closingBalance = '12') {
+  responses['treasury/statement'] = ({ cursor = '1' }) => ({
+    assets: [],
+    missing: [],
+    opening: { balance: '0', stake: '0' },
+    closing: { balance: closingBalance, stake: '0' },
+    items: [entry('transfer', '1', '0', cursor, '0', { memo: `#${cursor}#`, category: 'income' })],
+    next: cursor < 12 ? `${+cursor + 1}` : null,
+  });
+  const page = { id: CONSOLIDATED, query: new URLSearchParams(query), state: {} };
+  const isRead = new Promise((redraw) => Object.assign(page, { redraw }));
+  page.data = await load(page);
+  const first = mainText(view(page));
+  await isRead;
+  const text = mainText(view(page));
+  return { first, text, memos: text.match(/(?<=#)\d+(?=#)/g)?.join() };
+}
+
+test('a statement is drawn early, and then leads with its latest entries', async () => {
+  const { first, memos } = await openLong();
+  assert.match(first, /Closing balance.*Loading later entries/);
+  assert.equal(memos, '12,11,10,9,8,7,6,5,4,3');
+  assert.match((await openLong({}, '13')).text, /does not add up/);
+});
+
+test('a report’s entries are all on the page, for printing', async () => {
+  assert.equal((await openLong({ category: 'income' })).memos, '12,11,10,9,8,7,6,5,4,3,2,1');
 });

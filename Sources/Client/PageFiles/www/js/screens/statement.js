@@ -48,6 +48,8 @@ import { sure } from '../components/verification.js';
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../client/text/numbers.js').Unit} Unit */
 
+/** Read before the first draw. */
+const PAGES_FIRST = 3;
 /** Totals need the whole period. A mainnet staker gets about 15 pages of rewards a year. */
 const PAGES_PER_STEP = 50;
 /** Matches `AccountStatement.assetsMax`. */
@@ -70,12 +72,26 @@ export async function load(page) {
   try {
     const statement = new Statement(addressOf(page), asset, periodOf(since, until));
     const unit = await unitOf(asset);
-    await statement.read(PAGES_PER_STEP, page.isOpen);
+    await statement.read(PAGES_FIRST, page.isOpen);
     await learnSymbols(statement.assets);
-    return { statement, unit };
+    const data = { statement, unit };
+    if (!statement.isComplete) readInBackground(page, data);
+    return data;
   } catch (problem) {
     return { problem };
   }
+}
+
+/** @type {(page: Fields, data: Fields) => Promise<void>} */
+async function readInBackground(page, data) {
+  data.isReading = true;
+  try {
+    await data.statement.read(PAGES_PER_STEP, page.isOpen);
+  } catch (problem) {
+    data.problem = problem;
+  }
+  data.isReading = false;
+  page.redraw();
 }
 
 /** @param {Fields} page */
@@ -192,7 +208,7 @@ function entries(page) {
   /** @type {{statement: Statement, unit: Unit}} */
   const { statement, unit } = page.data;
   const { isComplete } = statement;
-  const items = statement.items.filter(isInCategory(categoryOf(page)));
+  const items = statement.items.filter(isInCategory(categoryOf(page))).reverse();
   const total = items.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
   /** @param {string | bigint} value */
   const plain = (value) => exact(value, unit.decimals);
@@ -217,23 +233,28 @@ function entries(page) {
       ['Stake', ({ stake }) => plain(stake), 'n'],
     );
   }
+  // A report's entries are printed to support its total, so none may be left out.
+  const rows = () =>
+    categoryOf(page)
+      ? table(columns, items)
+      : stepwise(page, items, (shown) => table(columns, shown));
   return section(
     'entries',
     'Entries',
     [
       categoryOf(page) &&
         paragraph(bold(`${isComplete ? 'Total' : 'Total so far'}: ${signed(total)}`)),
-      items.length
-        ? stepwise(page, items, (shown) => table(columns, shown))
-        : isComplete && soft('No entries in this period.'),
-      !isComplete &&
-        button(
-          'Load later entries',
-          exclusively(page, 'entries', () => statement.read(PAGES_PER_STEP, page.isOpen)),
-        ),
+      page.data.isReading
+        ? soft('Loading later entries…')
+        : !isComplete &&
+          button(
+            'Load later entries',
+            exclusively(page, 'entries', () => statement.read(PAGES_PER_STEP, page.isOpen)),
+          ),
       taskStatus(page, 'entries'),
+      items.length ? rows() : isComplete && soft('No entries in this period.'),
     ],
-    small(`In ${unit.symbol.toUpperCase()}, oldest first. Balances and entries are not verified.`),
+    small(`In ${unit.symbol.toUpperCase()}, newest first. Balances and entries are not verified.`),
   );
 }
 
