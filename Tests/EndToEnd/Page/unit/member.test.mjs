@@ -238,3 +238,12 @@ test('an unaffordable proposal gets a review that explains why, and cannot be si
   assert.match(text, /Deposit.*19.9 ALT short.*needs 20 ALT.*21 days.*Back to the form/);
   assert.doesNotMatch(text, /Sign and/);
 });
+
+test('parameters are read again once they are too old', async (context) => {
+  responses.chain.parameters = [{ name: 'staking.warmUp', value: 1 }];
+  await session.refreshParameters(60_000);
+  assert.notEqual(session.chain.parameter('staking.warmUp'), 1);
+  context.mock.timers.enable({ apis: ['Date'], now: Date.now() + 60_000 });
+  await session.refreshParameters(60_000);
+  assert.equal(session.chain.parameter('staking.warmUp'), 1);
+});

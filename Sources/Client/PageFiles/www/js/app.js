@@ -9,7 +9,7 @@ import { Problem, contact, follow, get, pageProblem, sleep } from './client/node
 import { hasCommittees, hasCommunity } from './client/protocol.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
 import { accounts, actAs, ancestorWith, begin, chain, community, me, nameOf,
-  offeredMemberships, refreshActiveAccount, short } from './client/session.js';
+  offeredMemberships, refreshActiveAccount, refreshParameters, short } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
@@ -115,6 +115,11 @@ function showsRestart() {
   }
 }
 
+const PARAMETERS_CACHE_MS = 60_000;
+
+/** Screens quote parameters as current. A screen that needs the node reports its failure itself. */
+const updateParameters = () => refreshParameters(PARAMETERS_CACHE_MS).catch(() => {});
+
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
@@ -131,7 +136,8 @@ async function open() {
     if (!hasSession) await begin();
     hasSession = true;
     const name = showsRestart() ? 'restart' : pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
-    const [module] = await Promise.all([importScreen(name), refreshActiveAccount()]);
+    const [module] = await Promise.all([importScreen(name), refreshActiveAccount(),
+      updateParameters()]);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
     if (own.isOpen()) schedule.reset();
     own.data = await own.module.load?.(own) ?? null;
@@ -188,6 +194,7 @@ async function refresh(own, topics = new Set()) {
   own.isAsking = true;
   own.news = topics;
   try {
+    await updateParameters();
     own.data = await own.module.load(own);
     own.problem = null;
     show(own);

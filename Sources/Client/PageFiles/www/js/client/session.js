@@ -31,6 +31,7 @@ export let memberships = [];
 export let electedNames = new Map();
 let committeesLoad = { atMs: 0, owners: '' };
 const COMMITTEES_CACHE_MS = 60_000;
+let parametersAtMs = 0;
 
 /** The community's profile, as the node reports it. The home page verifies it. */
 export const community = { name: '', statement: '', link: '' };
@@ -65,11 +66,17 @@ const chainOf = (answer) => ({
 /** @param {object} description in the form of `/v1/chain` */
 export function useChain(description) {
   chain = chainOf(description);
+  parametersAtMs = Date.now();
 }
 
-/** A vote or a protocol upgrade may have changed the parameters since this tab was opened. */
-export async function refreshParameters() {
+/**
+ * A vote or a protocol upgrade may have changed the parameters since this tab was opened.
+ * @param {number} [maxAgeMs] how old they may be
+ */
+export async function refreshParameters(maxAgeMs) {
+  if (maxAgeMs && Date.now() - parametersAtMs < maxAgeMs) return;
   const current = await get('chain');
+  parametersAtMs = Date.now();
   chain.parameters = current.parameters;
   chain.protocolVersion = current.protocolVersion;
 }
