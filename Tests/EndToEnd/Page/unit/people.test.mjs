@@ -6,11 +6,11 @@ import { fullText, mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { markRead, unreadReplies } = await module('client/governance/replies');
-const { actorFor, pendingActions, pendingMilestone, trustedMemberships } =
-  await module('client/governance/roles');
+const { pendingActions, pendingMilestone } = await module('client/governance/roles');
 const { setMuted } = await module('client/governance/thread');
 const { renameKey } = await module('client/keys');
 const session = await module('client/session');
+const { actorFor, trustedMemberships } = session;
 const { beginScreen, shownAddresses } = await module('client/text/labels');
 const { claimsOf } = await module('client/transactions/pending');
 const { loadPayees, loadDirectory, matchingPeople, rankedPeople } =

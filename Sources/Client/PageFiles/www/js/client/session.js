@@ -203,6 +203,56 @@ export function membershipIn(address) {
 /** @param {string} address */
 export const canActAs = (address) => isMine(address) || Boolean(membershipIn(address));
 
+/** @typedef {(name: string, ask: () => Promise<any>) => Promise<any>} Recall */
+
+const streamParties = async () =>
+  (await list('streams')).flatMap(({ recipient, managed }) => [recipient, managed?.manager]);
+
+/** The actions of a ranked vote include those of the options that lost. */
+const spendRecipients = async () =>
+  (await list('gov/proposals', { status: 'executed' }, 100))
+    .flatMap(({ options, actions }) => (options?.length ? [] : actions))
+    .flatMap(({ type, payments }) => (type === 'spend' ? payments : []))
+    .map(({ recipient }) => recipient);
+
+/**
+ * Anyone can list an account as a member. A membership therefore counts only once the member has
+ * acted in it, or a vote has seated or funded the committee.
+ * @param {Recall} recall
+ */
+export async function trustedMemberships(recall) {
+  await learnCommittees();
+  const own = memberships.filter(({ member, termEnded }) => isMine(member) && !termEnded);
+  /** @type {string[]} */
+  const funded = [];
+  /** @param {Record<string, any>} membership */
+  const isTrusted = ({ id, isActive, elected, address }) =>
+    isActive || elected || id === me?.id || funded.includes(address);
+  if (!own.every(isTrusted)) funded.push(...(await recall('streamParties', streamParties)));
+  if (own.some((each) => !isTrusted(each) && each.queue.length))
+    funded.push(...(await recall('spendRecipients', spendRecipients)));
+  return own.filter(isTrusted);
+}
+
+/**
+ * The account that a link acts for. Anybody can write a link, so it can name only a committee that
+ * Home trusts, and whose member is the active account.
+ * @param {string | null} [as] the link's parameter
+ * @param {Recall} [recall]
+ * @returns {Promise<string | undefined>}
+ */
+export async function actorFor(as, recall = (_, ask) => ask()) {
+  if (!as || !me) return me?.address;
+  const trusted = await trustedMemberships(recall);
+  if (trusted.some(({ address, member }) => address === as && member === personalAddress()))
+    return as;
+  throw pageProblem(
+    'committee',
+    'This link is for a committee that your active account has not joined.',
+    'Switch to a member’s account, or select the committee under Committees first.',
+  );
+}
+
 /** Anyone can list an account as a member, so only active memberships are offered. */
 export const offeredMemberships = () =>
   memberships.filter(({ id, isActive, member }) => isMine(member) && (isActive || id === me.id));

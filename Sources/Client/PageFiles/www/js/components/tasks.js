@@ -10,12 +10,7 @@ import { toHex } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
 import { markRead, unreadReplies } from '../client/governance/replies.js';
-import {
-  motionsFor,
-  pendingActions,
-  pendingMilestone,
-  trustedMemberships,
-} from '../client/governance/roles.js';
+import { motionsFor, pendingActions, pendingMilestone } from '../client/governance/roles.js';
 import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
@@ -31,6 +26,7 @@ import {
   memberships,
   nativeOf,
   personalAddress,
+  trustedMemberships,
 } from '../client/session.js';
 import { date, left } from '../client/text/format.js';
 import { claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending.js';

@@ -15,8 +15,7 @@ import { get, list, pageProblem } from '../client/node.js';
 import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { protocolVersion } from '../client/protocol.js';
 import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
-import { actorFor } from '../client/governance/roles.js';
-import { canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
+import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
 import { answers, ballot, verdict } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
