@@ -192,3 +192,14 @@ test('a guardian who was tricked can change the vote', async () => {
   const recovery = { votes: [{ guardian: me.address, untilMs: 0 }] };
   assert.match(markup(alerts(accountAt({ recovery, isWard: true }))), /#\/keys\/recover/);
 });
+
+test('a wallet that was created for a recovery continues only to its form', async () => {
+  const wallet = await module('screens/wallet');
+  const state = { step: 'ready', wrong: {}, found: { addresses: [], more: [] } };
+  const ready = (query) =>
+    markup(wallet.view({ data: { canKeep: true }, state, query: new URLSearchParams(query) }));
+  assert.match(ready({ recover: '' }), /#\/recovery\?account=".*Ask your guardians/s);
+  assert.ok(ready({ recover: lost }).includes(`#/recovery?account=${lost}"`));
+  assert.match(ready({ recover: 'a&key=b' }), /#\/recovery\?account=a%26key%3Db"/);
+  assert.doesNotMatch(ready({}), /Ask your guardians/);
+});

@@ -188,7 +188,8 @@ function keys({ account, staking, set }, mine, frame) {
     ...sessions.map((each) => [sure(account, 'Session key'),
       [keyShown(keyOf(each)), sessionShown(each), mine && revoke(keyOf(each))]]),
   ]), mine && paragraph(links({ 'keys/change': 'Change keys',
-    'keys/guardians': 'Set guardians', 'keys/grant': 'Grant a session key' }), 'row'),
+    'keys/guardians': 'Set guardians', 'keys/grant': 'Grant a session key',
+    recovery: 'Ask your guardians' }), 'row'),
   (mine || guardians) && folded('If a key is stolen or lost', column(paragraphs([
     `A thief can spend the available balance. ${safety(staking)}`, guardians
       ? `Create a new wallet and send your guardians a recovery link now. Once they approve it,
@@ -263,7 +264,8 @@ export function view(page, wallet) {
       ${mine ? !hasKey && !module && !isReplaced
         && paragraph([icon('alert', 'care'), ' This browser has no key for this account.'])
     : hasKey && paragraph(links({ [`keys/use?account=${address}`]: 'Add to wallet' }))}
-      ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.</p>`}`)}
+      ${!data.account.exists && html`<p>${icon('ring')} This account has never been used.
+        ${mine && ['Lost an account? ', link('recovery', 'Ask your guardians'), '.']}</p>`}`)}
     <div class="stack">${mine
     && paragraph([link('send', 'Send', 'button'), link('validators', 'Add stake', 'button plain')],
       'row')}${possessions(data, mine)}${formerKeyWarning(data.formerKeys)}

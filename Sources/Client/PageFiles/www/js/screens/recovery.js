@@ -107,7 +107,8 @@ export async function askGuardians(account) {
 function chooseAccount({ query, reload }) {
   const title = 'Ask your guardians';
   if (!me?.publicKey) {
-    return heading(title, ['First ', link('wallet?new', 'create a wallet'), ' for your new key.']);
+    const path = asked('wallet', { new: '', recover: query.get('account') ?? '' });
+    return heading(title, ['First ', link(path, 'create a wallet'), ' for your new key.']);
   }
   const fields = [
     { name: 'account', type: 'account', description: 'lost account', required: true },

@@ -9,8 +9,8 @@ import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsea
 import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
 import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
 import { html } from '../components/dom.js';
-import { bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon, identicon,
-  link, listed, paragraph, save, section, shell, small, soft, trouble }
+import { asked, bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon,
+  identicon, link, listed, paragraph, save, section, shell, small, soft, trouble }
   from '../components/parts.js';
 import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
@@ -185,6 +185,16 @@ function ready(page) {
       <b>${identicon(me.address)}${bdi(me.name)}</b>
       <p class="code" translate="no">${me.address}</p><p>${button('Open the wallet', open)}</p>
       ${discoveryNotice(page.state.found)}`;
+  }
+  // Anybody can write this link, so it only fills in the form's account.
+  const lost = page.query.get('recover');
+  if (lost !== null) {
+    return html`${head('Your wallet is ready', `Store your recovery phrase in a safe place. Next,
+      ask your guardians to give this wallet control of your lost account.`)}
+      <p class="row">${link(asked('recovery', { account: lost }), 'Ask your guardians',
+    'button')}
+        ${button('Open the wallet', open)}</p>
+      ${discoveryNotice(page.state.found)}${evictionWarning(page)}${backup(page)}`;
   }
   return html`${head('Your wallet is ready', 'Store your recovery phrase in a safe place.')}
     <div><p class="soft small">Your address. Share it to receive tokens.</p>
