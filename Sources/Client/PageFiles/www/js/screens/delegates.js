@@ -136,7 +136,10 @@ export function view({ data }) {
       soft(
         'Anyone can publish a profile under any name. A delegate votes for you when you do not.',
       ),
-      paragraph(link('profile', 'Edit your profile')),
+      paragraph(
+        [link('profile', 'Edit your profile'), link('invitations', 'Invite members')],
+        'row',
+      ),
       html`<form class="row narrow" role="search" @submit="${search}">
         <label for="q" class="hear">Search members</label>
         <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
