@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { mainText, module, responses } from '../support/app.mjs';
+import { mainText, markup, module, responses } from '../support/app.mjs';
 
 const { quoted } = await module('client/lists/csv');
 const { statementCSV } = await module('client/treasury/statement-csv');
@@ -112,7 +112,7 @@ test('reading resumes after a rate limit, and only a full read reconciles', asyn
   assert.deepEqual(statement.assets, [0, 3]);
   assert.match(
     screen(statement),
-    /lacks blocks 1 to 7.*Only the first entries.*Totals so far.*Load later entries/,
+    /lacks blocks 1 to 7.*Totals so far.*Only the first entries.*Load later entries/,
   );
   context.mock.method(globalThis, 'fetch', () => Response.json({}, { status: 429 }), { times: 1 });
   assert.match(screen(await statement.read(2)), /equals the closing balance.*Compounded reward/);
@@ -211,4 +211,21 @@ test('a statement is drawn early, and then leads with its latest entries', async
 
 test('a report’s entries are all on the page, for printing', async () => {
   assert.equal((await openLong({ category: 'income' })).memos, '12,11,10,9,8,7,6,5,4,3,2,1');
+});
+
+/** The statement of 2027 with these changes, by kind. */
+function totalsOf(...changes) {
+  const items = changes.map(([kind, amount]) => entry(kind, amount, '0', '0', '0'));
+  const position = { balance: '0', stake: '0' };
+  return screen({ items, opening: position, closing: position, assets: [], missing: [] });
+}
+
+test('a year’s staking income is one link away, at the top of the statement', async () => {
+  serve();
+  const links = markup(rewardHistory('a', await loadRewards('a', '2027-01-31')));
+  const year = new Date().getUTCFullYear();
+  for (const each of [year - 1, year])
+    assert.ok(links.includes(`#/statements/a?since=${each}-01-01&until=${each}-12-31`));
+  const text = totalsOf(['transfer', '9'], ['reward', '1']);
+  assert.match(text, /2027, net.*Staking rewards.*Transfers.*Opening balance/);
 });

@@ -24,6 +24,7 @@ import {
   trouble,
   untranslated,
 } from './parts.js';
+import { daysOf, thisYear } from './period.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -90,7 +91,11 @@ export function rewardHistory(address, { statement, problem }) {
   const days = dailyRewards(items);
   const total = days.reduce((sum, [, amount]) => sum + amount, 0n);
   const earlier = asked(`accounts/${address}`, { kind: 'rewards', until: before });
+  const years = [thisYear() - 1, thisYear()].map((year) =>
+    link(asked(`statements/${address}`, daysOf(year)), `Rewards in ${year}`, 'button plain slim'),
+  );
   return [
+    paragraph(years, 'row'),
     html`<h3>Compounded rewards</h3>`,
     gapNotice(statement),
     opening &&

@@ -138,6 +138,8 @@ function totals(data) {
   };
   const rows = yearlyTotals(data.statement.items).map(([year, kinds]) => {
     const all = [...kinds].flatMap(lines).sort(([, one], [, other]) => Number(other - one));
+    // Members come here for their staking income, which is rarely the largest amount.
+    all.sort(([one], [other]) => +(other === KIND_NAMES.reward) - +(one === KIND_NAMES.reward));
     const net = all.reduce((sum, [, amount]) => sum + amount, 0n);
     return [
       ledgerRow(`${year}, net`, [ledgerAmount(data, net)], 'total'),
@@ -178,7 +180,6 @@ function summary(page) {
     ? 'The opening balance plus all entries equals the closing balance.'
     : 'Only the first entries are loaded. The download has all of them.';
   return section('summary', 'Summary', [
-    gapNotice(statement),
     opening ? [terms(positions), small(result)] : soft('This node has no records of this period.'),
     statementDownloads(page, statement, file, unit.symbol.toUpperCase()),
     assets.length >= ASSETS_MAX &&
@@ -296,7 +297,8 @@ export function view(page) {
     problem
       ? trouble(problem)
       : [
-          categoryOf(page) ? gapNotice(statement) : [summary(page), totals(page.data)],
+          gapNotice(statement),
+          !categoryOf(page) && [totals(page.data), summary(page)],
           statement.opening && entries(page),
           terminal(`account history ${subject}${flags} --csv statement.csv`),
         ],
