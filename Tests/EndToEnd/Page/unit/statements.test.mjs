@@ -229,3 +229,8 @@ test('a year’s staking income is one link away, at the top of the statement', 
   const text = totalsOf(['transfer', '9'], ['reward', '1']);
   assert.match(text, /2027, net.*Staking rewards.*Transfers.*Opening balance/);
 });
+
+test('totals name the refunds of invitations', () => {
+  const text = totalsOf(['invitation', '-9'], ['invitation', '5']);
+  assert.match(text, /Invitations refunded or received.*Invitations sent/);
+});

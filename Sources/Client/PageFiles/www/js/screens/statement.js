@@ -120,6 +120,7 @@ const periodText = (page) => {
 const KIND_NAMES = {
   reward: 'Staking rewards',
   transfer: 'Transfers',
+  invitation: 'Invitations',
   fee: 'Fees paid',
   fees: 'Share of fees',
 };
@@ -129,10 +130,12 @@ function totals(data) {
   /** @type {(entry: [string, {gained: bigint, lost: bigint}]) => [string, bigint][]} */
   const lines = ([kind, { gained, lost }]) => {
     const name = KIND_NAMES[kind] ?? capital(kind);
+    const [incoming, outgoing] =
+      kind === 'invitation' ? ['refunded or received', 'sent'] : ['in', 'out'];
     return gained && lost
       ? [
-          [`${name} in`, gained],
-          [`${name} out`, lost],
+          [`${name} ${incoming}`, gained],
+          [`${name} ${outgoing}`, lost],
         ]
       : [[name, gained + lost]];
   };
