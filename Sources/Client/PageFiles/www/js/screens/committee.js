@@ -300,15 +300,16 @@ const unanimityNotice = ({ members, threshold, elected }) =>
 
 /** @param {Fields} page */
 export function view(page) {
-  const { committee, queue, history, streams } = page.data;
+  const { committee, queue, history, streams, account } = page.data;
   const { address, elected, members } = committee;
   const own = membershipIn(address);
-  const membership = [...members].some(({ account }) => account === own?.member) ? own : undefined;
+  const membership = [...members].some((each) => each.account === own?.member) ? own : undefined;
   if (page.query.has('members') && membership && !elected) return memberForm(page);
   /** @param {Fields} motion */
   const row = (motion) => motionRow(motion, queue.dryRuns.get(motion.id));
   const identity = identityOf(address);
-  const act = () => actAs(membership.id).then(() => goTo('wallet'));
+  /** @param {string} path */
+  const actOn = (path) => () => actAs(membership.id).then(() => goTo(path));
   return [
     heading(
       [avatarAndName(identity), !identity.name && userText(committee.name)],
@@ -332,8 +333,18 @@ export function view(page) {
       membership &&
         !inactivityNotice(committee) && [
           budgetButtons(streams),
-          paragraph(button('Act as this committee', act)),
-          small('Every form then opens a motion, until you switch back at the top of the page.'),
+          paragraph(
+            [
+              account.balances.length > 0 && [
+                button('Make a payment', actOn('send')),
+                button('Pay a CSV list', actOn('payroll')),
+              ],
+              button('Act as this committee', actOn('wallet')),
+            ],
+            'row',
+          ),
+          small(`You then act as the committee: every form opens a motion, until you switch back at
+            the top of the page.`),
         ],
     ]),
     section('members', 'Membership', [memberRows(committee), memberActions(committee, membership)]),
