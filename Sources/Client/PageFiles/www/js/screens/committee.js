@@ -213,9 +213,11 @@ function memberRows(committee) {
     ],
     elected && ['Term', sure(committee, termText(committee))],
     elected && [
-      'Membership votes',
-      [...new Set(['people', ...tracks])].map(trackName).join(', '),
-      'A vote on the members takes the strictest rules of these kinds of vote.',
+      'Changing members',
+      'Needs a community vote',
+      tracks.length > 0 &&
+        `To protect its funds, that vote is at least as strict as these kinds of proposal:
+        ${[...tracks].map(trackName).join(', ')}.`,
     ],
     creator && ['Created by', who(creator), `Dissolving refunds ${chain.exact(deposit)}.`],
   ]);

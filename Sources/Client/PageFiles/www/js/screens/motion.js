@@ -226,7 +226,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    paragraph([link(`committees/${committee}`, 'Committee'), ' ', inFull(committee)], 'small'),
+    paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
     terms(voteRows(record)),
