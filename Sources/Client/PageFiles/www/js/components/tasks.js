@@ -257,6 +257,7 @@ const milestoneTask = ({ stream, label, unpaid }) => [
     sure(null, amountOf(unpaid, stream.asset)),
     ' for ',
     who(stream.recipient),
+    '. Approve when delivered.',
   ],
   'Review',
   `streams/${stream.id}`,
