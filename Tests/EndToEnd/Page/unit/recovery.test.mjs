@@ -203,3 +203,11 @@ test('a wallet that was created for a recovery continues only to its form', asyn
   assert.match(ready({ recover: 'a&key=b' }), /#\/recovery\?account=a%26key%3Db"/);
   assert.doesNotMatch(ready({}), /Ask your guardians/);
 });
+
+test('Home dates an agreed recovery, and tells only the owner to stop it', () => {
+  const text = (account) => home(own, { wards: [account] });
+  assert.match(text(STAGES.agreed), /may change on .*1970.*did not request this, stop it\./);
+  assert.match(text({ ...STAGES.agreed, isWard: true }), /1970.*Call its owner to confirm\./);
+  assert.match(text(accountAt({ recovery: { votes } })), /may change\./);
+  assert.doesNotMatch(text(STAGES.stopped), /may change/);
+});

@@ -182,10 +182,17 @@ async function withPending(agenda, recall) {
 }
 
 /** @type {(account: Fields) => Task[]} */
-function securityTasks({ address, change, recovery }) {
-  const isRecovering = recovery?.votes.length > 0 || (recovery?.authority && !recovery.stopped);
-  if (!change && !isRecovering) return [];
-  const detail = [icon('alert', 'care'), ' Control of ', who(address), ' may change.'];
+function securityTasks(account) {
+  const { address, change, recovery, isWard } = account;
+  const agreed = recovery?.authority && !recovery.stopped && recovery;
+  if (!change && !agreed && !recovery?.votes.length) return [];
+  const times = [change?.atMs, agreed?.atMs].filter(Number.isFinite);
+  const when = times.length > 0 && [
+    ' on ',
+    sure(account, date(Math.min(...times))),
+    isWard ? '. Call its owner to confirm' : '. If you did not request this, stop it',
+  ];
+  const detail = [icon('alert', 'care'), ' Control of ', who(address), ' may change', when, '.'];
   return [[change ? 'Pending key change' : 'Account recovery', detail, 'Review', 'wallet']];
 }
 
