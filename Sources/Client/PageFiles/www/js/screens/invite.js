@@ -124,6 +124,7 @@ async function loadStep() {
   const { invitation, ending } = await findInvitation(invite, progress.step === 'review');
   if (!invitation) {
     if (progress.outcome && ending?.member === progress.account) return finish();
+    if (ending?.member && isMine(ending.member)) return { step: 'accepted' };
     throw endedProblem(ending);
   }
   const data = { ...progress, invite, invitation };
@@ -138,8 +139,6 @@ function endedProblem(ending) {
   if (!ending)
     return ended('This invitation was used or cancelled, has expired, or is not funded yet.');
   if (!ending.member) return ended('This invitation has expired or was cancelled.');
-  if (isMine(ending.member))
-    return ended('You have already accepted this invitation.', 'The tokens are in your wallet.');
   return ended(
     'This invitation has already been used.',
     'If you accepted it on another device, restore your wallet here. Otherwise, tell the sender.',
@@ -434,8 +433,13 @@ const done = ({ data: { account, outcome } }) => [
   ),
 ];
 
+const accepted = () => [
+  heading('You have already accepted this invitation', 'The tokens are in your wallet.'),
+  paragraph(link('wallet', 'Open the wallet', 'button')),
+];
+
 /** @type {Record<string, (page: Fields) => unknown>} */
-const STEPS = { welcome, phrase, confirm, review, done };
+const STEPS = { welcome, phrase, confirm, review, done, accepted };
 
 /** @param {Fields} page */
 export function view(page) {
