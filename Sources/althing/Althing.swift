@@ -58,9 +58,9 @@ import Terminal
         ])
 
     #if SIMULATOR
-        private static let simulator: ScenarioSimulator.Factory? = SimulatedStage.init
+        private static let simulator: ScenarioSimulator.Link? = .init(SimulatedStage.init)
     #else
-        private static let simulator: ScenarioSimulator.Factory? = nil
+        private static let simulator: ScenarioSimulator.Link? = nil
     #endif
 
     static func main() async {

@@ -10,7 +10,8 @@ import Terminal
         commandName: "althing", subcommands: [DevnetCommand.self])
 
     static func main() async {
-        await ScenarioSimulator.$linked.withValue(SimulatedStage.init) { await runCommand() }
+        let simulator = ScenarioSimulator.Link(SimulatedStage.init)
+        await ScenarioSimulator.$linked.withValue(simulator) { await runCommand() }
     }
 
     private static func runCommand() async {

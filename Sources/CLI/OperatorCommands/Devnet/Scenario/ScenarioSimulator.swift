@@ -6,12 +6,19 @@ import Terminal
 package enum ScenarioSimulator {
     package typealias Factory = @Sendable (_ validators: Int, _ seed: UInt64) -> any ScenarioStage
 
+    /// Optimised Swift 6.3.1 code crashes when it binds a task-local value of a function type.
+    package struct Link: Sendable {
+        let factory: Factory
+
+        package init(_ factory: @escaping Factory) { self.factory = factory }
+    }
+
     /// Set by the entry point of each executable that includes the simulator.
-    @TaskLocal package static var linked: Factory?
+    @TaskLocal package static var linked: Link?
 
     /// Without a linked simulator, this replaces the process, so call it before reading any input.
     static func load() throws -> Factory {
-        if let linked { return linked }
+        if let linked { return linked.factory }
         #if DEBUG
             runSeparateExecutable()
         #endif
