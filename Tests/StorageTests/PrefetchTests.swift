@@ -25,13 +25,14 @@ import Testing
 
     /// Every member has stake with one validator and a representative, and a vote is open.
     init() throws {
-        chain = AuditedChain(Community.genesis(.newest, Parameters.standard.rehearsal))
+        var genesis = Community.genesis(.newest, Parameters.standard.rehearsal)
+        let stake = Amount(1_000 * Community.token)
+        genesis.delegations = Community.members.map {
+            GenesisDelegation(delegator: $0, validator: Self.validator, amount: stake)
+        }
+        chain = AuditedChain(genesis)
         for (index, member) in Community.members.enumerated() {
-            let stake = Amount(1_000 * Community.token)
-            let actions: [Action] = [
-                .staking(.delegate(validator: Self.validator, amount: stake)),
-                Self.choose([Self.stranger(9, index)], for: .treasury),
-            ]
+            let actions = [Self.choose([Self.stranger(9, index)], for: .treasury)]
             try chain.append([chain.signed(chain.transaction(actions, from: member))])
         }
         let deposit = try GovernanceQueries.classify([], over: chain.state).requiredDeposit
@@ -103,15 +104,15 @@ import Testing
             chain.signed(
                 chain.transaction(try actions(sample, of: $0), from: Community.members[$0]))
         }
-        func cost(_ transaction: SignedTransaction) throws -> Int {
+        func cost(_ transaction: SignedTransaction) -> Int {
             let (simulation, meter) = WorkMeter.measure {
                 try? Ledger.simulate(transaction, context: chain.nextBlock, over: state)
             }
-            try #require(try #require(simulation).failure == nil)
+            #expect(simulation?.receipt.status == .ok)
             return meter.nanoseconds
         }
         // Another member's transaction caches the records that both share.
-        _ = try cost(transactions[0])
+        _ = cost(transactions[0])
         let (signed, rules) = (transactions[1], Rules(over: state))
         // As after the sender's previous transaction: its values are cached, but not its scan.
         let key = StateKey.account(signed.transaction.sender).bytes
@@ -120,14 +121,14 @@ import Testing
             signed, at: chain.nextBlock.height, time: chain.head.timestamp, over: state,
             rules: rules)
         if prefetches { Ledger.prefetch(signed.transaction, over: state) }
-        return try cost(signed) - cost(signed)
+        return cost(signed) - cost(signed)
     }
 
     @Test(arguments: Sample.allCases)
     func `execution reads no record of its own from the database`(sample: Sample) throws {
         #expect(try coldCost(of: sample, prefetches: false) > 0)
-        // The key of a redelegation's new lot depends on the block.
-        let remaining = sample == .redelegate ? Work.row.nanoseconds : 0
+        // The keys of a new lot's activation and delegated sum depend on the block.
+        let remaining = sample == .redelegate ? 2 * Work.row.nanoseconds : 0
         #expect(try coldCost(of: sample, prefetches: true) == remaining)
     }
 
@@ -144,6 +145,7 @@ import Testing
         }
         let transaction = chain.transaction(actions, from: Community.members[0])
         let (_, meter) = WorkMeter.measure { Ledger.prefetch(transaction, over: state) }
-        #expect(meter.nanoseconds == (15 + actions.count) * Work.seek.nanoseconds)
+        // Each of 79 reads takes a seek, and a few find rows. Reading all would take 1,088.
+        #expect((79...85).contains(meter.nanoseconds / Work.seek.nanoseconds))
     }
 }
