@@ -247,3 +247,18 @@ test('parameters are read again once they are too old', async (context) => {
   await session.refreshParameters(60_000);
   assert.equal(session.chain.parameter('staking.warmUp'), 1);
 });
+
+test('the author of a motion learns that new members may not see it', async () => {
+  const { receipt } = await module('components/outcome');
+  const members = [
+    { account: erin.address, active: false },
+    { account: 'other', active: false },
+  ];
+  session.memberships.push({ address: 'crew', member: erin.address, members });
+  const events = [{ type: 'motionOpened', motion: 1, committee: 'crew' }];
+  const result = { status: 'ok', height: 1, fee: '1', hash: '00', events };
+  const text = () => mainText(receipt(result, { done: 'Motion opened' }));
+  assert.match(text(), /send them its link/);
+  members[1].active = true;
+  assert.doesNotMatch(text(), /send them its link/);
+});

@@ -211,3 +211,12 @@ test('Home dates an agreed recovery, and tells only the owner to stop it', () =>
   assert.match(text(accountAt({ recovery: { votes } })), /may change\./);
   assert.doesNotMatch(text(STAGES.stopped), /may change/);
 });
+
+test('a link with the current key reads as a success only to its requester', async () => {
+  assert.match(mainText(await screen('done', 'owner')), /Account recovered/);
+  for (const role of ['guardian', 'other']) {
+    const text = mainText(await screen('done', role, ann));
+    assert.match(text, /Nothing to approve/);
+    assert.doesNotMatch(text, /new key|recovered/);
+  }
+});

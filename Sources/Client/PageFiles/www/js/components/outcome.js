@@ -11,6 +11,7 @@ import {
   caution,
   instant,
   link,
+  newMemberHint,
   note,
   numbered,
   paragraphs,
@@ -166,9 +167,13 @@ export function receipt(result, deed) {
   const place = html`<p>Finalized in ${numbered('block', result.height)}${delay}.
     The transaction fee was ${chain.exact(result.fee)}.
     ${link(`txs/${result.hash}`, 'Details')}</p>${!result.isVerified && small(UNVERIFIED)}`;
+  /** @type {Fields[]} */
+  const events = result.events ?? [];
+  const hint = newMemberHint(events.find(({ type }) => type === 'motionOpened')?.committee);
+  const next = nextLink(result, deed.next);
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
-      ? note('', 'check', html`<h2>${deed.done}</h2>${place}<p>${nextLink(result, deed.next)}</p>`)
+      ? note('', 'check', html`<h2>${deed.done}</h2>${place}${hint}<p>${next}</p>`)
       : note(
           'bad',
           'cross',

@@ -162,6 +162,17 @@ export const note = (tone, name, content) =>
 export const caution = (tone, head, text, rest) =>
   note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
 
+/**
+ * Home ignores a committee that merely lists an account, because anyone can create one.
+ * @param {string} [committee] of a motion that was just opened
+ */
+export function newMemberHint(committee) {
+  const { members = [], member } = membershipIn(committee) ?? {};
+  return members.some(({ account, active }) => !active && account !== member)
+    && paragraph('Some members have not acted in this committee yet, so their Home may not show '
+      + 'the motion. Open the motion, and send them its link.');
+}
+
 export const replacedKeyWarning = () => caution('care',
   'This wallet’s key was replaced, so it cannot sign.',
   ['Use the device that has the new key, or ', link('wallet?new', 'restore that key'),

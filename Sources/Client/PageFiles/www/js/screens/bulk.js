@@ -34,6 +34,7 @@ import {
   link,
   listed,
   nodeWarnings,
+  newMemberHint,
   note,
   numbered,
   paragraph,
@@ -241,6 +242,7 @@ function motionNotice({ run, statuses }) {
         bold(isSingle ? 'Motion opened' : 'Motions opened'),
         'Nothing in a motion is paid until the committee approves and executes it.',
       ]),
+      newMemberHint(run.sender),
       paragraph(links, 'row'),
     ])
   );

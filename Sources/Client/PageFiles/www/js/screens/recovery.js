@@ -214,6 +214,14 @@ export function view(page) {
   if (role === 'owner') return ownerView(data);
   const isOpen = account.guardians && ['asking', 'stopped'].includes(progress.stage);
   if (role === 'guardian' && isOpen && !progress.approvals.includes(guardian)) return decide(data);
+  if (progress.stage === 'done') {
+    // A thief can write such a link for the stolen key, so it must not read as a success.
+    return column(
+      heading('Nothing to approve', 'The key in this link already controls the account.'),
+      paragraph('If this is your account, this is not your request. Follow yours on Home.'),
+      terms([['Account', inFull(account.address)]]),
+    );
+  }
   // No check code: an owner who read out the code of a thief's link would confirm the thief's key.
   const lead =
     role === 'guardian'
