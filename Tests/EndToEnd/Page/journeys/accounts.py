@@ -362,6 +362,7 @@ def exhaust_lanes(world, group):
     world.press("Sign and share")
     browser.wait("Share the file or link")
     link = browser.run("return location.hash")[1:]
+    payment += "0"  # The same amount would show the signed file instead.
     world.on("laptop", payment, "all 64 lanes of this account are in use")
     assert "Sign and" not in browser.text()
     world.look("exhausted")
