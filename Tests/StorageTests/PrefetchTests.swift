@@ -32,7 +32,7 @@ import Testing
         }
         chain = AuditedChain(genesis)
         for (index, member) in Community.members.enumerated() {
-            let actions = [Self.choose([Self.stranger(9, index)], for: .treasury)]
+            let actions = [Self.choose([Self.otherAccount(9, index)], for: .treasury)]
             try chain.append([chain.signed(chain.transaction(actions, from: member))])
         }
         let deposit = try GovernanceQueries.classify([], over: chain.state).requiredDeposit
@@ -51,7 +51,7 @@ import Testing
             StateTree.apply(state.takeWrites(), version: 0, over: MemoryState()), sync: false)
     }
 
-    private static func stranger(_ number: Int, _ member: Int) -> Address {
+    private static func otherAccount(_ number: Int, _ member: Int) -> Address {
         Address(Digest(.address, [UInt8(number), UInt8(member)]).bytes)
     }
 
@@ -63,17 +63,17 @@ import Testing
     private func actions(_ sample: Sample, of member: Int) throws -> [Action] {
         let (amount, validator) = (Self.amount, Self.validator)
         let (key, part) = (Community.newcomerKeys[member], StakeAmount.tokens(amount))
-        let strangers = (0..<4).map { Self.stranger($0, member) }
+        let others = (0..<4).map { Self.otherAccount($0, member) }
         switch sample {
         case .transfers:
             return Community.operators[3 * member..<3 * member + 3].map {
                 .transfer(to: $0, asset: .native, amount: amount)
             }
-        case .newRecipient: return [.transfer(to: strangers[0], asset: .native, amount: amount)]
+        case .newRecipient: return [.transfer(to: others[0], asset: .native, amount: amount)]
         case .ballot:
             let view = try #require(GovernanceQueries.proposal(ProposalID(1), over: chain.state))
             return [view.approval]
-        case .representatives: return [Self.choose(strangers, for: .general)]
+        case .representatives: return [Self.choose(others, for: .general)]
         case .delegate: return [.staking(.delegate(validator: validator, amount: amount))]
         case .undelegate: return [.staking(.undelegate(from: .pool(validator), amount: part))]
         case .redelegate:
@@ -91,7 +91,7 @@ import Testing
         case .account:
             return [.account(.create(Custody(SignerSet(Community.keys[6 + member]))))]
         case .committee:
-            return [.committee(.create(name: "board", Roster(strangers, threshold: 2)))]
+            return [.committee(.create(name: "board", Roster(others, threshold: 2)))]
         }
     }
 
@@ -140,7 +140,7 @@ import Testing
     @Test func `a transaction that names many accounts gets a bounded number of reads`() throws {
         let state = try #require(StateStore(database: database, retention: 1).snapshot())
         let actions = (0..<Limits.transactionActionsMax).map { index in
-            let members = (0..<Roster.membersMax).map { Self.stranger($0, index) }
+            let members = (0..<Roster.membersMax).map { Self.otherAccount($0, index) }
             return Action.committee(.create(name: "board", Roster(members, threshold: 1)))
         }
         let transaction = chain.transaction(actions, from: Community.members[0])
