@@ -5,7 +5,7 @@ import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 import { blockProof } from '../support/prover.mjs';
 
-const { hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
+const { checkCode, hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
   await module('client/accounts/authority');
 const { alone } = await module('client/accounts/signers');
 const { addressText } = await module('client/address');
@@ -55,6 +55,12 @@ test('only the new key’s holder and a deciding guardian see the check code', a
   assert.match(mainText(await screen('asking', 'owner')), /Copy link.*CODE.*1 of 2/);
   assert.match(mainText(await screen('asking', 'guardian', bo)), /CODE.*The code matches/);
   assert.doesNotMatch(mainText(await screen('asking', 'other')), /CODE|Copy link/);
+});
+
+test('a link about another account shows another code for the same key', async () => {
+  const keys = alone({ kind: 'ed25519', publicKey: key });
+  assert.match(await checkCode(lost, keys), /^(\d{4} ){5}\d{4}$/);
+  assert.notEqual(await checkCode(lost, keys), await checkCode(ann, keys));
 });
 
 test('a guardian is asked again only after a stop', async () => {

@@ -81,7 +81,7 @@ export async function load({ query, recall }) {
     requester,
     role: requester ? 'owner' : guardian ? 'guardian' : 'other',
     guardian,
-    code: await checkCode(alone(newKey)),
+    code: await checkCode(address, alone(newKey)),
     progress,
     staking: isMine(address) && (await get('staking')),
   };

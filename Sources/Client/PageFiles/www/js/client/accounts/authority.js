@@ -1,7 +1,7 @@
 // Looks up the keys that can sign for an account.
 
 import { addressOfKey, addressText } from '../address.js';
-import { digest, fromHex, hasCrypto, toHex } from '../bytes.js';
+import { digest, fromHex, hasCrypto, toHex, utf8 } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { checkAccount } from '../light/account.js';
 import { about } from '../light/answers.js';
@@ -119,10 +119,12 @@ export const hashOf = async (set) => toHex(await digest('alt.signers.v1', encode
 /**
  * 24 digits to compare by phone: finding other keys with the same code takes about 2^80 attempts.
  * Words could be mistaken for a recovery phrase, which nobody should read out.
- * @param {Fields} set
+ * It covers the account, or a link about a thief's own account would show the owner the same code.
+ * @type {(account: string, set: Fields) => Promise<string>}
  */
-export async function checkCode(set) {
-  const digits = String(BigInt(`0x${await hashOf(set)}`)).slice(-24);
+export async function checkCode(account, set) {
+  const hash = await digest('alt.checkcode.v1', utf8(account), encoded(signers, set));
+  const digits = String(BigInt(`0x${toHex(hash)}`)).slice(-24);
   return digits.replace(/\d{4}\B/g, '$& ');
 }
 
