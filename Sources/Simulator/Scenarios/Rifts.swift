@@ -40,7 +40,9 @@ extension PartitionScenarios {
         guard let next = timeline.proposals.first(where: { $0.at > rift.at && $0.view > view })
         else { return judge.fail("nothing was proposed after view \(view)") }
         // Both certificates are there: only by one of them does a node come into the next view.
-        // The next leader's own vote may still be in flight when it proposes.
+        // A node must get there without the proposal, so before the proposal arrives. It cannot
+        // always get there before the proposal is sent: the leader's own vote may complete the
+        // certificate, and the leader proposes while that vote is still in flight.
         let arrival = next.at + outcome.plan.latency * WorldPlan.nanosecondsPerMillisecond
         for node in outcome.honest {
             let left = timeline.entries.first { $0.node == node && $0.view > view }
