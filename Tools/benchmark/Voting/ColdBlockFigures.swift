@@ -1,3 +1,4 @@
+import ArgumentParser
 import Chain
 import Codec
 import Cryptography
@@ -21,8 +22,14 @@ struct ColdBlockFigures {
         let holders = await Holders(count: count, signers: blocks * Limits.blockTransactionsMax)
         let figures = ColdBlockFigures(
             chain: try VotingChain(holders, for: [program], validators: validators))
-        for (name, actions) in figures.payments + figures.staking + figures.governance
-        where words.isEmpty || words.contains(where: name.contains) {
+        let all = figures.payments + figures.staking + figures.governance
+        let names = all.map(\.0)
+        if let word = words.first(where: { word in !names.contains { $0.contains(word) } }) {
+            try await figures.chain.cluster.remove()
+            throw ValidationError(
+                "--action '\(word)' matches none of: \(names.joined(separator: ", "))")
+        }
+        for (name, actions) in all where words.isEmpty || words.contains(where: name.contains) {
             try await figures.chain.restart(with: program, after: barrier)
             await report.attempt { try await figures.measure(name, actions, into: &$0) }
         }
