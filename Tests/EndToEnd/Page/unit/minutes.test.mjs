@@ -9,9 +9,10 @@ const { ballotCSV } = await module('client/governance/ballot-csv');
 const { publicNames } = await module('client/text/export');
 const { date } = await module('client/text/format');
 const { callIt, short } = await module('client/session');
-const { changes, phaseOf, proposalList } = await module('components/proposals');
+const { changes, phaseOf } = await module('components/proposals');
 const ballotScreen = await module('screens/ballots');
 const { view } = await module('screens/proposal');
+const { proposalList } = await module('screens/proposals');
 
 const executed = recorded('executed');
 const ballots = recorded('votes').items;

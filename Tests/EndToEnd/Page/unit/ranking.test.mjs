@@ -8,9 +8,9 @@ import { recorded, verify } from '../support/recorded.mjs';
 const { Lie } = await module('client/light/result');
 const ranking = await module('client/governance/ranking');
 const { intents, labelledRanking } = await module('components/intents');
-const { proposalList } = await module('components/proposals');
 const deeds = await module('screens/deeds');
 const { effect } = await module('screens/proposal');
+const { proposalList } = await module('screens/proposals');
 
 const proposal = recorded('ranked');
 responses['gov/proposals/2'] = proposal;

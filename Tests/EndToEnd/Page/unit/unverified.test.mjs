@@ -6,10 +6,11 @@ import { fullText, mainText, module } from '../support/app.mjs';
 import { recorded } from '../support/recorded.mjs';
 
 const { ProvenState } = await module('client/light/blocks');
-const { changes, proposalList } = await module('components/proposals');
+const { changes } = await module('components/proposals');
 const { effects } = await module('components/say');
 const { markedOnce, sure } = await module('components/verification');
 const { view } = await module('screens/proposal');
+const { proposalList } = await module('screens/proposals');
 
 test('the end of a timelock is marked wherever it appears', () => {
   const forged = { isReceipt: false, status: 'queued', etaMs: Date.now() + 9.5 * 86_400_000 };

@@ -13,11 +13,10 @@ import { accounts, chain, me } from '../client/session.js';
 import { streamFundings } from '../client/treasury/streams.js';
 import { answerText, verdict } from '../client/governance/tally.js';
 import { html } from './dom.js';
-import { asked, bdi, bold, caution, folded, futureAccount, icon, link, listed, nodeWarnings,
-  paragraph, paragraphs, prose, rankingText, small, soft, time, untranslated, userText, who }
+import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWarnings,
+  paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
-import { voteBar, voterCount } from './results.js';
-import { amountOf, effects, needsDryRun, series } from './say.js';
+import { amountOf, needsDryRun, series } from './say.js';
 import { markedOnce, sure } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
@@ -261,7 +260,7 @@ export const voteLinks = (page, answers) => paragraph(answers.map((answer) =>
 'votes');
 
 /** What the reader's own stake does in a vote. */
-function mine({ mine: weight, options, election }) {
+export function mine({ mine: weight, options, election }) {
   if (!weight || !me) return '';
   const text = (weights, ranks) =>
     (ranks ? sure(null, rankingText(ranks, options))
@@ -286,7 +285,7 @@ export function appointmentWait({ history }) {
     `Waits for proposal ${Number(step.facts?.proposal?.value)}, and may expire if that passes`);
 }
 
-function remark(proposal) {
+export function remark(proposal) {
   const { status, etaMs, failure, deposit, tally, discussion, result, election } = proposal;
   if (status === 'draft' && election) {
     return `${election.candidates.length} standing, ${left(discussion.untilMs)}`;
@@ -305,41 +304,6 @@ function remark(proposal) {
 export const leaderText = ({ options, tally: { ranked: { leader }, tie } }) => (options[leader]
   ? [userText(options[leader].label), tie ? ' is leading by the tie-break.' : ' is leading.']
   : 'No option qualifies yet.');
-
-function standing(proposal) {
-  const { status, endsAtMs, tally } = proposal;
-  if (status !== 'voting') {
-    const { name, icon: symbol, tone } = phaseOf(proposal);
-    return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
-      <div class="mine small soft">${remark(proposal)}</div>`;
-  }
-  const { votes, lines, brief, failing } = verdict(proposal);
-  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
-  const detail = failing ? `${failing.name}: ${failing.state}`
-    : tally.ranked ? leaderText(proposal) : 'Meets all thresholds';
-  return html`<div class="glyph">${voteBar(votes, lines)}
-    ${small(sure(proposal, `${lines[1].share} ${tally.ranked ? 'accept' : 'Yes'}`))}</div>
-    <div class="verdict small"><b>${brief}</b>
-      ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
-    <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
-}
-
-/** @param {Record<string, any>} proposal */
-function byline(proposal) {
-  const { proposer, submittedAtMs, comments } = proposal;
-  const facts = [['By ', who(proposer)],
-    // A receipt keeps only its last step.
-    hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
-    voterCount(proposal), comments && `${comments.count} comment${comments.count === 1 ? '' : 's'}`];
-  return paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
-}
-
-export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
-  html`<div><h3>${titled(proposal, '')}</h3>
-    ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
-    && `This is the first of ${proposal.actions.length} actions.`)}
-    ${byline(proposal)}</div>
-    ${standing(proposal)}`);
 
 /** @param {Fields} proposal */
 function briefFacts(proposal) {

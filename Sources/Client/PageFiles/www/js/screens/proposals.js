@@ -1,13 +1,19 @@
 // The proposal list. Its search text and status filter are kept in the URL.
 // `?subscribe` shows the feed and the calendar instead.
 
+import { expectsSecondCall, hasPart } from '../client/governance/governance.js';
 import { searchProposals } from '../client/governance/proposals.js';
+import { verdict } from '../client/governance/tally.js';
 import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
+import { left } from '../client/text/format.js';
 import { html } from '../components/dom.js';
-import { asked, column, copy, goTo, heading, link, mono, more, paragraph, small, terms }
-  from '../components/parts.js';
-import { phases, proposalList } from '../components/proposals.js';
+import { asked, column, copy, goTo, heading, icon, link, listed, mono, more, paragraph, small, soft,
+  terms, time, who } from '../components/parts.js';
+import { leaderText, mine, phaseOf, phases, remark, titled } from '../components/proposals.js';
+import { voteBar, voterCount } from '../components/results.js';
+import { effects } from '../components/say.js';
+import { sure } from '../components/verification.js';
 
 const withoutEmpty = (query) =>
   Object.fromEntries(Object.entries(query).filter(([, text]) => text));
@@ -21,6 +27,41 @@ export function load({ query, recall }) {
   return recall('proposals', () => searchProposals(q, { status, cursor: query.get('cursor') }),
     q ? null : 'gov');
 }
+
+function standing(proposal) {
+  const { status, endsAtMs, tally } = proposal;
+  if (status !== 'voting') {
+    const { name, icon: symbol, tone } = phaseOf(proposal);
+    return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
+      <div class="mine small soft">${remark(proposal)}</div>`;
+  }
+  const { votes, lines, brief, failing } = verdict(proposal);
+  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
+  const detail = failing ? `${failing.name}: ${failing.state}`
+    : tally.ranked ? leaderText(proposal) : 'Meets all thresholds';
+  return html`<div class="glyph">${voteBar(votes, lines)}
+    ${small(sure(proposal, `${lines[1].share} ${tally.ranked ? 'accept' : 'Yes'}`))}</div>
+    <div class="verdict small"><b>${brief}</b>
+      ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
+    <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
+}
+
+/** @param {Record<string, any>} proposal */
+function byline(proposal) {
+  const { proposer, submittedAtMs, comments } = proposal;
+  const facts = [['By ', who(proposer)],
+    // A receipt keeps only its last step.
+    hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
+    voterCount(proposal), comments && `${comments.count} comment${comments.count === 1 ? '' : 's'}`];
+  return paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
+}
+
+export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
+  html`<div><h3>${titled(proposal, '')}</h3>
+    ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
+    && `This is the first of ${proposal.actions.length} actions.`)}
+    ${byline(proposal)}</div>
+    ${standing(proposal)}`);
 
 function controls({ q = '', status = '' }) {
   const search = (typed) => goTo('proposals', withoutEmpty({ q: typed.get('q').trim(), status }));
