@@ -241,7 +241,7 @@ class Crew:
         browser.press("Review as alice")
         self.press("Approve and execute", "Motion executed")
         browser.go("#/motions/1", "Voided")
-        browser.press("Withdraw and refund")
+        browser.press("Withdraw motion")
         self.press("Confirm withdrawal", "Motion withdrawn")
         browser.go(path, "1 of 2")
         self.press("Act as this committee", "Your committee")

@@ -258,7 +258,7 @@ test('the author of a motion learns that new members may not see it', async () =
   const events = [{ type: 'motionOpened', motion: 1, committee: 'crew' }];
   const result = { status: 'ok', height: 1, fee: '1', hash: '00', events };
   const text = () => mainText(receipt(result, { done: 'Motion opened' }));
-  assert.match(text(), /send them its link/);
+  assert.match(text(), /View the motion, and send them its link/);
   members[1].active = true;
   assert.doesNotMatch(text(), /send them its link/);
 });

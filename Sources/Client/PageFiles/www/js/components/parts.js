@@ -170,7 +170,7 @@ export function newMemberHint(committee) {
   const { members = [], member } = membershipIn(committee) ?? {};
   return members.some(({ account, active }) => !active && account !== member)
     && paragraph('Some members have not acted in this committee yet, so their Home may not show '
-      + 'the motion. Open the motion, and send them its link.');
+      + 'the motion. View the motion, and send them its link.');
 }
 
 export const replacedKeyWarning = () => caution('care',

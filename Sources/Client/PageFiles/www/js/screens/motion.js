@@ -9,6 +9,7 @@ import { get } from '../client/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
 import { capital, date } from '../client/text/format.js';
 import { motionContent } from '../client/wire.js';
+import { html } from '../components/dom.js';
 import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bdi,
@@ -16,6 +17,7 @@ import {
   button,
   caution,
   column,
+  copy,
   folded,
   heading,
   inFull,
@@ -23,6 +25,7 @@ import {
   numbered,
   paragraph,
   paragraphs,
+  small,
   soft,
   terms,
   trouble,
@@ -191,14 +194,14 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
   if (query.has('do')) return paragraph(link(path, 'Back to the motion'));
   const account = personalAddress();
   const others = accounts.filter(({ address }) => address !== account && canVote(record, address));
-  const refund = `Withdraw and refund ${chain.exact(record.deposit)}`;
   return [
     record.status === 'open' && record.approvals.includes(account) && soft('You have approved.'),
     record.status === 'open' && record.rejections.includes(account) && soft('You have rejected.'),
     paragraph(
       [
         steps.includes('reject') && link(`${path}?do=reject`, 'Reject', 'button plain slim'),
-        steps.includes('withdraw') && link(`${path}?do=withdraw`, refund, 'button plain slim'),
+        steps.includes('withdraw') &&
+          link(`${path}?do=withdraw`, 'Withdraw motion', 'button plain slim'),
         others.map(({ id, name }) =>
           button(
             ['Review as ', bdi(name)],
@@ -206,9 +209,12 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
             'plain slim',
           ),
         ),
+        record.status === 'open' && copy(`${location.href.split('#')[0]}#/${path}`, 'Copy link'),
       ],
       'row',
     ),
+    steps.includes('withdraw') &&
+      small(`Withdrawing the motion refunds your deposit of ${chain.exact(record.deposit)}.`),
   ];
 }
 
@@ -226,7 +232,8 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
+    html`<p class="small"><span class="soft">Committee</span> ${inFull(committee)}
+      ${link(`committees/${committee}`, 'All motions')}</p>`,
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
     terms(voteRows(record)),
