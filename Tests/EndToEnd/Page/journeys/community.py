@@ -207,6 +207,7 @@ class Story:
         assert self.zoe["name"] == "'=Zoë"
         browser.press("Back to the invitations")
         self.see("invitations", "Open until")
+        browser.wait("Copy link")
         browser.press("Cancel invitation 2")
         sign(browser, "Invitation cancelled")
 

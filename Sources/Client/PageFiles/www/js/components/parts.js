@@ -209,7 +209,10 @@ export const trouble = ({ message, hint, code }, consequence = '') =>
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;
 
-/** The live region is outside the button, where it would hide the button's name. */
+/**
+ * The live region is outside the button, where it would hide the button's name.
+ * @type {(text: string | undefined, name?: unknown, tone?: string) => unknown}
+ */
 export const copy = (text, name = 'Copy address', tone = 'plain slim') => [
   button(name, async ({ currentTarget: { nextElementSibling: status } }) => {
     const copying = navigator.clipboard?.writeText(text) ?? Promise.reject();

@@ -19,6 +19,7 @@ import {
   bdi,
   button,
   caution,
+  copy,
   field,
   form,
   heading,
@@ -165,6 +166,13 @@ const invitationTable = (invitations) =>
       ['Amount', (each) => sure(each.source, chain.exact(each.amount)), 'n'],
       ['Status', (each) => sure(each.source, status(each))],
       [
+        'Link',
+        ({ id, url, expiresMs }) =>
+          url && expiresMs
+            ? html`<div class="row">${copy(url, html`Copy link<span class="hear"> of invitation ${id}</span>`)}</div>`
+            : '–',
+      ],
+      [
         '',
         (each) =>
           each.expiresMs &&
@@ -185,7 +193,10 @@ function overview(page) {
   const started = savedRuns().filter(({ batches }) => batches.some(isStarted));
   const known = new Map(
     started.flatMap(({ id, batches }) =>
-      rowsOf(batches).map(({ action, label }) => [action.key, { run: id, label }]),
+      rowsOf(batches).map(({ action, label, cells }) => [
+        action.key,
+        { run: id, label, url: cells?.at(-1) },
+      ]),
     ),
   );
   const own = ended.filter(({ funder }) => funder === me.address);
