@@ -125,3 +125,29 @@ test('a milestone payment says what the grant has paid before', async () => {
   assert.match(text('0'), /from stream 5, as its first payment$/);
   assert.match(text('2000000'), /from stream 5, after earlier payments of 2 ALT$/);
 });
+
+test('a payment that comes too early names the budget and the date', async () => {
+  const { date } = await module('client/text/format');
+  const { loadLabels } = await module('client/text/labels');
+  const { explainShortfall } = await module('components/costs');
+  const { budgetShortfall } = await module('components/stream-actions');
+  const day = 86_400_000;
+  const schedule = { amount: '100000000', startMs: 1, cliffMs: 1, endMs: 100 * day + 1 };
+  const text = (tokens, expiresMs = 200 * day) => {
+    const managed = { available: '5000000', expiresMs };
+    const budget = { managed, schedule, claimed: '10000000', total: schedule.amount };
+    return budgetShortfall(budget, BigInt(tokens * 1e6), chain);
+  };
+  assert.equal(text(5), null);
+  assert.equal(
+    text(20),
+    `This budget has only 5 ALT available. You can pay 20 ALT from ${date(30 * day + 60_000)}.`,
+  );
+  assert.match(text(91), /Enter a smaller amount/);
+  assert.match(text(20, 30 * day), /Enter a smaller amount/);
+
+  await loadLabels([4]);
+  const facts = { stream: { value: '4' } };
+  const problem = { code: 'stream.above_allowance', message: 'Stream 4 has only 5 ALT.', facts };
+  assert.equal(explainShortfall(problem, []).message, 'Budget 4 has only 5 ALT.');
+});

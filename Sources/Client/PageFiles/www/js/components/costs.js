@@ -4,6 +4,7 @@ import { get } from '../client/node.js';
 import { protocolVersion } from '../client/protocol.js';
 import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
 import { duration } from '../client/text/format.js';
+import { labelOf } from '../client/text/labels.js';
 import { atPrice } from '../client/transactions/fees.js';
 import { bold, caution, paragraph, small } from './parts.js';
 
@@ -83,12 +84,14 @@ export function costNotice(page, cost = {}) {
 }
 
 /**
- * Rewords a dry run's failure if one of the payers lacks native tokens.
+ * Rewords a dry run's failure if one of the payers lacks native tokens, or a budget lacks funds.
  * @type {(problem: Fields, payers: (string | undefined)[], remedy?: string) => Fields}
  */
 export function explainShortfall(problem, payers, remedy = '') {
   const { code, facts } = problem;
-  const { account, balance, needed } = facts ?? {};
+  const { account, balance, needed, stream } = facts ?? {};
+  if (code === 'stream.above_allowance' && labelOf(Number(stream?.value))?.kind === 'budget')
+    return { ...problem, message: problem.message.replace(/\bStream\b/, 'Budget') };
   const isFee = code === 'fee.cannot_pay';
   const isShort = isFee || code === 'bank.insufficient_funds';
   if (!isShort || !account || !payers.includes(account.value) || needed.asset) return problem;

@@ -24,6 +24,16 @@ export function vestedAt({ tranches, amount, startMs, cliffMs, endMs }, timeMs) 
 }
 
 /**
+ * When a linear schedule has vested `wanted`, which must not exceed its amount.
+ * @type {(schedule: Schedule, wanted: bigint) => number}
+ */
+export function vestingTime({ amount, startMs, cliffMs, endMs }, wanted) {
+  const total = BigInt(amount);
+  const elapsed = (wanted * BigInt(endMs - startMs) + total - 1n) / total;
+  return Math.max(cliffMs, startMs + Number(elapsed));
+}
+
+/**
  * Payments fill a grant's milestones in order.
  * @param {Stream} stream
  */
