@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { mainText, markup, module, responses } from '../support/app.mjs';
+import { recorded } from '../support/recorded.mjs';
 
 const { invitationStake } = await module('client/accounts/joining');
 const { renameKey } = await module('client/keys');
@@ -78,6 +79,14 @@ test('the to-do list counts only votes that the visitor can still cast', () => {
   assert.match(tasks(agenda({}, votes)), /2 votes to cast.*Proposal 3/);
   assert.match(tasks(agenda(null, votes)), /2 votes to cast.*Could not check/);
   assert.match(tasks(agenda({}, null)), /Could not check all tasks for.*Erin/);
+});
+
+test('Home marks the open votes in which the visitor has no voting power', async () => {
+  const { briefList } = await module('components/proposals');
+  const text = (power) =>
+    mainText(briefList([recorded('executed', { status: 'voting', mine: { power, lent: [] } })]));
+  assert.match(text('0'), /no eligible stake/);
+  assert.doesNotMatch(text('1'), /no eligible stake/);
 });
 
 test('an active multisig does not hide its signer’s vote, whose title stays verified', async () => {

@@ -310,10 +310,11 @@ function briefFacts(proposal) {
   const { status, endsAtMs, tally } = proposal;
   if (status !== 'voting') return [phaseOf(proposal).name, remark(proposal)];
   const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
+  const weight = proposal.mine;
   return [left(endsAtMs),
     sure(proposal, isUnopposed ? bold('Passes unless opposed') : verdict(proposal).brief),
-    proposal.mine?.ballot ? mine(proposal)
-      : proposal.mine?.lent.some(({ votes }) => votes) && 'Your representative voted'];
+    weight && (weight.ballot || !canCastBallot(weight) ? mine(proposal)
+      : weight.lent.some(({ votes }) => votes) && 'Your representative voted')];
 }
 
 /** @param {Fields[]} proposals shown with only their title, deadline and standing */

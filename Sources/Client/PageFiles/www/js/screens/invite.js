@@ -425,7 +425,7 @@ const done = ({ data: { account, outcome } }) => [
   note('', 'check', paragraph(outcome)),
   terms([['Your address', inFull(account), 'Share it to receive tokens.']]),
   paragraph(
-    [link('', 'See open votes', 'button'), link('wallet', 'Open the wallet', 'button plain')],
+    [link('', 'Go to Home', 'button'), link('wallet', 'Open the wallet', 'button plain')],
     'row',
   ),
   small(
