@@ -151,3 +151,16 @@ test('a payment that comes too early names the budget and the date', async () =>
   const problem = { code: 'stream.above_allowance', message: 'Stream 4 has only 5 ALT.', facts };
   assert.equal(explainShortfall(problem, []).message, 'Budget 4 has only 5 ALT.');
 });
+
+test('a vesting stream leads with its cliff until that has passed', async () => {
+  await screen();
+  const { payments } = await loadOne({ id: '4' });
+  const text = (startMs) => {
+    const schedule = { amount: '8000000', startMs, cliffMs: startMs + 1e9, endMs: startMs + 4e9 };
+    const amounts = { asset: 0, total: '8000000', claimed: '0', claimable: '0' };
+    const stream = { id: 6, recipient: payee, schedule, vesting: { staked: '0' }, ...amounts };
+    return mainText(viewOne({ id: '6', state: {}, data: { stream, payments } }));
+  };
+  assert.match(text(Date.now()), /Cliff 2 ALT.* on .*Claimable/);
+  assert.doesNotMatch(text(Date.now() - 2e9), /Cliff/);
+});

@@ -1,13 +1,14 @@
 // The list of treasury streams, and the page of one.
 
 import { validatorsWithCapacity } from '../client/accounts/staking.js';
+import { chainNow } from '../client/clock.js';
 import { pendingActions } from '../client/governance/roles.js';
 import { checkStream, provenList, provenStream } from '../client/light/community.js';
 import { unitOf } from '../client/light/seal.js';
 import { canActAs, learnValidators, membershipIn } from '../client/session.js';
 import { capital } from '../client/text/format.js';
 import { labelOf, loadLabels } from '../client/text/labels.js';
-import { milestonesOf, streamKind } from '../client/treasury/streams.js';
+import { milestonesOf, streamKind, vestedAt } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
 import {
   bold,
@@ -136,13 +137,18 @@ function endedView(page) {
 export function viewOne(page) {
   const { stream, ended } = page.data;
   if (ended) return endedView(page);
-  const { id, managed, vesting, proposal } = stream;
+  const { id, managed, vesting, proposal, schedule } = stream;
   const kind = streamKind(stream);
-  /** @param {string} amount */
+  /** @param {string | bigint} amount */
   const shown = (amount) => sure(stream, amountOf(amount, stream.asset));
   return [
     heading(streamName(kind, id), fill(LEADS[kind], stream), link('streams', 'All streams')),
     terms([
+      schedule.cliffMs > Math.max(schedule.startMs, chainNow()) && [
+        'Cliff',
+        bold([shown(vestedAt(schedule, schedule.cliffMs)), ' on ', time(schedule.cliffMs)]),
+        'Nothing can be claimed before then.',
+      ],
       managed
         ? ['Available now', bold(shown(managed.available))]
         : ['Claimable', bold(shown(stream.claimable))],
