@@ -30,22 +30,25 @@ import Testing
         #expect(wanted.subtracting(reached) == [])
     }
 
-    @Test func `elections keep the state roots of protocol version 4`() throws {
+    @Test(arguments: Revision.allCases.filter { $0 >= .four && !$0.isDraft })
+    func `elections keep the state roots of each released version`(revision: Revision) throws {
         let roots = try (1...4).map { (seed: UInt64) in
-            var run = try ElectionRun(seed: seed, .four)
+            var run = try ElectionRun(seed: seed, revision)
             try run.nominate(isCrowded: seed == 2)
             try run.vote()
             try run.close()
             return run.net.chain.state.root.hex
         }
-        #expect(roots == Self.recordedRoots)
+        #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots = [
-        "dd178cfca898152bfb0d89d507f15c453a801aa973988e44aa97e654a52749aa",
-        "62a229ac16f1a1ac5a3570dd1b15241134dc1e8cfa3ff7be903e35ac2265394a",
-        "633929d9c6ae997a9f90e85bce3182fb89851f0ac5fd663286d7ce4326a50757",
-        "ca8b1e70165c4a29aa16887e4dce353dc37b60394753816ed60038b3e2fcbda1",
+    private static let recordedRoots: [Revision: [String]] = [
+        .four: [
+            "dd178cfca898152bfb0d89d507f15c453a801aa973988e44aa97e654a52749aa",
+            "62a229ac16f1a1ac5a3570dd1b15241134dc1e8cfa3ff7be903e35ac2265394a",
+            "633929d9c6ae997a9f90e85bce3182fb89851f0ac5fd663286d7ce4326a50757",
+            "ca8b1e70165c4a29aa16887e4dce353dc37b60394753816ed60038b3e2fcbda1",
+        ],
     ]
 }
 

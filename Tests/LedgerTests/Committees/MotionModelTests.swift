@@ -30,18 +30,21 @@ import Testing
         #expect(Set(wanted).subtracting(reached) == [])
     }
 
-    @Test func `motions keep the state roots of protocol version 4`() throws {
+    @Test(arguments: Revision.allCases.filter { $0 >= .four && !$0.isDraft })
+    func `motions keep the state roots of each released version`(revision: Revision) throws {
         let roots = try (1...2).map { (seed: UInt64) in
-            var run = try MotionRun(seed: seed, revision: .four)
+            var run = try MotionRun(seed: seed, revision: revision)
             for _ in 0..<250 { try run.step() }
             return run.net.chain.state.root.hex
         }
-        #expect(roots == Self.recordedRoots)
+        #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots = [
-        "05c0401f112ec6bfa788ca1c9519f9278953bc3d81f48e5251050a9c9c272630",
-        "09d332301936d00169845a0afc903713e431fca8020ab2cf3adce5977544d3fb",
+    private static let recordedRoots: [Revision: [String]] = [
+        .four: [
+            "05c0401f112ec6bfa788ca1c9519f9278953bc3d81f48e5251050a9c9c272630",
+            "09d332301936d00169845a0afc903713e431fca8020ab2cf3adce5977544d3fb",
+        ],
     ]
 }
 

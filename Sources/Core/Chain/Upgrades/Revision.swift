@@ -24,7 +24,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .two: "2"
         case .three: "3"
         case .four: "4"
-        case .five: "5-draft-2"
+        case .five: "5"
         }
     }
 
