@@ -49,6 +49,12 @@ import Testing
             "633929d9c6ae997a9f90e85bce3182fb89851f0ac5fd663286d7ce4326a50757",
             "ca8b1e70165c4a29aa16887e4dce353dc37b60394753816ed60038b3e2fcbda1",
         ],
+        .five: [
+            "0c9bee7c3da28ff6b1d24cb3d8e1f867b83517fcb6893f8aa7b0d4842b92a8a1",
+            "11a65d428498325f9685a641718470ffa31cd85adcf354fb3cc56a4b518f46fb",
+            "e3a3353e3f38ec15557a6d3305f45135de8f04fe81e22e50597716136173e383",
+            "7d7fa4d2ad66a1f59e5bb12e18e56197784bb641d27ecbe8942f620802876936",
+        ],
     ]
 }
 

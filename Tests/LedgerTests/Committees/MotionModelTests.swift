@@ -45,6 +45,10 @@ import Testing
             "05c0401f112ec6bfa788ca1c9519f9278953bc3d81f48e5251050a9c9c272630",
             "09d332301936d00169845a0afc903713e431fca8020ab2cf3adce5977544d3fb",
         ],
+        .five: [
+            "176d0ac4d80e6c0f31e931f419383a5378f7c3d5b0ee23b6c0faefb7e4ebba4c",
+            "b81dcbb7ccc01a1ec1b47ab54afd20e9a0f8b1d5ba43284c2e996b7c468ee7bb",
+        ],
     ]
 }
 

@@ -100,6 +100,14 @@ import Testing
             "76a0858e81a1732fce81dcd90f9f8d100cbc897d1e4edd73f4e51a533245d4ec",
             "08d9189f59d6a38e1e7b3adb0650151efda346b1383a5c5b7f708f0fb88925d5",
         ],
+        .five: [
+            "cba5f997dff966853bd350b789ac49272a56aeea3d8acd7e6a9fe585f16e4ce9",
+            "5b353c41fde64532214d112260f89da6b41f59f026a05541cef98581ed7d4774",
+            "eac89c5bf78df787c7b46a9bb33c40b0c855bdf89efec18085242486c07f51c3",
+            "dc8fca7251ab73a4a97d8759d0349a3bc1e91b063fce2e3332f0367d1752f29a",
+            "02cb2fded07df8d12d847b8c080709f1bdf766f935573cc8140d9ddcf4eaf4e4",
+            "3b78e3def60fe214080df4a1d3f366abb0b19cca701c84d4af93bb3622f68e1b",
+        ],
     ]
 }
 
