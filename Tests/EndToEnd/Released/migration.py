@@ -18,7 +18,7 @@ from harness.expect import DEADLINE_SECONDS, equal
 from harness.node import Node
 from harness.steps import IS_LONG, step
 
-FORMAT = 5
+FORMAT = 5  # What a migration gives. Later formats have the same layout.
 STARTED, FINISHED = "Migrating the database", "Migrated the database"
 REBUILDING = "Building the state tree"
 # Range scans over records that the stored chains create, change and remove.
@@ -75,7 +75,8 @@ def assert_migrates(node: Node, before: Json, stride: int = 100) -> list[Json]:
     records = past_records(node, range(before["oldestState"], before["height"], stride))
     equal(node.stop(), 0)
     after = stats(node)
-    equal((after["format"], after["oldestState"]), (FORMAT, before["oldestState"]))
+    equal(after["format"], max(FORMAT, before["format"]))
+    equal(after["oldestState"], before["oldestState"])
     assert after["height"] >= before["height"], (before, after)
     equal([path.name for path in (node.home / "data/db").iterdir() if path.is_dir()], ["tree"])
     return records
@@ -179,7 +180,7 @@ def low_disk_space(cluster: Cluster) -> None:
 def check(cluster: Cluster, release: str) -> None:
     archive = Path(__file__).with_name(release) / "network.tar.xz"
     subprocess.run(["tar", "-xJf", archive, "-C", cluster.directory], check=True)
-    is_current = stats(fresh(cluster, 1))["format"] == FORMAT
+    is_current = stats(fresh(cluster, 1))["format"] >= FORMAT
     if is_current and not IS_LONG:
         return
     step(f"release {release}: all history is kept, and an old backup restores")
