@@ -73,6 +73,9 @@ class Crew:
         self.press("See the committee", "No motions are open")
         self.address = self.net.items("committees")[0]["address"]
         self.audit.names[self.address] = "crew"
+        browser.wait("has no funds to pay from")
+        self.press("Propose a budget", "Release period")
+        equal(browser.run("return document.getElementById('0.manager').value"), self.address)
         self.send(f"send {self.address} 900alt", "dave")
 
     def open_motions(self) -> None:

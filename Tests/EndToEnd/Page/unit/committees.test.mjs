@@ -566,3 +566,21 @@ test('a motion labels its committee, explains withdrawal, and offers its link wh
   assert.match(screen('voided'), /Withdraw motion.*refunds your deposit of 5 ALT/);
   assert.doesNotMatch(screen('voided'), /Copy link/);
 });
+
+test('a committee without funds says so, and offers a budget while it can act', async () => {
+  const screen = await module('screens/committee');
+  const page = (balances, changes) => {
+    const data = {
+      committee: { address: crew, name: 'crew', members, threshold: 1, ...changes },
+      queue: { motions: [] },
+      history: { items: [] },
+      account: { address: crew, balances },
+      streams: [],
+    };
+    return markup(screen.view({ data, query: new URLSearchParams() }));
+  };
+  assert.match(page([]), new RegExp(`has no funds.*propose/budget\\?manager=${crew}`, 's'));
+  assert.doesNotMatch(page([{ amount: '1', symbol: 'alt', decimals: 6 }]), /has no funds/);
+  for (const changes of [{ frozen: true }, { termEnded: true }])
+    assert.doesNotMatch(page([], changes), /Propose a budget/);
+});

@@ -250,15 +250,20 @@ function motionRow(motion, dryRun) {
     <span class="small soft">${when}</span>`;
 }
 
+/** @type {(committee: Fields, tone?: string) => unknown} */
+const budgetProposal = ({ address, frozen, termEnded }, tone) =>
+  !frozen && !termEnded && link(`propose/budget?manager=${address}`, 'Propose a budget', tone);
+
 /** @param {Fields} data */
-function funds({ account, streams }) {
+function funds({ committee, account, streams }) {
   const balances = [...account.balances].map((each) => sure(account, inUnits(each.amount, each)));
   return section('funds', 'Funds and budgets', [
     terms([['Balance', balances.length ? paragraphs(balances) : sure(account, chain.exact(0))]]),
     streams.length > 0 && streamTable(streams),
     paragraph(
       [
-        link(`send?to=${account.address}`, 'Send tokens to it'),
+        budgetProposal(committee),
+        link(`send?to=${account.address}`, 'Send it your own tokens'),
         link(`accounts/${account.address}`, 'Stake and activity'),
         link(`statements/${account.address}`, 'Statement'),
       ],
@@ -278,6 +283,14 @@ const budgetButtons = (streams) =>
       const label = html`<span>Pay from ${streamName('Budget', id)}</span>`;
       return paragraph(link(`streams/${id}`, label, 'button'));
     });
+
+/** @param {Fields} data */
+const noFundsNotice = ({ committee, account, streams }) =>
+  !account.balances.length &&
+  !budgetButtons(streams).length && [
+    paragraph('This committee has no funds to pay from. A vote can give it a treasury budget.'),
+    paragraph(budgetProposal(committee, 'button')),
+  ];
 
 /** @param {Fields} committee */
 const inactivityNotice = ({ frozen, termEnded, elected }) =>
@@ -334,6 +347,7 @@ export function view(page) {
       or the <a href="v1/gov/calendar.ics?account=${address}">calendar</a>.`),
       membership &&
         !inactivityNotice(committee) && [
+          noFundsNotice(page.data),
           budgetButtons(streams),
           paragraph(
             [

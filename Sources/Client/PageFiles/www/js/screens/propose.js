@@ -110,7 +110,8 @@ async function initialForm({ id, query }, data) {
   if (sitting) return committeeForm(data.all.find(({ kind }) => kind === id), sitting);
   if (data.draft) return revisionForm(data.draft, data);
   if (id === 'choice') return emptyChoice();
-  const typed = id === 'describe' ? await currentProfile() : { '0.name': query.get('name') };
+  const typed = id === 'describe' ? await currentProfile()
+    : { '0.name': query.get('name'), '0.manager': query.get('manager') };
   return { typed, counts: {} };
 }
 
@@ -128,9 +129,9 @@ export async function load(page) {
     draft: page.id === 'revise' ? await revisableDraft(page.query.get('id')) : null };
   // What one writes stays as long as the window is open, also on the way back from the review.
   const before = JSON.parse(sessionStorage.getItem('propose.form') ?? '{}');
-  const name = page.query.get('name');
   const isResumed = page.id && before.kind === page.id && before.base === data.draft?.contentHash
-    && (!name || before.typed['0.name'] === name);
+    && ['name', 'manager'].every((key) =>
+      !page.query.get(key) || before.typed[`0.${key}`] === page.query.get(key));
   const form = isResumed ? before : await initialForm(page, data);
   // Binding the text area to `typed` would let a redraw overwrite what is being typed.
   Object.assign(page.state, { documents: [], ...form, initialBody: form.typed.body ?? '' });
