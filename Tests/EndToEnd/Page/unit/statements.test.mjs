@@ -215,7 +215,9 @@ test('a report’s entries are all on the page, for printing', async () => {
 
 /** The statement of 2027 with these changes, by kind. */
 function totalsOf(...changes) {
-  const items = changes.map(([kind, amount]) => entry(kind, amount, '0', '0', '0'));
+  const items = changes.map(([kind, amount, counterparty]) =>
+    entry(kind, amount, '0', '0', '0', { counterparty }),
+  );
   const position = { balance: '0', stake: '0' };
   return screen({ items, opening: position, closing: position, assets: [], missing: [] });
 }
@@ -227,10 +229,27 @@ test('a year’s staking income is one link away, at the top of the statement', 
   for (const each of [year - 1, year])
     assert.ok(links.includes(`#/statements/a?since=${each}-01-01&until=${each}-12-31`));
   const text = totalsOf(['transfer', '9'], ['reward', '1']);
-  assert.match(text, /2027, net.*Staking rewards.*Transfers.*Opening balance/);
+  assert.match(text, /Total received in 2027.*Staking rewards.*Transfers.*Opening balance/);
 });
 
 test('totals name the refunds of invitations', () => {
   const text = totalsOf(['invitation', '-9'], ['invitation', '5']);
   assert.match(text, /Invitations refunded or received.*Invitations sent/);
+});
+
+test('totals separate received from paid, and budgets from grants and vesting', async () => {
+  const { addressText, numberedAccount } = await module('client/address');
+  const { loadLabels } = await module('client/text/labels');
+  const items = await Promise.all(
+    ['Budget', 'Grant', 'Vesting', 'Unknown'].map(async (name, stream) => {
+      const address = addressText(await numberedAccount(6, stream), 'alth');
+      return { address, name, stream, kind: name.toLowerCase() };
+    }),
+  );
+  responses.labels = { items };
+  await loadLabels(items.map(({ address }) => address));
+  const streams = items.map(({ address }, at) => ['stream', `${4 - at}000000`, address]);
+  const text = totalsOf(...streams, ['transfer', '-3000000']);
+  assert.match(text, /received in 2027 10 ?Budget payments 4 ?Grants 3 ?Vesting 2 ?Budgets, grants/);
+  assert.match(text, /Total paid in 2027 −3 ?Transfers −3 ?Net change in 2027 7/);
 });

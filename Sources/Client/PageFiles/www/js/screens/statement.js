@@ -5,6 +5,7 @@ import { unitOf } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { capital, exact, inUnits } from '../client/text/format.js';
+import { labelOf, markShown } from '../client/text/labels.js';
 import {
   CONSOLIDATED,
   Statement,
@@ -54,6 +55,8 @@ const PAGES_FIRST = 3;
 const PAGES_PER_STEP = 50;
 /** Matches `AccountStatement.assetsMax`. */
 const ASSETS_MAX = 100;
+/** Their labels take one request. */
+const STREAMS_MAX = 50;
 
 /** @param {Fields} page */
 const addressOf = ({ id }) => (id === 'treasury' ? chain.treasury : id);
@@ -120,33 +123,61 @@ const periodText = (page) => {
 const KIND_NAMES = {
   reward: 'Staking rewards',
   transfer: 'Transfers',
-  invitation: 'Invitations',
+  spend: 'Treasury payments',
+  stream: 'Budgets, grants and vesting',
+  'stream.budget': 'Budget payments',
+  'stream.grant': 'Grants',
+  'stream.vesting': 'Vesting',
+  'stream.stream': 'Other streams',
+  deposit: 'Deposits',
+  refund: 'Deposit refunds',
   fee: 'Fees paid',
   fees: 'Share of fees',
 };
 
+/**
+ * Tells a payee's streams apart by their labels. An entry without such a label keeps its kind.
+ * @param {Statement} statement
+ */
+function withStreamKinds({ address, items }) {
+  const streams = items.filter(({ kind }) => kind === 'stream');
+  const parties = new Set(streams.flatMap(({ counterparty }) => counterparty ?? []));
+  if ([CONSOLIDATED, chain.treasury].includes(address) || parties.size > STREAMS_MAX) return items;
+  for (const party of parties) markShown(party);
+  return items.map((entry) => {
+    const kind = `${entry.kind}.${labelOf(entry.counterparty ?? '')?.kind}`;
+    return kind in KIND_NAMES ? { ...entry, kind } : entry;
+  });
+}
+
+/** @type {(kind: string, amount: bigint) => string} */
+function kindName(kind, amount) {
+  if (kind !== 'invitation') return KIND_NAMES[kind] ?? capital(kind);
+  return amount > 0n ? 'Invitations refunded or received' : 'Invitations sent';
+}
+
 /** @param {Fields} data */
 function totals(data) {
-  /** @type {(entry: [string, {gained: bigint, lost: bigint}]) => [string, bigint][]} */
-  const lines = ([kind, { gained, lost }]) => {
-    const name = KIND_NAMES[kind] ?? capital(kind);
-    const [incoming, outgoing] =
-      kind === 'invitation' ? ['refunded or received', 'sent'] : ['in', 'out'];
-    return gained && lost
-      ? [
-          [`${name} ${incoming}`, gained],
-          [`${name} ${outgoing}`, lost],
-        ]
-      : [[name, gained + lost]];
-  };
-  const rows = yearlyTotals(data.statement.items).map(([year, kinds]) => {
-    const all = [...kinds].flatMap(lines).sort(([, one], [, other]) => Number(other - one));
+  /** @type {(name: string, lines: [string, bigint][]) => unknown} */
+  const totalRow = (name, lines) =>
+    ledgerRow(name, [ledgerAmount(data, lines.reduce((sum, [, each]) => sum + each, 0n))], 'total');
+  /** @param {[string, bigint]} line */
+  const detailRow = ([kind, amount]) =>
+    ledgerRow(kindName(kind, amount), [ledgerAmount(data, amount)], 'detail');
+  const rows = yearlyTotals(withStreamKinds(data.statement)).map(([year, kinds]) => {
+    /** @type {(side: 'gained' | 'lost') => [string, bigint][]} */
+    const linesOf = (side) =>
+      [...kinds].flatMap(([kind, sums]) => (sums[side] ? [[kind, sums[side]]] : []));
+    const received = linesOf('gained').sort(([, one], [, other]) => Number(other - one));
     // Members come here for their staking income, which is rarely the largest amount.
-    all.sort(([one], [other]) => +(other === KIND_NAMES.reward) - +(one === KIND_NAMES.reward));
-    const net = all.reduce((sum, [, amount]) => sum + amount, 0n);
+    received.sort(([one], [other]) => +(other === 'reward') - +(one === 'reward'));
+    const paid = linesOf('lost').sort(([, one], [, other]) => Number(one - other));
     return [
-      ledgerRow(`${year}, net`, [ledgerAmount(data, net)], 'total'),
-      all.map(([name, amount]) => ledgerRow(name, [ledgerAmount(data, amount)], 'detail')),
+      totalRow(`Total received in ${year}`, received),
+      received.map(detailRow),
+      totalRow(`Total paid in ${year}`, paid),
+      paid.map(detailRow),
+      totalRow(`Net change in ${year}`, [...received, ...paid]),
     ];
   });
   return (
@@ -154,7 +185,7 @@ function totals(data) {
     section(
       'totals',
       data.statement.isComplete ? 'Totals by year' : 'Totals so far',
-      ledger(['Year', 'Change'], rows),
+      ledger(['Category', 'Amount'], rows),
       small(
         `In ${data.unit.symbol.toUpperCase()}, for the balance and stake together. Not verified.`,
       ),
@@ -199,7 +230,8 @@ function description({ kind, amount, counterparty, proposal, proposalTitle, moti
   const title = kind !== 'stream' && proposalTitle && [': ', userText(proposalTitle)];
   const isOwnFee = kind === 'fee' && amount < 0;
   const isCompounded = kind === 'reward' && amount === '0';
-  return html`<div>${isCompounded ? 'Compounded reward' : capital(kind)}
+  const name = kind === 'stream' ? 'Payment' : capital(kind);
+  return html`<div>${isCompounded ? 'Compounded reward' : name}
     ${counterparty && !isOwnFee && [relation, who(counterparty)]}
     ${proposal != null && ['(', numbered('proposal', proposal), title, ')']}
     ${[...motions].map((id) => [' (', numbered('motion', id), ')'])}
