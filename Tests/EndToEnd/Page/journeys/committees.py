@@ -186,10 +186,15 @@ class Crew:
         self.send(f"send {self.address} 7alt", "dave")
         before = balance()
         browser.go(f"#/committees/{self.address}", "Membership")
-        self.press("Act as this committee", "Your committee")
+        self.press("Make a payment", "This opens a motion")
+        browser.fill("To", net.address("dave"))
+        browser.fill("Amount", "7")
+        self.press("Review", "Motion title")
+        browser.wait("bob", "#switcher summary")
         file = net.directory / "bonus.csv"
         file.write_text(f"address,amount\n{net.address('dave')},7")
-        browser.go("#/payroll", "This opens a motion")
+        browser.go(f"#/committees/{self.address}", "Membership")
+        self.press("Pay a CSV list", "This opens a motion")
         browser.driver.find_element("id", "list").send_keys(str(file))
         self.press("Review payments", "Motion deposit")
         self.press("Open motion", "motion 4: open")
@@ -213,8 +218,6 @@ class Crew:
         assert not {"Open motion", "Treat these rows as unpaid"} & reload("paid in full")
         browser.wait("motion 6: executed")
         self.proxy.change = lambda _, body: body
-        browser.press("Active account")
-        browser.press("Switch to bob")
         browser.wait("bob", "#switcher summary")
 
     def resign(self) -> None:

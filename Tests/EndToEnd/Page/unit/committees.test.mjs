@@ -584,3 +584,22 @@ test('a committee without funds says so, and offers a budget while it can act', 
   for (const changes of [{ frozen: true }, { termEnded: true }])
     assert.doesNotMatch(page([], changes), /Propose a budget/);
 });
+
+test('a link pays from an unjoined committee only after a button has chosen it', async (context) => {
+  const kept = new Map();
+  const value = { getItem: (key) => kept.get(key), setItem: (key, text) => kept.set(key, text) };
+  Object.defineProperty(globalThis, 'sessionStorage', { value, configurable: true });
+  context.after(() => delete globalThis.sessionStorage);
+  const listed = [{ account: sender, active: false }];
+  responses.committees = ({ member }) => ({
+    items: member ? [{ name: 'crew', address: crew, members: listed, queue: [] }] : [],
+  });
+  responses.streams = { items: [] };
+  await session.learnCommittees(0);
+  await session.refreshActiveAccount('own');
+  await assert.rejects(session.actorFor(crew), /has not joined/);
+  await session.chooseCommittee(session.membershipIn(crew));
+  assert.equal(await session.actorFor(crew), crew);
+  assert.equal(session.me.address, sender);
+  await assert.rejects(session.actorFor(other), /has not joined/);
+});

@@ -235,8 +235,18 @@ export async function trustedMemberships(recall) {
 }
 
 /**
+ * Lets this tab's links act for a committee without making it the active account. Call this only
+ * from a button, which no link can press.
+ * @param {Record<string, any>} membership
+ */
+export async function chooseCommittee({ id, member }) {
+  if (member !== personalAddress()) await actAs(id.split('.')[0]);
+  sessionStorage.setItem('chosenCommittee', id);
+}
+
+/**
  * The account that a link acts for. Anybody can write a link, so it can name only a committee that
- * Home trusts, and whose member is the active account.
+ * Home trusts or the user has chosen, and whose member is the active account.
  * @param {string | null} [as] the link's parameter
  * @param {Recall} [recall]
  * @returns {Promise<string | undefined>}
@@ -244,8 +254,10 @@ export async function trustedMemberships(recall) {
 export async function actorFor(as, recall = (_, ask) => ask()) {
   if (!as || !me) return me?.address;
   const trusted = await trustedMemberships(recall);
-  if (trusted.some(({ address, member }) => address === as && member === personalAddress()))
-    return as;
+  const chosen = memberships.filter(({ id }) =>
+    id === globalThis.sessionStorage?.getItem('chosenCommittee'));
+  if ([...trusted, ...chosen].some(({ address, member }) =>
+    address === as && member === personalAddress())) return as;
   throw pageProblem(
     'committee',
     'This link is for a committee that your active account has not joined.',

@@ -5,7 +5,14 @@ import { committeeOf, motionsOf } from '../client/light/committees.js';
 import { checkStream, provenList } from '../client/light/community.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { actAs, chain, identityOf, learnCommittees, membershipIn } from '../client/session.js';
+import {
+  actAs,
+  chain,
+  chooseCommittee,
+  identityOf,
+  learnCommittees,
+  membershipIn,
+} from '../client/session.js';
 import { capital, date, inUnits, left } from '../client/text/format.js';
 import { streamKind } from '../client/treasury/streams.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
@@ -324,7 +331,7 @@ export function view(page) {
   const row = (motion) => motionRow(motion, queue.dryRuns.get(motion.id));
   const identity = identityOf(address);
   /** @param {string} path */
-  const actOn = (path) => () => actAs(membership.id).then(() => goTo(path));
+  const payWith = (path) => () => chooseCommittee(membership).then(() => goTo(path, { as: address }));
   return [
     heading(
       [avatarAndName(identity), !identity.name && userText(committee.name)],
@@ -352,15 +359,15 @@ export function view(page) {
           paragraph(
             [
               account.balances.length > 0 && [
-                button('Make a payment', actOn('send')),
-                button('Pay a CSV list', actOn('payroll')),
+                button('Make a payment', payWith('send')),
+                button('Pay a CSV list', payWith('payroll')),
               ],
-              button('Act as this committee', actOn('wallet')),
+              button('Act as this committee', () => actAs(membership.id).then(() => goTo('wallet'))),
             ],
             'row',
           ),
-          small(`You then act as the committee: every form opens a motion, until you switch back at
-            the top of the page.`),
+          small(`While you act as the committee, every form opens a motion. Switch back at the top of
+            the page.`),
         ],
     ]),
     section('members', 'Membership', [memberRows(committee), memberActions(committee, membership)]),

@@ -47,7 +47,8 @@ function parseQuery(name, text, parse, unit) {
 
 // MARK: Payments and contracts
 
-export async function send({ to = '', amount: text, asset: id = '0', memo }) {
+export async function send({ to = '', amount: text, asset: id = '0', memo, as }) {
+  const sender = await actorFor(as);
   if (!addressBytes(to, chain.prefix)) {
     throw pageProblem('address', `“${to}” is not a valid address on this chain.`,
       'It may contain a typo. Copy it again. Profile names do not work here.');
@@ -57,10 +58,11 @@ export async function send({ to = '', amount: text, asset: id = '0', memo }) {
   const amount = parseQuery('amount', text, parsePositiveAmount, unit);
   const { exists, authority } = await get(`accounts/${to}`);
   return {
-    back: ['send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
+    ...as && { sender, next: [`committees/${as}`, 'See the committee'] },
+    back: [as ? `send?as=${as}` : 'send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">This account has never been used. Check the address.</p>`}`],
-    await likeness(me.address, to),
+    await likeness(sender, to),
     authority.module === 'contract' && ['Smart contract',
       caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
     memo && ['Public note', userText(memo)],

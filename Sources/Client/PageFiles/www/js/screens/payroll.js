@@ -1,4 +1,5 @@
-// A form to pay a CSV list from the user's account, or from the budget in `?stream=`.
+// A form to pay a CSV list from the user's account, the committee in `?as=` or the budget in
+// `?stream=`.
 
 import { rightsOf } from '../client/accounts/authority.js';
 import { openRun } from '../client/bulk/sender.js';
@@ -6,7 +7,7 @@ import { provenStream } from '../client/light/community.js';
 import { unitOf, verified } from '../client/light/seal.js';
 import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
-import { me } from '../client/session.js';
+import { actorFor, me } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
 import { costNotice } from '../components/costs.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
@@ -20,11 +21,10 @@ import { needsWallet } from '../components/unavailable.js';
 export async function load({ query, data }) {
   if (data || !me) return data;
   await loadRecords();
-  if (!query.has('stream'))
-    return {
-      sender: me.address,
-      assets: [nativeAsset(), ...(await verified(rightsOf(me.address))).balances],
-    };
+  if (!query.has('stream')) {
+    const sender = /** @type {string} */ (await actorFor(query.get('as')));
+    return { sender, assets: [nativeAsset(), ...(await verified(rightsOf(sender))).balances] };
+  }
   const { id, account, managed, asset } = await verified(provenStream(Number(query.get('stream'))));
   if (!managed)
     throw pageProblem('not_managed', `Stream ${id} is not a budget.`, 'Check the link.');
@@ -56,6 +56,7 @@ async function review({ stream, sender, assets }, element) {
 export function view(page) {
   if (!me) return needsWallet();
   const { stream, sender, account, assets } = page.data;
+  const single = sender === me.address ? 'send' : `send?as=${sender}`;
   /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
   const submit = (_, element) =>
     reportingList(page, () => reportingOverlap(page, () => review(page.data, element)));
@@ -63,7 +64,7 @@ export function view(page) {
     heading(
       'Pay a list',
       ['From ', who(account ?? sender), '.'],
-      stream ? link(`streams/${stream}`, 'Back to the budget') : link('send', 'Send one payment'),
+      stream ? link(`streams/${stream}`, 'Back to the budget') : link(single, 'Send one payment'),
     ),
     unfinishedRuns(sender),
     form(submit, 'Review payments', [

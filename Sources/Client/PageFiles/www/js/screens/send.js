@@ -1,30 +1,40 @@
-// A form to send tokens.
+// A form to send tokens, from the user's account or from the committee in `?as=`.
 
 import { inUnits } from '../client/text/format.js';
 import { parsePositiveAmount } from '../client/text/numbers.js';
-import { chain, getMine } from '../client/session.js';
+import { get } from '../client/node.js';
+import { actorFor, chain, me } from '../client/session.js';
 import { costNotice } from '../components/costs.js';
 import { parseField, readScalar, reading } from '../components/forms.js';
-import { asking, field, goTo, link, select } from '../components/parts.js';
+import { asked, column, field, form, goTo, heading, link, select, who }
+  from '../components/parts.js';
 
-export const load = () => getMine();
+/** @param {Record<string, any>} page */
+export const load = async ({ query, recall }) =>
+  me && get(`accounts/${await actorFor(query.get('as'), recall)}`);
 
 export function view(page) {
   const { data: account, query } = page;
+  const as = account && query.get('as');
   const assets = account?.balances.map((each) =>
     [each.asset, `${inUnits(each.amount, each)} available`]) ?? [];
   const review = reading((typed) => {
     const unit = account?.balances.find(({ asset }) => String(asset) === typed.get('asset'));
     parseField(typed, 'amount', parsePositiveAmount, unit ?? chain);
     typed.set('to', readScalar({ type: 'account', required: true }, typed, 'to'));
+    if (as) typed.set('as', as);
     goTo('do/send', typed);
   });
-  return asking('Send', '', review, [
-    costNotice(page, { text: 'the amount that you send' }),
+  const head = as
+    ? heading('Send', ['From ', who(as), '.'], link(`committees/${as}`, 'Back to the committee'))
+    : heading('Send', '', link('wallet', 'Back to the wallet'));
+  return column(head, form(review, 'Review', [
+    costNotice(page, { payer: as || undefined, text: 'the amount that you send' }),
     field({ name: 'to', label: 'To', required: true, value: query.get('to'), isAccount: true }),
     select('asset', 'Asset', assets),
     field({ name: 'amount', label: 'Amount', required: true, mode: 'decimal',
       value: query.get('amount') }),
     field({ name: 'memo', label: 'Public note', max: 200, isProse: true,
-      hint: 'Optional. Anyone can read it.' })], 'Review', link('payroll', 'Pay a CSV list'));
+      hint: 'Optional. Anyone can read it.' })],
+  '', link(as ? asked('payroll', { as }) : 'payroll', 'Pay a CSV list')));
 }
