@@ -141,6 +141,7 @@ class Crew:
         browser = self.browser
         self.open("", "Open votes")
         assert "Motion to" not in browser.text(), "bob has not acted in the committee yet"
+        browser.wait("A committee that lists you has an open motion")
         browser.go("#/motions/1", "Send 5 ALT")
         browser.press("Reject")
         self.press("Confirm rejection", "Rejection recorded")

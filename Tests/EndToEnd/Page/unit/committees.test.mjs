@@ -603,3 +603,10 @@ test('a link pays from an unjoined committee only after a button has chosen it',
   assert.equal(session.me.address, sender);
   await assert.rejects(session.actorFor(other), /has not joined/);
 });
+
+test('an active committee’s lack of stake is not the member’s', async (context) => {
+  const { mine } = await module('components/proposals');
+  await session.refreshActiveAccount(session.membershipIn(crew).id);
+  context.after(() => session.refreshActiveAccount('own'));
+  assert.match(mainText(mine({ mine: { power: '0', lent: [] } })), /^Committee crew has no eligible/);
+});

@@ -265,7 +265,8 @@ export function mine({ mine: weight, options, election }) {
   const text = (weights, ranks) =>
     (ranks ? sure(null, rankingText(ranks, options))
       : election && weights.yes ? 'for candidates' : untranslated(answerText(weights)));
-  const [voter, has] = accounts.length > 1 ? [bdi(me.name), 'has'] : ['You', 'have'];
+  const [voter, has] = accounts.length > 1 || me.member
+    ? [[me.member && 'Committee ', bdi(me.name)], 'has'] : ['You', 'have'];
   if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
   if (!canCastBallot(weight)) return [voter, ` ${has} no eligible stake`];
   const cast = weight.lent.filter(({ votes }) => votes);

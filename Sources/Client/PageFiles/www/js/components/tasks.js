@@ -58,7 +58,8 @@ import { sure } from './verification.js';
  */
 /**
  * @typedef {{owner: Fields, wallet: Fields | null, votes: Fields[] | null,
- *   motions?: Fields[] | null, terms?: Fields[] | null, pending?: Fields[] | null}} Agenda
+ *   motions?: Fields[] | null, terms?: Fields[] | null, pending?: Fields[] | null,
+ *   hasUnlistedMotion?: boolean}} Agenda
  *   null: failed
  */
 
@@ -160,6 +161,13 @@ export async function loadTasks(recall, voting, newest) {
                 'gov',
               ).catch(() => null)
             : [],
+        hasUnlistedMotion: memberships.some(
+          ({ id, member, elected, queue }) =>
+            member === owner.address &&
+            !elected &&
+            queue?.length &&
+            trusted?.every((each) => each.id !== id),
+        ),
         votes: votesOf(owner.address).catch(() => null),
         terms: endingTerms(owner.address, () =>
           recall('contested', contestedCommittees, 'gov'),
@@ -323,6 +331,14 @@ function claimTasks(agenda) {
     ? tasks
     : [...tasks, ...stakeClaims(agenda.wallet.stake)];
 }
+
+/**
+ * Anyone can list an account as a member, so this is no task and has none of the committee's text.
+ * @param {Agenda[]} agendas
+ */
+export const unlistedMotionNotice = (agendas) =>
+  agendas.some(({ hasUnlistedMotion }) => hasUnlistedMotion) &&
+  soft(['A committee that lists you has an open motion. ', link('committees', 'See committees')]);
 
 /** @param {Agenda[]} agendas */
 export const hasNothing = (agendas) =>

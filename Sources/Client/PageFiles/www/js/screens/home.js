@@ -14,7 +14,7 @@ import { bar, bdi, figures, foldedSection, heading, link, more, quiet, section, 
   from '../components/parts.js';
 import { profileStatement } from '../components/profile.js';
 import { briefList } from '../components/proposals.js';
-import { hasNothing, loadTasks, taskList } from '../components/tasks.js';
+import { hasNothing, loadTasks, taskList, unlistedMotionNotice } from '../components/tasks.js';
 import { sure } from '../components/verification.js';
 import { findAccounts } from './discover.js';
 
@@ -126,6 +126,7 @@ export function view(page) {
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
       profileStatement(community)),
     taskList(tasks, drafts.items, setup),
+    unlistedMotionNotice(tasks),
     section('open', 'Open votes', [open.length ? briefList(open)
       : soft(['No votes are open. ', link('propose', 'New proposal')]),
     more('proposals', voting, 'More open votes', { status: 'voting' }),
