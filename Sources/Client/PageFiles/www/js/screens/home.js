@@ -116,11 +116,18 @@ function common({ staking, treasury, validators }) {
   ]);
 }
 
+/** @param {Record<string, any>} proposal */
+const lastChangeMs = ({ result, submittedAtMs }) => result?.timeMs ?? submittedAtMs;
+
+/** @param {Record<string, any>[]} proposals an older one may have ended last */
+export const recentOf = (proposals) => proposals
+  .filter(({ status }) => !['draft', 'voting', 'queued'].includes(status))
+  .sort((one, other) => lastChangeMs(other) - lastChangeMs(one)).slice(0, 5);
+
 export function view(page) {
   const { voting, queued, drafts, newest, tasks, setup } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
-  const recent = newest.items.filter(({ status }) =>
-    !['draft', 'voting', 'queued'].includes(status));
+  const recent = recentOf(newest.items);
   return html`<div class="home">${[
     heading([bdi(communityName()), !community.name && ' governance'],
       !me && [link('wallet', 'Set up a wallet'), ' to stake and vote.'], '',
@@ -137,7 +144,7 @@ export function view(page) {
     queued.items.length > 0 && section('queued', 'Queued for execution',
       [briefList(queued.items), more('proposals', queued, 'More', { status: 'queued' })]),
     recent.length > 0 && foldedSection('recent', 'Recent proposals',
-      briefList(recent.slice(0, 5)), '', isWide.matches),
+      briefList(recent), '', isWide.matches),
     foldedSection('common', 'DAO overview', [common(page.data), alive(page)], '', isWide.matches),
   ]}</div>`;
 }
