@@ -603,7 +603,7 @@ def recover(world, owner, key, device):
     world.look("recovery-decision")
     world.press("The code matches")
     browser.wait("Call the owner to confirm them")
-    sign(browser, "Vote recorded")
+    sign(browser, "Approval recorded")
     world.on("friend", "/", "Account recovery")
     browser.press("Review Account recovery")
     browser.wait("Guardians are voting on new keys")

@@ -19,7 +19,7 @@ responses.labels = {
 };
 
 /** A budget of 9 units that has paid 2 and returned the rest. Without `claimed`, it has ended. */
-async function screen({ claimed, asset = 0, hasStatements = true, extra = [] } = {}) {
+async function screen({ milestones = [], claimed, asset = 0, hasStatements = true, extra = [] } = {}) {
   const empty = { height: 1, balance: '0', stake: '0' };
   const items = [
     ['9', '9', chain.treasury],
@@ -50,9 +50,10 @@ async function screen({ claimed, asset = 0, hasStatements = true, extra = [] } =
     asset,
     claimed,
     total: '20',
+    createdMs: 0,
     recipient: payee,
     schedule: { tranches: [] },
-    managed: { manager: payee, milestones: [], available: '0', expiresMs: 0 },
+    managed: { manager: payee, milestones, available: '0', expiresMs: 0 },
   };
   return mainText(viewOne({ id: '4', state: {}, data: await loadOne({ id: '4' }) }));
 }
@@ -163,4 +164,9 @@ test('a vesting stream leads with its cliff until that has passed', async () => 
   };
   assert.match(text(Date.now()), /Cliff 2 ALT.* on .*Claimable/);
   assert.doesNotMatch(text(Date.now() - 2e9), /Cliff/);
+});
+
+test('a grant’s unpaid amount awaits approval', async () => {
+  const milestones = [{ label: 'Design', amount: '20', after: 0 }];
+  assert.match(await screen({ claimed: '9', milestones }), /Awaiting approval/);
 });

@@ -141,7 +141,7 @@ export const forms = {
       const votes = (await verified(rightsOf(account))).recovery?.votes ?? [];
       await loadLabels(votes.map(({ guardian }) => guardian));
       return { title: 'Approve recovery', command: `recover ${account} ${keysTyped(set)}`,
-        done: 'Vote recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
+        done: 'Approval recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
         after: votes.map(({ guardian, signersHash }) => ['Guardian',
           `${whoText(guardian)} voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
     },

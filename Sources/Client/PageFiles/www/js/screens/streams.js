@@ -150,7 +150,7 @@ export function viewOne(page) {
         'Nothing can be claimed before then.',
       ],
       managed
-        ? ['Available now', bold(shown(managed.available))]
+        ? [kind === 'Grant' ? 'Awaiting approval' : 'Available now', bold(shown(managed.available))]
         : ['Claimable', bold(shown(stream.claimable))],
       vesting && [
         'Staked',
