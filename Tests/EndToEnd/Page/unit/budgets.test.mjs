@@ -19,7 +19,13 @@ responses.labels = {
 };
 
 /** A budget of 9 units that has paid 2 and returned the rest. Without `claimed`, it has ended. */
-async function screen({ milestones = [], claimed, asset = 0, hasStatements = true, extra = [] } = {}) {
+async function screen({
+  milestones = [],
+  claimed,
+  asset = 0,
+  hasStatements = true,
+  extra = [],
+} = {}) {
   const empty = { height: 1, balance: '0', stake: '0' };
   const items = [
     ['9', '9', chain.treasury],

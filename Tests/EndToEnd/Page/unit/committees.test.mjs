@@ -608,5 +608,8 @@ test('an active committee’s lack of stake is not the member’s', async (conte
   const { mine } = await module('components/proposals');
   await session.refreshActiveAccount(session.membershipIn(crew).id);
   context.after(() => session.refreshActiveAccount('own'));
-  assert.match(mainText(mine({ mine: { power: '0', lent: [] } })), /^Committee crew has no eligible/);
+  assert.match(
+    mainText(mine({ mine: { power: '0', lent: [] } })),
+    /^Committee crew has no eligible/,
+  );
 });

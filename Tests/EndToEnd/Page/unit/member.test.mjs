@@ -273,6 +273,7 @@ test('the author of a motion learns that new members may not see it', async () =
 });
 
 test('Home’s recent proposals start with the vote that ended last', async () => {
+  globalThis.matchMedia = () => ({ matches: false });
   const { recentOf } = await module('screens/home');
   const ended = [6, 5, 4, 3, 2, 1].map((id) => ({ id, result: { timeMs: id === 1 ? 9 : id } }));
   const all = [{ id: 8, status: 'voting' }, { id: 7, submittedAtMs: 7 }, ...ended];

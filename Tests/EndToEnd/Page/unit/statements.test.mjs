@@ -250,6 +250,9 @@ test('totals separate received from paid, and budgets from grants and vesting', 
   await loadLabels(items.map(({ address }) => address));
   const streams = items.map(({ address }, at) => ['stream', `${4 - at}000000`, address]);
   const text = totalsOf(...streams, ['transfer', '-3000000']);
-  assert.match(text, /received in 2027 10 ?Budget payments 4 ?Grants 3 ?Vesting 2 ?Budgets, grants/);
+  assert.match(
+    text,
+    /received in 2027 10 ?Budget payments 4 ?Grants 3 ?Vesting 2 ?Budgets, grants/,
+  );
   assert.match(text, /Total paid in 2027 −3 ?Transfers −3 ?Net change in 2027 7/);
 });

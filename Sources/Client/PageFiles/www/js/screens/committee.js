@@ -331,7 +331,8 @@ export function view(page) {
   const row = (motion) => motionRow(motion, queue.dryRuns.get(motion.id));
   const identity = identityOf(address);
   /** @param {string} path */
-  const payWith = (path) => () => chooseCommittee(membership).then(() => goTo(path, { as: address }));
+  const payWith = (path) => () =>
+    chooseCommittee(membership).then(() => goTo(path, { as: address }));
   return [
     heading(
       [avatarAndName(identity), !identity.name && userText(committee.name)],
@@ -362,7 +363,9 @@ export function view(page) {
                 button('Make a payment', payWith('send')),
                 button('Pay a CSV list', payWith('payroll')),
               ],
-              button('Act as this committee', () => actAs(membership.id).then(() => goTo('wallet'))),
+              button('Act as this committee', () =>
+                actAs(membership.id).then(() => goTo('wallet')),
+              ),
             ],
             'row',
           ),

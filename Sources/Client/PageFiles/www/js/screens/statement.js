@@ -160,7 +160,16 @@ function kindName(kind, amount) {
 function totals(data) {
   /** @type {(name: string, lines: [string, bigint][]) => unknown} */
   const totalRow = (name, lines) =>
-    ledgerRow(name, [ledgerAmount(data, lines.reduce((sum, [, each]) => sum + each, 0n))], 'total');
+    ledgerRow(
+      name,
+      [
+        ledgerAmount(
+          data,
+          lines.reduce((sum, [, each]) => sum + each, 0n),
+        ),
+      ],
+      'total',
+    );
   /** @param {[string, bigint]} line */
   const detailRow = ([kind, amount]) =>
     ledgerRow(kindName(kind, amount), [ledgerAmount(data, amount)], 'detail');
