@@ -46,6 +46,26 @@ import Testing
         #expect(tables.database.recordedFormat == format)
     }
 
+    @Test(arguments: [(Revision.four, 5), (.five, 6)] as [(Revision, UInt32)])
+    func `opening records the format of a version that an older release activated`(
+        revision: Revision, format: UInt32
+    ) throws {
+        let chain = try LegacyChain()
+        do {
+            let tables = NodeTables(database: try Migration.open(chain.path))
+            let state = try #require(tables.state())
+            let active = ProtocolVersion(number: 2, hash: revision.version, since: Epoch(1))
+            let write = StateWrite(key: DataFormat.versionKey, value: active.encoded())
+            tables.commit(
+                StateTree.apply([write], version: state.height.value + 1, over: state), with: [])
+            let batch = WriteBatch(tables.database)
+            batch.put(format: .changesets)
+            tables.database.write(batch, sync: true)
+        }
+        #expect(try Database(path: chain.path).recordedFormat == 5)
+        #expect(try Migration.open(chain.path).recordedFormat == format)
+    }
+
     @Test(arguments: UInt32(1)...4)
     func `plain opening reads a legacy database and leaves it unchanged`(format: UInt32) throws {
         let chain = try LegacyChain(format: format)

@@ -32,5 +32,5 @@ enum DataFormat: UInt32 {
         }
     }
 
-    private static let versionKey = StateKey.upgrades(.version).bytes
+    static let versionKey = StateKey.upgrades(.version).bytes
 }

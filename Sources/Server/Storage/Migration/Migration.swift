@@ -29,7 +29,8 @@ public struct Migration {
         if let opened {
             let stored = opened.get(.meta, MetaKey.genesis.bytes)
             let isForeign = genesis != nil && stored != nil && stored != genesis?.bytes
-            guard opened.isLegacy, !isForeign else { return opened }
+            guard !isForeign else { return opened }
+            guard opened.isLegacy else { return raisingFormat(of: opened) }
             try prepare(opened, freeBytes)
         }
         opened = nil
@@ -43,6 +44,23 @@ public struct Migration {
         let database = try Database(path: path, createIfMissing: false, failure: failure)
         try result.get()
         progress.say("Migrated the database and verified its state root.")
+        return raisingFormat(of: database)
+    }
+
+    /// An older release commits the block that activates a newer protocol version before it stops,
+    /// and cannot record that version's format.
+    private static func raisingFormat(of database: Database) -> Database {
+        guard let recorded = database.recordedFormat, recorded < Database.format else {
+            return database
+        }
+        let key = DataFormat.versionKey
+        let active = StateWrite(
+            key: key, value: StoredValues(rows: database.snapshot()).value(for: key))
+        if let format = DataFormat(requiredBy: active), format.rawValue > recorded {
+            let batch = WriteBatch(database)
+            batch.put(format: format)
+            database.write(batch, sync: true)
+        }
         return database
     }
 
