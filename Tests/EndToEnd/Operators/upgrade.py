@@ -323,7 +323,7 @@ def waiting_stake_from_version_2(cluster):
     upgrade_with_waiting_stake(cluster, 2)
 
 
-def assert_refused(node, released):
+def assert_refused(node, released, marker):
     """The release refuses the node's database, also after a rollback to the old protocol."""
     active = node.get("upgrade")["number"]
     height = node.height()
@@ -336,12 +336,12 @@ def assert_refused(node, released):
         for refused in ("node start", "db check", "db rollback"):
             result = node.attempt(refused, binary=released)
             equal(result.returncode, 74)
-            assert "format 4" in result.stdout + result.stderr, result
+            assert marker in result.stdout + result.stderr, result
     node.start().wait_height(last + 1)
 
 
 def assert_committees_work(cluster: Cluster, node: Node, released: str) -> None:
-    """Version 4 is in force, and the release's CLI can still pay."""
+    """Committees exist, and the release's CLI can still pay."""
     node.wait_height(cluster.height())
     cluster.send("committee create crew --members alice,v1,v2 --threshold 2", "alice", node)
     cluster.run("send crew 10alt --from alice --yes", node=node, binary=released)
@@ -352,6 +352,9 @@ def assert_committees_work(cluster: Cluster, node: Node, released: str) -> None:
 
 def roll(cluster, release, protocol):
     """Replaces the release node by node, and activates the newest protocol."""
+    # Releases before 0.4 report any database with newer columns as format 4.
+    is_migrated = release in ("0.2", "0.3")
+    marker = "format 4" if is_migrated else "format 6"
     build = REPOSITORY / "Tests/EndToEnd/Released/build"
     released = subprocess.check_output([build, release], text=True).strip()
     # Release 0.2 can shorten a vote only on a development chain. An epoch outlasts a restart.
@@ -391,16 +394,17 @@ def roll(cluster, release, protocol):
     approve(cluster, proposal)
     cluster.warp(HOUR)
     wait_announced(first, proposal, "scheduled")
-    # Until the activation, an operator can return to the release from a backup.
+    # Until the activation, an operator can return to the release; after a migration, from a backup.
     nodes[2].attempt("backup create saved", binary=ALTHING, check=True)
     replace(nodes[2])
     nodes[2].wait_voting()
     equal(nodes[2].stop(), 0)
     nodes[2].binary = released
-    equal(nodes[2].start(wait=False).wait_exit(), 74)
-    assert "format 4" in nodes[2].log(), nodes[2].log()
-    shutil.rmtree(nodes[2].home / "data/db")
-    nodes[2].output("backup restore saved")
+    if is_migrated:
+        equal(nodes[2].start(wait=False).wait_exit(), 74)
+        assert marker in nodes[2].log(), nodes[2].log()
+        shutil.rmtree(nodes[2].home / "data/db")
+        nodes[2].output("backup restore saved")
     nodes[2].start()
     run_mixed_epoch()
     replace(nodes[2])
@@ -416,12 +420,17 @@ def roll(cluster, release, protocol):
     replace(forgotten, exit_code=6)  # node.outdated
     assert_committees_work(cluster, forgotten, released)
     forgotten.wait_blocks(epoch)
-    assert_refused(forgotten, released)
+    assert_refused(forgotten, released, marker)
     assert_unharmed(cluster)
 
 
 @trial
 def rolling(cluster):
+    roll(cluster, "0.4", protocol=4)
+
+
+@trial
+def rolling_from_0_3(cluster):
     roll(cluster, "0.3", protocol=3)
 
 
