@@ -37,7 +37,8 @@ package struct NodeCommand: ParsableCommand {
             let isTable = !options.output.quiet && options.output.format == .table
             let health = isTable ? try? await client.reportedHealth() : nil
             options.output.show(status, id: "\(status.height)") {
-                lines(status.value) + (health.map(lines) ?? notices(status.value))
+                ["api        \(printable(client.displayedBase))"] + lines(status.value)
+                    + (health.map(lines) ?? notices(status.value))
             }
         }
 

@@ -244,7 +244,8 @@ extension NodeHome {
             }
             throw CommandError(
                 "home.missing", "\(path) is not a node home directory",
-                hint: Shell.command(["init", "--home", path]), exit: .notFound)
+                hint: "pass your node's directory as --home, or create a node there: "
+                    + Shell.command(["init", "--home", path]), exit: .notFound)
         }
         return try NodeSettings.load(configuration)
     }
