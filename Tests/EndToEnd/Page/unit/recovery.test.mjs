@@ -14,7 +14,7 @@ const { keepKey } = await module('client/keys');
 const session = await module('client/session');
 const { plan } = await module('client/transactions/transaction');
 const { taskList } = await module('components/tasks');
-const { askGuardians, requesterOf, view } = await module('screens/recovery');
+const { askGuardians, hasOtherRequest, requesterOf, view } = await module('screens/recovery');
 
 await session.actAs(await keepKey('new', new Uint8Array(32).fill(1)));
 session.chain.parameters = [{ name: 'staking.warmUp', value: 0 }];
@@ -84,6 +84,13 @@ test('a thief’s link with a key of this browser does not make it the requester
   await askGuardians(STAGES.asking);
   for (const stage of Object.keys(STAGES)) assert.ok(await requester(stage), stage);
   assert.match(markup(await screen('done', 'owner')), /#\/keys\/use/);
+});
+
+test('a requester’s browser refuses a link with another key for the account', async () => {
+  await requestRecovery(me.address, lost);
+  assert.ok(hasOtherRequest(lost, foreign.publicKey));
+  assert.ok(!hasOtherRequest(lost, key));
+  assert.ok(!hasOtherRequest(ann, foreign.publicKey));
 });
 
 test('a request ends once its key has controlled the account and lost it', async () => {

@@ -59,6 +59,16 @@ export async function requesterOf(account, key, stage, recall) {
   return undefined;
 }
 
+/**
+ * Whether this browser has asked for another key for the account. Its user is then the owner, even
+ * if it has a guardian's wallet too, and must not see the code of this key.
+ * @type {(address: string, key: string) => boolean}
+ */
+export const hasOtherRequest = (address, key) =>
+  accounts.some(
+    (each) => requestedRecovery(each.address) === address && toHex(each.publicKey ?? []) !== key,
+  );
+
 /** @param {Fields} page */
 export async function load({ query, recall }) {
   if (!query.has('key')) return null;
@@ -75,6 +85,12 @@ export async function load({ query, recall }) {
   const hasKey = among(keyring, newKey) && guardian !== personalAddress();
   const requester = hasKey && (await requesterOf(account, key, progress.stage, recall));
   if (hasKey && !requester) return null;
+  if (!requester && progress.stage !== 'done' && hasOtherRequest(address, key)) {
+    throw problem(
+      'This link is not the recovery request that this browser made for the account.',
+      'Do not approve it. Follow your own request on Home, or remove that request if it is old.',
+    );
+  }
   return {
     account,
     key,
