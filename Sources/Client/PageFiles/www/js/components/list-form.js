@@ -7,6 +7,7 @@ import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
 import { refuseAliases } from '../client/lists/entries.js';
 import { findTable } from '../client/lists/layout.js';
 import { Problem } from '../client/node.js';
+import { membershipIn } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
 import { capital } from '../client/text/format.js';
 import { draw, html } from './dom.js';
@@ -171,12 +172,15 @@ export async function reportingList(page, task) {
   }
 }
 
-/** @param {string} sender */
+/**
+ * Includes your committees' lists, which you could otherwise pay again from your own account.
+ * @param {string} sender
+ */
 export function unfinishedRuns(sender) {
   const links = savedRuns()
     .filter(
       (run) =>
-        run.sender === sender &&
+        (run.sender === sender || membershipIn(run.sender)) &&
         run.batches.some(isStarted) &&
         !run.batches.every(({ paidBy }) => paidBy),
     )
