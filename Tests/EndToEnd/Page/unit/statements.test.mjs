@@ -255,4 +255,10 @@ test('totals separate received from paid, and budgets from grants and vesting', 
     /received in 2027 10 ?Budget payments 4 ?Grants 3 ?Vesting 2 ?Budgets, grants/,
   );
   assert.match(text, /Total paid in 2027 −3 ?Transfers −3 ?Net change in 2027 7/);
+  const restaked = ['5', '-5', '5'].map((amount) => [
+    'stream',
+    `${amount}000000`,
+    items[2].address,
+  ]);
+  assert.match(totalsOf(...restaked), /received in 2027 5 ?Vesting 5 ?Total paid in 2027 0/);
 });

@@ -174,6 +174,10 @@ function totals(data) {
   const detailRow = ([kind, amount]) =>
     ledgerRow(kindName(kind, amount), [ledgerAmount(data, amount)], 'detail');
   const rows = yearlyTotals(withStreamKinds(data.statement)).map(([year, kinds]) => {
+    // Unbonding locked tokens returns them to their stream, which pays them again once they vest.
+    const vesting = kinds.get('stream.vesting');
+    if (vesting && vesting.gained + vesting.lost >= 0n)
+      Object.assign(vesting, { gained: vesting.gained + vesting.lost, lost: 0n });
     /** @type {(side: 'gained' | 'lost') => [string, bigint][]} */
     const linesOf = (side) =>
       [...kinds].flatMap(([kind, sums]) => (sums[side] ? [[kind, sums[side]]] : []));
