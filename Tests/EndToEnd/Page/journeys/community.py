@@ -248,7 +248,7 @@ class Story:
             self.review_payroll("#/payroll?stream=1", "March")
         browser.wait("paid in full")
         self.assert_each_payee_has(3_000_000)
-        self.review_payroll("#/payroll?stream=1", "April", "stream.above_allowance")
+        self.review_payroll("#/payroll?stream=1", "April", "This budget has only")
         browser.check()
 
     def reload_while_sending(self, proxy):

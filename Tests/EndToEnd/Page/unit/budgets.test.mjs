@@ -137,7 +137,7 @@ test('a payment that comes too early names the budget and the date', async () =>
   const { date } = await module('client/text/format');
   const { loadLabels } = await module('client/text/labels');
   const { explainShortfall } = await module('components/costs');
-  const { budgetShortfall } = await module('components/stream-actions');
+  const { budgetShortfall } = await module('client/treasury/streams');
   const day = 86_400_000;
   const schedule = { amount: '100000000', startMs: 1, cliffMs: 1, endMs: 100 * day + 1 };
   const text = (tokens, expiresMs = 200 * day) => {
@@ -150,8 +150,8 @@ test('a payment that comes too early names the budget and the date', async () =>
     text(20),
     `This budget has only 5 ALT available. You can pay 20 ALT from ${date(30 * day + 60_000)}.`,
   );
-  assert.match(text(91), /Enter a smaller amount/);
-  assert.match(text(20, 30 * day), /Enter a smaller amount/);
+  assert.match(text(91), /Pay a smaller amount/);
+  assert.match(text(20, 30 * day), /Pay a smaller amount/);
 
   await loadLabels([4]);
   const facts = { stream: { value: '4' } };

@@ -562,7 +562,7 @@ test('a motion labels its committee, explains withdrawal, and offers its link wh
     const data = { record: { ...motion, ...votes, status }, steps: ['withdraw'] };
     return mainText(view({ data, state: {}, query: new URLSearchParams() }));
   };
-  assert.match(screen('open'), /Committee .*All motions.*Withdraw motion.*Copy link/);
+  assert.match(screen('open'), /Motion of .*All motions.*Withdraw motion.*Copy link/);
   assert.match(screen('voided'), /Withdraw motion.*refunds your deposit of 5 ALT/);
   assert.doesNotMatch(screen('voided'), /Copy link/);
 });

@@ -2,7 +2,7 @@
 
 import { Problem } from '../client/node.js';
 import { html } from './dom.js';
-import { bdi, caution, folded, link, paragraph, small } from './parts.js';
+import { bdi, caution, folded, link, paragraph, small, withoutCommands } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -46,7 +46,7 @@ const refundChoice = (keys) => html`<p class="row">
  * @param {Fields} problem
  */
 export const listTrouble = ({ message, hint, code, rows, runs, keys }) =>
-  caution('bad', message, hint, [
+  caution('bad', message, withoutCommands(hint), [
     rows && nameList(rows),
     runs && runLinks(runs),
     keys && refundChoice(keys),

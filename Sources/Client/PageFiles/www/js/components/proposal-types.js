@@ -80,7 +80,7 @@ const FIELDS = {
   'schedule.amount': ['Total amount'],
   'budget.over': [
     'Release period',
-    'For example, 12 months. Leave empty to release everything at once.',
+    'Funds then start at zero and grow evenly, for example over 12 months. Leave empty to release everything at once.',
   ],
   'vesting.cliff': ['Cliff', 'Optional. Nothing can be claimed for this long after execution.'],
   'vesting.over': ['Vesting period', 'For example, 2 years, counted from execution.'],

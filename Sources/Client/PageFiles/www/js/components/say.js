@@ -328,7 +328,7 @@ const decisions = {
   stream: streamText,
   recallStream: 'The treasury cancels {stream}, pays what is claimable and takes back the rest.',
   budget: (each) => fill(`The treasury gives {manager} a budget of {amount}, available
-    ${Number(each.over) ? 'gradually over {over}' : 'at once'}. ${unspent}`, each),
+    ${Number(each.over) ? 'gradually over {over}, starting at zero' : 'at once'}. ${unspent}`, each),
   grant: (each) => ['The treasury grants ', totals(each.milestones), fill(` to {recipient}, paid as
     {reviewer} approves each milestone: {milestones}. ${unspent}`, each)],
   vesting: (each) => fill(`The treasury gives {recipient} {amount}, vesting over {over}${

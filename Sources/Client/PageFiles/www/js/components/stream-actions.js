@@ -6,7 +6,7 @@ import { canActAs, chain, me } from '../client/session.js';
 import { asTyped, date, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
 import { parsePositiveAmount } from '../client/text/numbers.js';
-import { milestonesOf, streamKind, vestingTime } from '../client/treasury/streams.js';
+import { budgetShortfall, milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { costNotice } from './costs.js';
 import { Mistake, handOver, parseField, readScalar, reading } from './forms.js';
 import {
@@ -54,22 +54,6 @@ const unlessPending = (action, purpose, controls) =>
         controls && folded('Open another motion', controls),
       ]
     : controls;
-
-/**
- * Why a budget cannot pay `amount` now, if it cannot.
- * @type {(budget: Stream, amount: bigint, unit: Unit) => string | null}
- */
-export function budgetShortfall({ managed, schedule, claimed, total }, amount, unit) {
-  if (amount <= BigInt(managed?.available)) return null;
-  const wanted = BigInt(claimed) + amount;
-  const now = `This budget has only ${inUnits(managed?.available, unit)} available.`;
-  if (schedule.tranches || wanted > BigInt(total)) return `${now} Enter a smaller amount.`;
-  // Dates show whole minutes.
-  const fromMs = Math.ceil(vestingTime(schedule, wanted) / 60_000) * 60_000;
-  return fromMs < managed?.expiresMs
-    ? `${now} You can pay ${inUnits(amount, unit)} from ${date(fromMs)}.`
-    : `${now} Enter a smaller amount.`;
-}
 
 /** @type {(stream: Stream, unit: Unit, page: Fields) => unknown} */
 function paymentForm(stream, unit, page) {

@@ -12,7 +12,7 @@ import { withStorageLock } from '../client/storage.js';
 import { exactDuration, inUnits } from '../client/text/format.js';
 import { loadLabels } from '../client/text/labels.js';
 import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
-import { totalAmount } from '../client/treasury/streams.js';
+import { budgetShortfall, totalAmount } from '../client/treasury/streams.js';
 import * as wire from '../client/wire.js';
 import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
@@ -67,15 +67,10 @@ const INVITATIONS_LISTED_MAX = 10;
  * @type {(sender: string, actions: Fields[], costs: bigint) => Promise<void>}
  */
 async function checkFunds(sender, actions, costs) {
-  const { stream, asset: streamAsset } = actions[0];
-  /** @type {Fields[]} */
-  const funds = stream
-    ? [{ asset: streamAsset, amount: (await get(`streams/${stream}`)).managed.available }]
-    : (await get(`accounts/${sender}`)).balances;
-  for (const { asset, amount } of funds) {
+  if (actions[0].stream) return;
+  for (const { asset, amount } of (await get(`accounts/${sender}`)).balances) {
     const needed =
-      totalAmount(actions.filter((each) => (each.asset ?? 0) === asset)) +
-      (stream || asset ? 0n : costs);
+      totalAmount(actions.filter((each) => (each.asset ?? 0) === asset)) + (asset ? 0n : costs);
     if (needed <= BigInt(amount)) continue;
     const unit = await unitOf(asset);
     throw pageProblem(
@@ -85,10 +80,23 @@ async function checkFunds(sender, actions, costs) {
   }
 }
 
+/**
+ * Precedes the dry runs, whose error does not say when the budget will have enough.
+ * @param {Fields[]} actions
+ */
+async function checkBudget(actions) {
+  if (!actions[0]?.stream) return;
+  const { stream, asset } = actions[0];
+  const budget = await get(`streams/${stream}`);
+  const shortfall = budgetShortfall(budget, totalAmount(actions), await unitOf(asset));
+  if (shortfall) throw pageProblem('funds', shortfall);
+}
+
 /** @type {(run: Run, statuses: BatchStatus[]) => Promise<Fields>} */
 async function dryRun(run, statuses) {
   const unsigned = run.batches.filter((_, at) => statuses[at].stage === 'unsigned');
   await withStorageLock(() => refuseRepeats(run, rowsOf(unsigned)));
+  await checkBudget(actionsOf(unsigned));
   const plans = [];
   let [fee, ceiling, deposit] = [0n, 0n, 0n];
   for (const batch of unsigned) {

@@ -232,7 +232,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    html`<p class="small"><span class="soft">Committee</span> ${inFull(committee)}
+    html`<p class="small"><span class="soft">Motion of</span> ${inFull(committee)}
       ${link(`committees/${committee}`, 'All motions')}</p>`,
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),

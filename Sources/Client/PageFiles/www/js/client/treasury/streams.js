@@ -1,5 +1,7 @@
 // Schedules and milestones of treasury streams.
 
+import { date, inUnits } from '../text/format.js';
+
 /** @typedef {Record<string, any>} Fields */
 
 /** @typedef {{label: string, amount: string, after: number}} Milestone */
@@ -27,10 +29,28 @@ export function vestedAt({ tranches, amount, startMs, cliffMs, endMs }, timeMs) 
  * When a linear schedule has vested `wanted`, which must not exceed its amount.
  * @type {(schedule: Schedule, wanted: bigint) => number}
  */
-export function vestingTime({ amount, startMs, cliffMs, endMs }, wanted) {
+function vestingTime({ amount, startMs, cliffMs, endMs }, wanted) {
   const total = BigInt(amount);
   const elapsed = (wanted * BigInt(endMs - startMs) + total - 1n) / total;
   return Math.max(cliffMs, startMs + Number(elapsed));
+}
+
+/**
+ * Why a budget cannot pay `amount` now, if it cannot.
+ * @param {Stream} budget
+ * @param {bigint} amount
+ * @param {{symbol: string, decimals: number}} unit
+ */
+export function budgetShortfall({ managed, schedule, claimed, total }, amount, unit) {
+  if (amount <= BigInt(managed?.available)) return null;
+  const wanted = BigInt(claimed) + amount;
+  const now = `This budget has only ${inUnits(managed?.available, unit)} available.`;
+  if (schedule.tranches || wanted > BigInt(total)) return `${now} Pay a smaller amount.`;
+  // Dates show whole minutes.
+  const fromMs = Math.ceil(vestingTime(schedule, wanted) / 60_000) * 60_000;
+  return fromMs < managed?.expiresMs
+    ? `${now} You can pay ${inUnits(amount, unit)} from ${date(fromMs)}.`
+    : `${now} Pay a smaller amount.`;
 }
 
 /**
