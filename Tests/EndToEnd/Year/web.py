@@ -118,7 +118,9 @@ def elect(net: Community, proposal: int, names: list[str], *texts: str) -> None:
 
 def delegate_votes(net: Community, name: str, statement: str, voted_on: str) -> None:
     with visit(net, "delegates") as browser:
-        see(browser, name, statement, voted_on)
-        assert re.search(r"Voting power\s+[1-9]", browser.text()), browser.text()
+        see(browser, name, statement)
+        assert re.search(r"Votes with\s+[1-9]", browser.text()), browser.text()
+        browser.press("Votes with")
+        see(browser, voted_on)
         browser.press("Delegate votes")
         sign(browser, "Delegate your votes", "Representatives updated")
