@@ -5,6 +5,8 @@ import Harness
 enum Holders {
     /// Each has several records with its stake. A node keeps 32,768 leaves without files.
     private static let count = 10_000
+    /// A node keeps 1,000 past states, and the chain advances while a sample is compared.
+    private static let depthMax: UInt64 = 800
 
     /// - Precondition: no node has started yet.
     static func add(to network: TestNetwork) async throws {
@@ -31,7 +33,8 @@ enum Holders {
     ) async throws -> Bool {
         for sample in 0..<samples {
             let newest = try await other.answer("its height") { await $0.status()?.height }
-            let height = sample % 2 == 0 ? newest : 1 + UInt64(trial.random.below(Int(newest)))
+            let depth = sample % 2 == 0 ? 0 : trial.random.below(Int(min(newest, depthMax)))
+            let height = newest - UInt64(depth)
             let account = address(trial.random.below(count))
             let subject = "the proof of \(account) at height \(height)"
             let expected = try await other.answer(subject) { await $0.proof(account, at: height) }
