@@ -555,14 +555,14 @@ test('a self-governed committee appears in full wherever a member signs', async 
     assert.ok(mainText(screen).includes(`${committee} (committee, self-declared)`));
 });
 
-test('a motion labels its committee, explains withdrawal, and offers its link while open', () => {
+test('a motion explains withdrawal, and offers its link while open', () => {
   const motion = { id: 7, title: 'May', committee: crew, author: sender, deposit: '5000000' };
   const votes = { approvals: [], rejections: [], awaiting: [], threshold: 2, expiresMs: 1 };
   const screen = (status) => {
     const data = { record: { ...motion, ...votes, status }, steps: ['withdraw'] };
     return mainText(view({ data, state: {}, query: new URLSearchParams() }));
   };
-  assert.match(screen('open'), /Motion of .*All motions.*Withdraw motion.*Copy link/);
+  assert.match(screen('open'), /All motions.*Withdraw motion.*Copy link/);
   assert.match(screen('voided'), /Withdraw motion.*refunds your deposit of 5 ALT/);
   assert.doesNotMatch(screen('voided'), /Copy link/);
 });

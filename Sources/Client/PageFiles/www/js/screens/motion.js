@@ -9,7 +9,6 @@ import { get } from '../client/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
 import { capital, date } from '../client/text/format.js';
 import { motionContent } from '../client/wire.js';
-import { html } from '../components/dom.js';
 import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bdi,
@@ -232,8 +231,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    html`<p class="small"><span class="soft">Motion of</span> ${inFull(committee)}
-      ${link(`committees/${committee}`, 'All motions')}</p>`,
+    paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
     terms(voteRows(record)),
