@@ -1,5 +1,6 @@
 """Steps of story.py for the home page, proposal forms, Markdown and proposal search."""
 
+from harness.steps import IS_LONG
 from selenium.webdriver.common.keys import Keys
 
 BODY = """# Costs
@@ -61,7 +62,7 @@ def hold_poll(browser, net, sign):
     check_markdown(browser)
     order = ["If this passes", "Your voting power", "Proposer\u2019s description", "Results"]
     assert values(browser, "h2", "innerText")[:4] == order
-    browser.go("#/", "Deposit refund")
+    browser.go("#/", "2 deposit refunds" if IS_LONG else "Deposit refund")
     browser.press("Claim")
     sign(browser, "Claimed")
 
