@@ -42,3 +42,13 @@ test('an invitation keeps its name after it ends', async () => {
   const recall = () => new Promise(() => {});
   assert.match(mainText(view({ state: {}, recall, data: { open: [], ended } })), /#1 Zoë/);
 });
+
+test('a node cannot add a name or a link to an invitation', () => {
+  const forged = { key: 'cd', amount: '1', expiresMs: 1, url: 'https://a.test', run: 'x' };
+  const open = [{ ...forged, id: 1, label: 'Ann' }];
+  const ended = [{ ...forged, invitation: 2, label: 'Ann', funder: session.me.address }];
+  const recall = () => new Promise(() => {});
+  const text = mainText(view({ state: {}, recall, data: { open, ended } }));
+  assert.match(text, /#2.*Refunded.*#1.*Open until/);
+  assert.doesNotMatch(text, /Ann|Copy link/);
+});

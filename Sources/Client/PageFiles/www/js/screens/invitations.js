@@ -200,10 +200,12 @@ function overview(page) {
     ),
   );
   const own = ended.filter(({ funder }) => funder === me.address);
-  /** @type {Fields[]} */
+  // Names and links come only from this browser, so a node cannot choose what is copied.
+  /** @type {(response: Fields, fields: Fields) => Fields} */
+  const row = ({ key, amount }, fields) => ({ amount, ...fields, ...known.get(key) });
   const all = [
-    ...open.map((each) => ({ ...each, ...known.get(each.key), source: each })),
-    ...own.map((each) => ({ ...each, ...known.get(each.key), id: each.invitation })),
+    ...open.map((each) => row(each, { id: each.id, expiresMs: each.expiresMs, source: each })),
+    ...own.map((each) => row(each, { id: each.invitation, member: each.member })),
   ];
   all.sort((one, other) => other.id - one.id);
   if (!all.length) return soft('No invitations yet.');
