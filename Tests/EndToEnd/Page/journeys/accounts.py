@@ -585,6 +585,8 @@ def recover(world, owner, key, device):
     world.look("recovery-link")
     path = re.search(r"#(/recovery\S+)", browser.text())[1]
     code = re.search(r"(\d{4} ){5}\d{4}", browser.text())[0]
+    world.on(device, path.replace(key, "11" * 32), "Do not approve this link")
+    world.look("recovery-refused")
     world.on(device, path, code)
     world.liar.change = lambda _, body: body
     world.on("liar", path, "neither the new key nor")

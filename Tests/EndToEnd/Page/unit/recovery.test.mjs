@@ -93,7 +93,7 @@ test('a requester’s browser refuses a link with another key for the account', 
   assert.ok(!hasOtherRequest(ann, foreign.publicKey));
 });
 
-test('a request ends once its key has controlled the account and lost it', async () => {
+test('a key that the account has used gets no code, but its request remains', async () => {
   await requestRecovery(me.address, lost);
   keyHistory({
     tx: 'vote',
@@ -101,7 +101,17 @@ test('a request ends once its key has controlled the account and lost it', async
   });
   assert.ok(await requester('stopped'));
   assert.equal(await requester('asking'), undefined);
-  assert.equal(requestedRecovery(me.address), undefined);
+  assert.ok(hasOtherRequest(lost, foreign.publicKey));
+  const text = mainText(await screen('asking', 'refused', bo));
+  assert.match(text, /Do not approve.*Remove my request/);
+  assert.doesNotMatch(text, /CODE/);
+});
+
+test('a link about another account cannot replace a request', async () => {
+  await requestRecovery(me.address, lost);
+  await assert.rejects(askGuardians(accountAt({ address: ann })), /asked for another account/);
+  assert.equal(requestedRecovery(me.address), lost);
+  await requestRecovery(me.address);
 });
 
 test('the form refuses every key that the account has or had', async () => {

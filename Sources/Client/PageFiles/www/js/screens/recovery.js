@@ -41,6 +41,10 @@ import { forms, reviewDeed } from './keys.js';
 /** @type {(message: string, hint: string) => Error} */
 const problem = (message, hint) => pageProblem('recovery', message, hint);
 
+/** @type {(address: string) => Fields[]} the wallets that have asked to recover an account */
+const requestsFor = (address) =>
+  accounts.filter((each) => requestedRecovery(each.address) === address);
+
 /**
  * The wallet that asked for this recovery. Having the key is not enough: a thief can send a link
  * with a stolen key that is still in this browser.
@@ -48,15 +52,11 @@ const problem = (message, hint) => pageProblem('recovery', message, hint);
  *   Promise<Fields | undefined>}
  */
 export async function requesterOf(account, key, stage, recall) {
-  const wallet = accounts.find(
-    (each) =>
-      requestedRecovery(each.address) === account.address && toHex(each.publicKey ?? []) === key,
-  );
+  const wallet = requestsFor(account.address).find((each) => toHex(each.publicKey ?? []) === key);
   if (!wallet || stage === 'done') return wallet;
-  if (!(await recall('isUsed', () => isUsedKey(account, key)))) return wallet;
-  // The request succeeded earlier, and its key has been replaced since.
-  await requestRecovery(wallet.address);
-  return undefined;
+  // The request may have succeeded earlier, and its key been replaced since. The history is
+  // unverified, so only the user removes the request.
+  return (await recall('isUsed', () => isUsedKey(account, key))) ? undefined : wallet;
 }
 
 /**
@@ -65,9 +65,7 @@ export async function requesterOf(account, key, stage, recall) {
  * @type {(address: string, key: string) => boolean}
  */
 export const hasOtherRequest = (address, key) =>
-  accounts.some(
-    (each) => requestedRecovery(each.address) === address && toHex(each.publicKey ?? []) !== key,
-  );
+  requestsFor(address).some((each) => toHex(each.publicKey ?? []) !== key);
 
 /** @param {Fields} page */
 export async function load({ query, recall }) {
@@ -84,13 +82,11 @@ export async function load({ query, recall }) {
   // A guardian may lend the owner a browser, which then has both wallets.
   const hasKey = among(keyring, newKey) && guardian !== personalAddress();
   const requester = hasKey && (await requesterOf(account, key, progress.stage, recall));
-  if (hasKey && !requester) return null;
-  if (!requester && progress.stage !== 'done' && hasOtherRequest(address, key)) {
-    throw problem(
-      'This link is not the recovery request that this browser made for the account.',
-      'Do not approve it. Follow your own request on Home, or remove that request if it is old.',
-    );
+  if (!requester && progress.stage !== 'done') {
+    const isRefused = hasKey ? requestsFor(address).length : hasOtherRequest(address, key);
+    if (isRefused) return { account, role: 'refused' };
   }
+  if (hasKey && !requester) return null;
   return {
     account,
     key,
@@ -110,6 +106,12 @@ export async function load({ query, recall }) {
 export async function askGuardians(account) {
   if (!account.guardians)
     throw new Mistake('0.account', 'This account has no guardians. Check its address.');
+  if (![undefined, account.address].includes(requestedRecovery(me.address))) {
+    throw new Mistake(
+      '0.account',
+      'Your active wallet has already asked for another account. Ask from a new wallet.',
+    );
+  }
   if (await isUsedKey(account, toHex(me.publicKey))) {
     throw new Mistake(
       '0.account',
@@ -192,6 +194,21 @@ function ownerView(data) {
   );
 }
 
+/** @param {Fields} page */
+function refusal({ data: { account } }) {
+  const forget = async () => {
+    for (const { address } of requestsFor(account.address)) await requestRecovery(address);
+    goTo('', {});
+  };
+  return column(
+    heading('Do not approve this link', 'A thief may have its key.'),
+    paragraph(`This browser has asked to recover the account, and the link has a different key or
+      one that the account has used before. Remove your request only if you no longer need it.`),
+    terms([['Account', inFull(account.address)]]),
+    paragraph(button('Remove my request', forget, 'plain slim')),
+  );
+}
+
 /** @param {Fields} data */
 function decide(data) {
   const { account, key, code, guardian } = data;
@@ -215,7 +232,8 @@ function decide(data) {
         'care',
         'Confirm with the owner in person.',
         `Anybody can send this link. Meet the owner, or call a number that you already know.
-      Continue only if they read you the same code from their new wallet.`,
+      Continue only if they read you the same code from their new wallet. If this is your own
+      account, do not read out this code.`,
       ),
     ],
     'The code matches',
@@ -228,6 +246,7 @@ export function view(page) {
   if (!data) return chooseAccount(page);
   const { account, role, guardian, progress, staking } = data;
   if (role === 'owner') return ownerView(data);
+  if (role === 'refused') return refusal(page);
   const isOpen = account.guardians && ['asking', 'stopped'].includes(progress.stage);
   if (role === 'guardian' && isOpen && !progress.approvals.includes(guardian)) return decide(data);
   if (progress.stage === 'done') {
