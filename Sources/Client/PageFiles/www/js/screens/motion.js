@@ -208,7 +208,9 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
             'plain slim',
           ),
         ),
-        record.status === 'open' && !deed && copy(`${location.href.split('#')[0]}#/${path}`, 'Copy link'),
+        record.status === 'open' &&
+          !deed &&
+          copy(`${location.href.split('#')[0]}#/${path}`, 'Copy link'),
       ],
       'row',
     ),
