@@ -196,11 +196,11 @@ test('a co-signer’s key and a third party’s key do not count as replaced', a
 });
 
 test('a request can be removed when it is done or the guardians are gone', async () => {
-  assert.match(mainText(await screen('done', 'owner')), /Add to wallet.*Remove from Home/);
+  assert.match(mainText(await screen('done', 'owner')), /Add to wallet.*Remove my request/);
   const account = accountAt({ guardians: null });
   const progress = await recoveryProgress(account, key);
   const text = mainText(view({ data: { account, key, role: 'owner', progress, code: 'CODE' } }));
-  assert.match(text, /has no guardians.*Remove from Home/);
+  assert.match(text, /has no guardians.*Remove my request/);
   assert.doesNotMatch(text, /CODE/);
   assert.match(home(own, { recovery: { account: lost, key, progress } }), /has no guardians/);
 });
@@ -242,4 +242,14 @@ test('a link with the current key reads as a success only to its requester', asy
     assert.match(text, /Nothing to approve/);
     assert.doesNotMatch(text, /new key|recovered/);
   }
+});
+
+test('a new request replaces another wallet’s request for the account', async () => {
+  const earlier = me.address;
+  await requestRecovery(earlier, lost);
+  await session.actAs(await keepKey('newer', new Uint8Array(32).fill(5)));
+  keyHistory();
+  await askGuardians(STAGES.done);
+  assert.equal(requestedRecovery(session.me.address), lost);
+  assert.equal(await requester('done'), undefined);
 });

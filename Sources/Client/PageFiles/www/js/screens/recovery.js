@@ -45,6 +45,11 @@ const problem = (message, hint) => pageProblem('recovery', message, hint);
 const requestsFor = (address) =>
   accounts.filter((each) => requestedRecovery(each.address) === address);
 
+/** @param {string} address */
+async function removeRequests(address) {
+  for (const wallet of requestsFor(address)) await requestRecovery(wallet.address);
+}
+
 /**
  * The wallet that asked for this recovery. Having the key is not enough: a thief can send a link
  * with a stolen key that is still in this browser.
@@ -90,7 +95,6 @@ export async function load({ query, recall }) {
   return {
     account,
     key,
-    requester,
     role: requester ? 'owner' : guardian ? 'guardian' : 'other',
     guardian,
     code: await checkCode(address, alone(newKey)),
@@ -118,6 +122,8 @@ export async function askGuardians(account) {
       'This account has used your active wallet’s key, so a thief may have it. Ask from a new wallet.',
     );
   }
+  // The key of an earlier request may be the stolen one.
+  await removeRequests(account.address);
   await requestRecovery(me.address, account.address);
 }
 
@@ -160,20 +166,23 @@ const facts = ({ account, progress }, ...rows) =>
     ['Status', [paragraph(recoveryText(progress)), paragraphs(progress.approvals.map(inFull))]],
   ]);
 
+/** @param {string} address */
+function removeButton(address) {
+  const remove = () => removeRequests(address).then(() => goTo('', {}));
+  return paragraph(button('Remove my request', remove, 'plain slim'));
+}
+
 /** @param {Fields} data */
 function ownerView(data) {
-  const { account, key, code, progress, requester, staking } = data;
+  const { account, key, code, progress, staking } = data;
   const { address, guardians } = account;
-  const forget = () => requestRecovery(requester.address).then(() => goTo('', {}));
-  const remove = paragraph(button('Remove from Home', forget, 'plain slim'));
+  const remove = removeButton(address);
   if (progress.stage === 'done') {
     return column(
       heading('Account recovered'),
       facts(data),
-      !isMine(address) && [
-        paragraph(link(`keys/use?account=${address}`, 'Add to wallet', 'button')),
-        remove,
-      ],
+      !isMine(address) && paragraph(link(`keys/use?account=${address}`, 'Add to wallet', 'button')),
+      remove,
     );
   }
   if (!guardians) return column(heading('This account cannot be recovered'), facts(data), remove);
@@ -196,16 +205,12 @@ function ownerView(data) {
 
 /** @param {Fields} page */
 function refusal({ data: { account } }) {
-  const forget = async () => {
-    for (const { address } of requestsFor(account.address)) await requestRecovery(address);
-    goTo('', {});
-  };
   return column(
     heading('Do not approve this link', 'A thief may have its key.'),
     paragraph(`This browser has asked to recover the account, and the link has a different key or
       one that the account has used before. Remove your request only if you no longer need it.`),
     terms([['Account', inFull(account.address)]]),
-    paragraph(button('Remove my request', forget, 'plain slim')),
+    removeButton(account.address),
   );
 }
 
