@@ -340,8 +340,8 @@ const decisions = {
   appointCommittee: `The committee {name} is seated with {members}, for {term}. Its approval
     threshold is {threshold}. They replace any sitting members.`,
   electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of
-    the committee {name}, for {term}. The winners replace any sitting members, and {threshold} of
-    them must approve each of the committee’s motions.`, each),
+    the committee {name}, for {term}, replacing any members. Each motion needs {threshold}
+    approval${each.threshold === 1 ? '' : 's'}.`, each),
   createAsset: assetText,
   mint: 'The chain mints {amount} for {recipient}.',
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
