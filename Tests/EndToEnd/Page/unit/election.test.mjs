@@ -364,5 +364,8 @@ test('Home offers a candidate’s deposit without the account’s history', asyn
 test('an election’s threshold reads as a rule for the committee, not for the vote', async () => {
   const { effects } = await module('components/say');
   const actions = [{ type: 'electCommittee', name: 'board', seats: 3, threshold: 2, term: 0 }];
-  assert.match(mainText(effects({ actions })), /replacing any members. Each motion needs 2 approvals/);
+  assert.match(
+    mainText(effects({ actions })),
+    /replacing any members. Each motion needs 2 approvals/,
+  );
 });
