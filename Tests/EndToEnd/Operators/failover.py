@@ -354,7 +354,8 @@ def commands(cluster):
     for status in (sealed, signer.status()):
         equal(status["keys"], [validator["publicKey"]])
         equal(status["networkKey"], validator["networkKey"])
-    assert "last contact" in signer.output("status -o table")
+    # The command reads a snapshot, which the signer writes periodically.
+    wait_for("a contact in the status", lambda: "last contact" in signer.output("status -o table"))
     assert "restart" in signer.attempt("configure --metrics-listen none", check=True).stderr
 
     signer.kill()  # Its last snapshot stays behind.
