@@ -111,8 +111,9 @@ struct CommitteeFigures {
         Address(creator: people[index], lane: 0, sequence: 0, actionIndex: 0)
     }
 
+    /// Has one spare member, so that a resignation is allowed.
     private func roster(from first: Int) -> Roster {
-        Roster((first..<first + seats).map { people[$0] }, threshold: UInt8(seats))
+        Roster((first..<first + seats).map { people[$0] }, threshold: UInt8(seats - 1))
     }
 
     private func opening(
