@@ -167,12 +167,12 @@ class DishonestNode(ProxyTestCase):
 
         Path("dropped.csv").write_text(f"address,amount\n{address(7915)},3\n")
         pay = "send --csv dropped.csv --from dropped --verify"
-        create = "account create --keys dropped,bob --threshold 2 --name lost --from dropped"
+        create = "account create --keys dropped,bob --threshold 2 --name unmade --from dropped"
         for command in (pay, f"{create} --verify"):
             self.assertIn(
                 "tx.unconfirmed", run(command, "--node", self.serve(respond), code=4).stderr
             )
-        net.expect_error("account show lost", "keys.not_found")
+        net.expect_error("account show unmade", "keys.not_found")
         run(pay)
         self.assertEqual(balance(address(7915)), 3)
 
