@@ -13,7 +13,7 @@ import Testing
 @Suite struct PrefetchTests {
     enum Sample: CaseIterable {
         case transfers, newRecipient, ballot, representatives, delegate, undelegate, redelegate
-        case setMode, profile, invitation, session, account, committee
+        case setMode, profile, invitation, session, account, committee, approval, deposit
     }
 
     private static let validator = Community.operators[0]
@@ -23,8 +23,11 @@ import Testing
     private let database: Database
     private var chain: AuditedChain
 
-    /// Every member has stake with one validator and a representative, and a vote is open.
+    /// Every member has stake with one validator and a representative. A vote and a motion are
+    /// open, and a second proposal needs deposits.
     init() throws {
+        directory = try TemporaryDirectory()
+        database = try Database(path: directory.path("db"))
         var genesis = Community.genesis(.newest, Parameters.standard.rehearsal)
         let stake = Amount(1_000 * Community.token)
         genesis.delegations = Community.members.map {
@@ -36,19 +39,36 @@ import Testing
             try chain.append([chain.signed(chain.transaction(actions, from: member))])
         }
         let deposit = try GovernanceQueries.classify([], over: chain.state).requiredDeposit
-        let draft = ProposalDraft(title: "t", body: "", decisions: [], deposit: deposit)
-        let submit = chain.transaction([.submitProposal(draft)], from: Self.validator)
-        try chain.append([chain.signed(submit)])
+        for paid in [deposit, Amount(deposit.value / 2)] {
+            let draft = ProposalDraft(title: "t", body: "", decisions: [], deposit: paid)
+            try send(.submitProposal(draft), from: Self.validator)
+        }
+        try openMotion()
         try chain.append()
 
-        directory = try TemporaryDirectory()
-        database = try Database(path: directory.path("db"))
         // As on a chain that is old enough to trim its stake history.
         var state = Overlay(base: MemoryState())
         for entry in chain.state.entries { state.set(entry.key, to: entry.value) }
         state.set(StateKey.staking(.traceHorizon).bytes, to: Height(1).encoded())
         StateStore(database: database, retention: 1).commit(
             StateTree.apply(state.takeWrites(), version: 0, over: MemoryState()), sync: false)
+    }
+
+    private mutating func openMotion() throws {
+        let author = Community.members[2]
+        let sequence = chain.transaction([], from: author).sequence
+        let roster = Roster(Array(Community.members[..<4]), threshold: 3)
+        try send(.committee(.create(name: "board", roster)), from: author)
+        let content = MotionContent(
+            committee: Address(creator: author, lane: 0, sequence: sequence, actionIndex: 0),
+            title: "t", actions: [.transfer(to: author, asset: .native, amount: Self.amount)])
+        try send(.committee(.open(content, lifetime: Motion.defaultLifetime)), from: author)
+    }
+
+    private mutating func send(_ action: Action, from sender: Address) throws {
+        let transaction = chain.transaction([action], from: sender)
+        try #require(chain.simulate(transaction).receipt.status == .ok)
+        try chain.append([chain.signed(transaction)])
     }
 
     private static func otherAccount(_ number: Int, _ member: Int) -> Address {
@@ -92,6 +112,12 @@ import Testing
             return [.account(.create(Custody(SignerSet(Community.keys[6 + member]))))]
         case .committee:
             return [.committee(.create(name: "board", Roster(others, threshold: 2)))]
+        case .approval:
+            let id = MotionID(1)
+            let view = CommitteeQueries.motion(id, at: chain.head.timestamp, over: chain.state)
+            return [.committee(.approve(id, contentHash: try #require(view).motion.contentHash))]
+        case .deposit:
+            return [.addDeposit(proposal: ProposalID(2), amount: amount)]
         }
     }
 

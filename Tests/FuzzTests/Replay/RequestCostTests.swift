@@ -1,7 +1,9 @@
 import API
 import CRocksDB
 import Chain
+import Codec
 import Foundation
+import HTTPTypes
 import Metering
 import TestScale
 import Testing
@@ -70,6 +72,23 @@ import Testing
             }
         }
         #expect(planted == [Routes.statement.description.path])
+    }
+
+    @Test func `a submission pays for prefetching each further action`() throws {
+        let api = InProcessAPI(try InProcessAPI.shared.get().history)
+        func cost(actionCount: Int) throws -> Int {
+            let (chain, sender) = (api.history.chain, Community.members[0])
+            let actions = [Action](repeating: .staking(.claim), count: actionCount)
+            let body = [1] + chain.signed(chain.transaction(actions, from: sender)).encoded()
+            let before = api.gate.throttle.meteredNanoseconds
+            let response = try api.send(.init(method: .post, target: "/v1/txs/batch", body: body))
+            #expect(response.status == 200)
+            return api.gate.throttle.meteredNanoseconds - before
+        }
+        _ = try cost(actionCount: 1)  // Caches the sender's records.
+        // Without a Content-Length header, both bodies cost the same.
+        let extra = try cost(actionCount: 64) - cost(actionCount: 1)
+        #expect(extra == 63 * Work.seek.nanoseconds)
     }
 
     @Test func `a proof at a past height is paid for, and equals the one served at that height`()
