@@ -72,6 +72,8 @@ struct CommitteeFigures {
         let ids = open(payroll, lifetime: Milliseconds.second)
         approve(ids)
         time("approveMotion", answers(CommitteeAction.approve, to: ids))
+        // The second rejection ends the motion.
+        chain.append(answers(CommitteeAction.reject, to: ids, seat: 1))
         time("rejectMotion", answers(CommitteeAction.reject, to: ids))
         time("execute transfers", answers(CommitteeAction.execute, to: ids))
         time("withdrawMotion", block { .committee(.withdraw(ids[$0])) })
