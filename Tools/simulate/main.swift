@@ -209,8 +209,8 @@ struct Simulate: ParsableCommand {
             plan.latency = 1
             plan.machines.cores = cores
             plan.machines.areCoresShared = true
-            // What a transfer costs a real node (<doc:Measurements#Scalability>). With its
-            // signature goes all that happens before a block has it.
+            // The assumed costs of a transfer (<doc:Measurements#Scalability>). The signature's
+            // cost includes admission.
             plan.machines.signatureMicroseconds = 50
             plan.machines.transactionMicroseconds = 12
             plan.machines.commitMicroseconds = 20

@@ -7,6 +7,7 @@ extension Ledger {
     /// them when the block executes. No result depends on it.
     ///
     /// Nobody has paid yet, so it makes at most 16 reads, and one more for each further action.
+    /// Lookups in records that it has just cached are not counted.
     public static func prefetch(_ transaction: Transaction, over reader: some StateReader) {
         var prefetch = Prefetch(transaction, state: State(over: reader))
         var place = ActionPlace(lane: transaction.lane, sequence: transaction.sequence)

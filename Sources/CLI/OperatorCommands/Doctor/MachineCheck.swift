@@ -51,8 +51,7 @@ struct MachineCheck {
         checkup.fine("files", "open file limit \(limit)\(open)")
     }
 
-    /// Under load a node takes about 270 MiB (<doc:Measurements#Scalability>); the system needs
-    /// some.
+    /// A node's peak memory (<doc:Measurements#Voting>), plus some for the system.
     private static let memoryMin: UInt64 = 512 << 20
 
     private func checkMemory(_ checkup: inout Checkup) {
