@@ -185,12 +185,12 @@ def report_every_trigger(net: DAO) -> None:
 
 
 def report_a_gap(net: DAO) -> None:
+    # Pruning could overtake the notifier between two pages of 256 blocks, and leave a second gap.
+    wait_for(
+        "less than a page of blocks",
+        lambda: net.height() - net.get("status", PRUNED)["oldestHeight"] < 200,
+    )
     with webhook() as hook:
-        command = f"{hook.command} --since 0 --once --node {net.apis[PRUNED]}"
-        net.run(command)
-        # The node may still be pruning, and leaves another gap if it overtakes the notifier.
-        reported = hook.field("id")
-        equal(set(hook.field("type")), {"gap"})
-        equal(len(set(reported)), len(reported))
-        net.run(command)
-        equal(hook.field("id"), reported)
+        for _ in range(2):
+            net.run(f"{hook.command} --since 0 --once --node {net.apis[PRUNED]}")
+    equal(hook.field("type"), ["gap"])
