@@ -72,6 +72,8 @@ extension NodeClientTests {
         defer { network.remove() }
         network.genesis.parameters = Parameters(kind: .test)
         network.genesis.time = network.genesis.time.lowered(by: 60 * Milliseconds.day)
+        // Outside a devnet, the startup watch would withhold all votes for 13 seconds.
+        for index in 0..<4 { network.members[index].configuration.watchMilliseconds = 0 }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for index in 1..<4 {
                 let (peer, _) = try network.node(index)
@@ -79,6 +81,8 @@ extension NodeClientTests {
             }
             let (running, port) = try network.node(0)
             group.addTask { try await running.run() }
+            // A payment waits only ten seconds, which must not include the network's startup.
+            _ = try await TestClient(port: port.value()).waitForHeight(1)
             let node = try await NodeClient(
                 "127.0.0.1:\(try await port.value())", genesisHash: network.genesis.hash)
             _ = try await Self.pay(70_000, node)
