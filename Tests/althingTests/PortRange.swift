@@ -10,7 +10,7 @@ final class PortRange: Sendable {
     private let descriptor: Int32
 
     init() throws {
-        // A range stays taken for a minute after its last connection, so one run uses some 25.
+        // A range stays taken for a minute after its last connection.
         for block in 0..<15 {
             for part in 0..<5 {
                 let port = 23_000 + 200 * block + 20 * part
@@ -36,6 +36,14 @@ final class PortRange: Sendable {
             throw CommandError("ports.taken", "the port \(port) is taken")
         }
         return socket
+    }
+
+    /// Listens on one free port outside the ranges, of which there are too few for every stub.
+    static func singleListener() throws -> (socket: Int32, port: Int) {
+        for port in 26_000..<26_600 {
+            if let socket = try? listener(at: port) { return (socket, port) }
+        }
+        throw CommandError("ports.taken", "no port is free from 26000 to 26599")
     }
 
     /// Whether no other program has one of the ports that a test's nodes will take.

@@ -19,7 +19,6 @@ final class StubNode: Sendable {
         case silence
     }
 
-    private let ports: PortRange
     private let listener: Int32
     private let lines = Mutex<[String]>([])
     private let reply: @Sendable (Request) -> Reply
@@ -28,9 +27,9 @@ final class StubNode: Sendable {
     /// - Parameter reply: called by one thread.
     init(_ reply: @escaping @Sendable (Request) -> Reply) throws {
         self.reply = reply
-        ports = try PortRange()
-        listener = try PortRange.listener(at: ports.first)
-        address = "http://127.0.0.1:\(ports.first)"
+        let (socket, port) = try PortRange.singleListener()
+        listener = socket
+        address = "http://127.0.0.1:\(port)"
         // The thread may come back to `accept` after `deinit`, when the number of `listener` is
         // another stub's already. So it has a number of its own for the same socket.
         let own = dup(listener)
