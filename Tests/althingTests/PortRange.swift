@@ -30,18 +30,12 @@ final class PortRange: Sendable {
 
     deinit { close(descriptor) }
 
-    /// A socket that listens at a port of the loopback.
-    static func listener(at port: Int) throws -> Int32 {
-        guard let socket = bind(port), listen(socket, 8) == 0 else {
-            throw CommandError("ports.taken", "the port \(port) is taken")
-        }
-        return socket
-    }
-
     /// Listens on one free port outside the ranges, of which there are too few for every stub.
     static func singleListener() throws -> (socket: Int32, port: Int) {
         for port in 26_000..<26_600 {
-            if let socket = try? listener(at: port) { return (socket, port) }
+            guard let socket = bind(port) else { continue }
+            if listen(socket, 8) == 0 { return (socket, port) }
+            close(socket)
         }
         throw CommandError("ports.taken", "no port is free from 26000 to 26599")
     }
