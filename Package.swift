@@ -462,6 +462,10 @@ for target in package.targets where target.type != .system {
                 "-index-ignore-system-modules",
             ]))
     }
+    // Nothing imports a test target, and a separate pass would expand all its macros again.
+    if isDevelopment, target.type == .test {
+        target.swiftSettings?.append(.unsafeFlags(["-no-emit-module-separately"]))
+    }
     // The development binary builds `simulate-devnet` on demand instead.
     if !isDevelopment, target.name == "althing" {
         target.dependencies.append("SimulatedDevnet")
