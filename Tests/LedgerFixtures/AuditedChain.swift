@@ -133,8 +133,18 @@ struct AuditedChain {
             candidates: transactions.map { .restored($0) })
     }
 
+    /// Lets time pass. Waiting takes thousands of empty blocks, so the second executor verifies
+    /// only those with events.
+    mutating func idle(for milliseconds: UInt64) throws(AuditFailure) -> ExecutedBlock {
+        let built = try build(draft([], after: milliseconds))
+        return try commit(built.events.isEmpty ? built : verify(built.block))
+    }
+
     mutating func append(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
-        let executed = try execute(draft)
+        try commit(verify(build(draft).block))
+    }
+
+    private mutating func commit(_ executed: ExecutedBlock) throws(AuditFailure) -> ExecutedBlock {
         try checkMovements(of: executed.execution)
         try auditMotions(in: executed)
         state.apply(executed.execution.changes)
@@ -168,13 +178,20 @@ struct AuditedChain {
             signatures: SignatureCheck { _, _, _ in true }, election: .byStake, software: software)
     }
 
-    private func execute(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
-        var (builder, verifier) = (executor, executor)
+    private func build(_ draft: BlockDraft) throws(AuditFailure) -> ExecutedBlock {
+        var builder = executor
         guard let built = builder.build(draft, shouldStop: { false }), !built.isSubstitute,
-            verifier.execute(built.block, verified: { .restored($0) }) == .valid,
-            let executed = verifier.execution(of: built.block.hash)
+            let executed = builder.execution(of: built.block.hash)
         else { throw AuditFailure(description: "no valid block after height \(head.height)") }
-        for (receipt, signed) in zip(executed.execution.receipts, built.block.body.transactions) {
+        return executed
+    }
+
+    private func verify(_ block: Block) throws(AuditFailure) -> ExecutedBlock {
+        var verifier = executor
+        guard verifier.execute(block, verified: { .restored($0) }) == .valid,
+            let executed = verifier.execution(of: block.hash)
+        else { throw AuditFailure(description: "the block after \(head.height) is invalid") }
+        for (receipt, signed) in zip(executed.execution.receipts, block.body.transactions) {
             try require(receipt.transactionID == signed.id, "receipts are out of order")
             try require(receipt.fee <= signed.transaction.maxFee, "a fee exceeds its maximum")
             try require(
@@ -258,9 +275,10 @@ struct AuditedChain {
         if genesis.revision.reportsEveryMovement {
             try require(books.agrees(with: state), "events do not explain every balance")
         }
+        let records = State(over: state)
         let owed = (0...GovernanceQueries.lastProposal(over: state).value)
-            .compactMap { GovernanceQueries.proposal(ProposalID($0), over: state) }
-            .reduce(0) { $0 + $1.proposal.deposit.escrowed.value }
+            .compactMap { records.read(.proposal(ProposalID($0)), as: Proposal.self) }
+            .reduce(0) { $0 + $1.deposit.escrowed.value }
         let held = Queries.balance(of: ModuleAccounts.depositEscrow, over: state).value
         try require(held == owed, "the deposit escrow holds \(held) and owes \(owed)")
     }

@@ -52,7 +52,7 @@ import Testing
             unexecuted.subtract(history.executedDecisions)
             guard runsSlowTests else { return }
             // The older versions are frozen, so only a full run waits until they reach every kind.
-            if !isFullScale, revision != .newest, seed == 4 { return }
+            if !isFullScale, revision != .newest { return }
             if seed >= 8, unsuccessful.isEmpty, neverFailed.isEmpty, unexecuted.isEmpty { break }
         }
         #expect(unsuccessful == [])

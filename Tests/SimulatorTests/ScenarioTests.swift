@@ -4,9 +4,9 @@ import TestScale
 import Testing
 
 @Suite struct ScenarioTests {
-    /// An hour of full blocks takes over a CPU minute; `.ci/run long-scenarios` runs it.
-    private static let slow = "S31"
-    private static let quick = ScenarioTable.scenarios.map(\.name).filter { $0 != slow }
+    /// These measure performance over many nodes or blocks. `.ci/run long-scenarios` runs them.
+    private static let slow: Set = ["S19", "S31", "S50"]
+    private static let quick = ScenarioTable.scenarios.map(\.name).filter { !slow.contains($0) }
 
     /// On a new chain; `.ci/run long-scenarios` covers every protocol version.
     @Test(arguments: scaled(["S01", "S02", "S18", "S52"], all: quick))
@@ -22,7 +22,7 @@ import Testing
         let names = ScenarioTable.all.map(\.name)
         #expect(Set(names).count == names.count)
         #expect(ScenarioTable.all.allSatisfy { $0.title.hasSuffix(".") })
-        #expect(names.contains(ScenarioTests.slow))
+        #expect(ScenarioTests.slow.isSubset(of: names))
     }
 
     /// A criterion that nothing can break proves nothing.

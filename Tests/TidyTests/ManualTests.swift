@@ -9,7 +9,7 @@ import Testing
         var broken: [String] = []
         // This file plants some that are broken.
         for file in try SourceText.ofPackage.get() where !file.path.hasSuffix("ManualTests.swift") {
-            for (index, line) in file.lines.enumerated() {
+            for (index, line) in file.lines.enumerated() where line.has("<doc:") {
                 for citation in ManualTests.citations(in: line) where !manual.has(citation) {
                     broken.append("\(file.path):\(index + 1): \(citation)")
                 }
@@ -97,7 +97,7 @@ private struct Manual {
     static func read() throws -> Manual {
         var pages: [Page] = []
         let root = SourceText.packageFolder
-        for folder in ["Sources", "Genesis", "Tools", ".github"] {
+        for folder in ["Sources", "Genesis", "Tests", "Tools", ".github"] {
             let names = FileManager.default.enumerator(
                 atPath: root.appendingPathComponent(folder).path)
             while let name = names?.nextObject() as? String {

@@ -38,6 +38,7 @@ enum Rules {
             let (folder, allowed) = Imports.allowed.first(where: { isFile(file.path, in: $0.key) })
         else { return [] }
         return violations(in: file.code, of: file) { line in
+            guard line.has("import") else { return nil }
             let words = SourceText.words(of: line).map(\.word)
             guard let keyword = words.firstIndex(of: "import"), keyword < 3 else { return nil }
             guard words[..<keyword].allSatisfy({ $0 == "testable" || $0 == "public" }) else {
@@ -52,11 +53,13 @@ enum Rules {
     }
 
     static let words = Rule(name: "no banned word is used") { file in
+        let code = file.code.joined(separator: "\n")
         let banned = BannedWord.all.filter { word in
-            word.within.contains { isFile(file.path, in: $0) }
+            word.within.contains { isFile(file.path, in: $0) } && code.has(word.word)
                 && !word.except.contains { isFile(file.path, in: $0) }
         }
         return violations(in: file.code, of: file) { line in
+            guard banned.contains(where: { line.has($0.word) }) else { return nil }
             for (word, rest) in SourceText.words(of: line) {
                 if let ban = banned.first(where: { $0.word == word && rest.hasPrefix($0.suffix) }) {
                     return "`\(ban.word)\(ban.suffix)`: \(ban.instead)"
@@ -68,7 +71,8 @@ enum Rules {
 
     static let openWork = Rule(name: "open work is an issue, not a comment") { file in
         violations(in: file.codeAndComments, of: file) { line in
-            let marks: Set = ["TODO", "FIXME", "XXX", "HACK"]
+            let marks = ["TODO", "FIXME", "XXX", "HACK"]
+            guard marks.contains(where: line.has) else { return nil }
             let found = SourceText.words(of: line).first { marks.contains($0.word) }
             return found.map { "`\($0.word)`: do it, or open an issue" }
         }
@@ -81,7 +85,7 @@ enum Rules {
             )
         else { return [] }
         return file.code.indices.filter { index in
-            file.code[index].contains("CommandConfiguration(")
+            file.code[index].has("CommandConfiguration(")
                 && !file.code[index...].prefix(2).contains { $0.contains("commandName:") }
         }
         .map { Violation(path: file.path, line: $0 + 1, message: "begin with `commandName:`") }
@@ -124,6 +128,7 @@ enum Rules {
     }
 
     private static func startsFunction(_ line: String) -> Bool {
+        guard line.has("func ") || line.has("init") else { return false }
         let modifiers: Set = [
             "public", "private", "fileprivate", "internal", "static", "mutating", "borrowing",
             "consuming", "nonisolated", "override", "final", "convenience", "async", "required",

@@ -49,6 +49,11 @@ struct SourceText {
     }
 }
 
+extension String {
+    /// Compares bytes, which is many times faster than `contains` in an unoptimised build.
+    func has(_ text: String) -> Bool { unsafe strstr(self, text) != nil }
+}
+
 extension SourceText {
     /// The folder that holds Package.swift.
     static var packageFolder: URL {
@@ -88,7 +93,10 @@ private struct Stripper {
 
     mutating func run() {
         while index < source.count {
-            if matches("//") {
+            let next = source[index]
+            if next != "/", next != "#", next != "\"", next != "`" {
+                emit(next)
+            } else if matches("//") {
                 lineComment()
             } else if matches("/*") {
                 blockComment()

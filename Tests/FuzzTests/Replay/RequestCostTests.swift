@@ -14,8 +14,8 @@ import Testing
 /// Compares each request's charge with its work as RocksDB's own counters see it.
 /// Serialized, because waiting for the long history would block a thread of the test runner.
 @Suite(.slow, .serialized) struct RequestCostTests {
-    /// Continues the shared history to ten times its length.
-    private static let longHistory = Result { try StoredHistory(scale: 10) }
+    /// Continues the shared history to several times its length.
+    private static let longHistory = Result { try StoredHistory(scale: scaled(5, full: 10)) }
 
     /// In the meter's nanoseconds, at its lowest prices: this thread's database work so far.
     private static var databaseWork: Int {

@@ -10,7 +10,7 @@ import Testing
 /// (<doc:Governance#Vote-delegation>). A failure prints its seed.
 @Suite struct CountingHistoryTests {
     /// The number of histories in each part.
-    private static let count = scaled(3, all: 8, full: 30, variable: "ALTHING_COUNTING_HISTORIES")
+    private static let count = scaled(3, all: 4, full: 30, variable: "ALTHING_COUNTING_HISTORIES")
 
     @Test(arguments: Revision.allCases, 0..<4 as Range<UInt64>)
     func `random histories count each share once, to the unit`(

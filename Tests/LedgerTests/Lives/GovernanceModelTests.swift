@@ -37,7 +37,7 @@ import Testing
         #expect(reached == ends)
     }
 
-    @Test(.slow, arguments: Revision.allCases)
+    @Test(.slow, arguments: scaled([.newest], full: Revision.allCases))
     func `lives meet everything that can happen to a proposal`(revision: Revision) {
         var events = ModelEvent.allCases.filter { $0.since <= revision }
         // Only an emergency vote can be reopened before its first end.

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import Synchronization
 import Testing
 
 @testable import Ledger
@@ -12,6 +13,9 @@ import Testing
 final class Mainnet {
     static let alice = Community.members[0]
     static let bob = Community.members[1]
+
+    /// Most tests start from one of a few chains, by genesis hash and age.
+    private static let aged = Mutex<[String: (AuditedChain, [Event])]>([:])
 
     var chain: AuditedChain
     /// Everything that has happened, oldest first.
@@ -27,7 +31,14 @@ final class Mainnet {
         var genesis = Community.genesis(revision, parameters)
         try edit(&genesis)
         chain = AuditedChain(genesis)
+        let key = "\(genesis.hash.hex) \(age)"
+        if let known = Self.aged.withLock({ $0[key] }) {
+            (chain, events) = known
+            return
+        }
         try wait(days: age)
+        let known = (chain, events)
+        Self.aged.withLock { $0[key] = known }
     }
 
     /// The manual's young chain: only the validators' 600,000 of 10,000,000 tokens are staked, and
@@ -55,7 +66,7 @@ final class Mainnet {
     /// Blocks 20 minutes apart make epochs as long as those of a quiet mainnet.
     func wait(days: UInt64 = 0, hours: UInt64 = 0) throws {
         for _ in 0..<3 * (24 * days + hours) {
-            events += try chain.append(after: 20 * Milliseconds.minute).events
+            events += try chain.idle(for: 20 * Milliseconds.minute).events
         }
         try chain.audit()
     }
@@ -63,7 +74,7 @@ final class Mainnet {
     func wait(for id: ProposalID, toLeave statuses: ProposalStatus...) throws {
         for _ in 0..<120 * 72 {
             guard try statuses.contains(proposal(id).status) else { return try chain.audit() }
-            events += try chain.append(after: 20 * Milliseconds.minute).events
+            events += try chain.idle(for: 20 * Milliseconds.minute).events
         }
         Issue.record("proposal \(id) is stuck")
     }
