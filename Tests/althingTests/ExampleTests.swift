@@ -10,11 +10,8 @@ import Testing
     /// Two files run at a time. The validators of more would starve the commands, and a vote of 20
     /// seconds could end between two steps.
     private static let queues = [
-        ["decisions.txt", "devnet.txt", "recovery.txt", "dao.txt", "committees.txt"],
-        [
-            "readme.txt", "stake.txt", "contracts.txt", "genesis.txt", "accounts.txt",
-            "elections.txt",
-        ],
+        ["decisions.txt", "devnet.txt", "recovery.txt", "genesis.txt", "committees.txt"],
+        ["readme.txt", "stake.txt", "contracts.txt", "dao.txt", "accounts.txt", "elections.txt"],
     ]
     private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.

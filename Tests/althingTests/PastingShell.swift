@@ -43,6 +43,8 @@ final class PastingShell {
         try shell.run()
         // Its input ends with this process, however that ends.
         try write("trap 'kill -9 0' EXIT\n")
+        let clock = DocumentedExample.root.path + "/Tests/althingTests/Examples/clock.sh"
+        try write(". \(Shell.quoted(clock))\n")
     }
 
     deinit {
@@ -94,10 +96,13 @@ final class PastingShell {
 
             """)
         let clock = ContinuousClock()
-        let end = clock.now.advanced(by: .seconds(seconds))
+        let start = clock.now
+        let end = start.advanced(by: .seconds(seconds))
         var code: Int32?
         while code == nil, clock.now < end {
-            try await Task.sleep(for: .milliseconds(5))
+            // Each poll costs CPU time, so a long step is polled less often.
+            let pause: Duration = .milliseconds(15) + (clock.now - start) / 8
+            try await Task.sleep(for: min(pause, .milliseconds(250)))
             code = (try? String(contentsOfFile: step + ".code", encoding: .utf8))
                 .flatMap { Int32($0.dropLast()) }
         }
