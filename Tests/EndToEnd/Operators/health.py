@@ -125,16 +125,27 @@ def wait_resolved(prometheus, node, *causes):
 
 
 @trial(gate=True)
+def disk(cluster):
+    """A healthy validator's disk fills up."""
+    node, *_ = cluster.found(parameters=LONG_EPOCH)
+    machine = Machine(node)
+    prometheus = start(cluster)
+    node.wait("a clean checkup", lambda: node.attempt("doctor").returncode == 0)
+    # A new cause needs a trial. Only `started` is too brief to have one.
+    series = node.wait("a scrape", lambda: prometheus.query("althing_health_problem"))
+    equal({each["cause"] for each in series}, {"started", *CAUSES})
+    with machine.fault("full-disk"):
+        wait_reported(prometheus, node, "disk")
+    wait_resolved(prometheus, node, "disk")
+
+
+@trial
 def clock(cluster):
     """A healthy validator's clock jumps while its connections stay open."""
     node, *others = cluster.found(parameters=LONG_EPOCH)
     machine = Machine(node)
     prometheus = start(cluster)
     prometheus.wait_quiet()
-    node.wait("a clean checkup", lambda: node.attempt("doctor").returncode == 0)
-    # A new cause needs a trial. Only `started` is too brief to have one.
-    exported = {series["cause"] for series in prometheus.query("althing_health_problem")}
-    equal(exported, {"started", *CAUSES})
     with machine.fault("slow-clock"):
         wait_reported(prometheus, node, "clock")
         wait_reported(prometheus, node, "missing_votes")
@@ -163,9 +174,8 @@ def sentry(cluster):
 
 @trial
 def files(cluster):
-    """A damaged or deleted key, a full disk, a replaced network key and a lost signing record."""
+    """A damaged or deleted key, a replaced network key and a lost signing record."""
     node, *_ = cluster.found(parameters=LONG_EPOCH)
-    machine = Machine(node)
     prometheus = start(cluster)
     key = node.home / "signer/consensus.json"
     original = key.read_bytes()
@@ -176,10 +186,6 @@ def files(cluster):
         key.touch(0o600)
         key.write_bytes(original)
         wait_resolved(prometheus, node, "key_unreadable")
-
-    with machine.fault("full-disk"):
-        wait_reported(prometheus, node, "disk")
-    wait_resolved(prometheus, node, "disk")
 
     key = node.home / "network.json"
     original = key.read_bytes()

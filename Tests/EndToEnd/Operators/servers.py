@@ -26,8 +26,10 @@ def sole_validator(cluster):
 
 def unshared(cluster, flags, script):
     """Runs a script in new namespaces, with the binary as $0."""
+    # Root needs no user namespace, and gets none in a chroot.
+    user = ["--map-root-user"] if os.geteuid() else []
     result = subprocess.run(
-        ["unshare", flags, "bash", "-ec", script, cluster.binary],
+        ["unshare", *user, flags, "bash", "-ec", script, cluster.binary],
         cwd=cluster.directory,
         env=cluster.environment,
         capture_output=True,
@@ -63,7 +65,7 @@ def full_disk(cluster):
         "$0" db prune --keep small --home disk/v1 >&2
         "$0" db check --home disk/v1 >&2
     """
-    output = unshared(cluster, "-rm", script)
+    output = unshared(cluster, "-m", script)
     assert output.count("exit 74") == output.count("db prune --keep small") == 5, output
 
 
@@ -93,7 +95,7 @@ def container(cluster):
         mkdir small; mount -t tmpfs -o size=4k tmpfs small
         "$0" backup create small --home v1 2>&1 || echo "exit $?"
     """
-    output = unshared(cluster, "-rmpf", script)
+    output = unshared(cluster, "-mpf", script)
     assert "process 0" not in output and "not visible here" in output, output
     assert "No space left on device" in output and "exit 74" in output, output
 

@@ -19,6 +19,8 @@ from .steps import IS_LONG
 os.environ.update(SE_OFFLINE="true", SE_AVOID_STATS="true")
 
 LOCALE = "en-GB"
+# Chromium without its user interface costs less CPU time. Debian's launcher would leave it running.
+HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"
 
 # What an element is called: by its label, its texts, or what describes it.
 NAME_OF = """
@@ -72,9 +74,13 @@ class Browser:
     def __init__(self, profile=None):
         """A browser with a profile directory can be killed, and another can reopen it."""
         options = webdriver.ChromeOptions()
+        if IS_LONG or profile:
+            options.add_argument("--headless=new")
+        else:
+            options.binary_location = HEADLESS_SHELL
         if profile:
             options.add_argument(f"--user-data-dir={profile}")
-        for argument in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage",
+        for argument in ("no-sandbox", "disable-gpu", "disable-dev-shm-usage",
                          "disable-background-networking", "disable-component-update", "no-first-run",
                          "hide-scrollbars", "ignore-certificate-errors", "window-size=1280,900",
                          # Without these, every page load starts a new renderer process.
