@@ -3,8 +3,6 @@ ARG SWIFT
 FROM swift:${SWIFT}-bookworm
 
 COPY --from=mambaorg/micromamba:2.9.0 /bin/micromamba /usr/local/bin/
-RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-    ca-certificates curl procps python3-venv
 # The checkout belongs to the host's user. The setting is system-wide, because tests change $HOME.
 RUN git config --system safe.directory '*'
 ENV LANG=C.UTF-8

@@ -5,6 +5,7 @@
 stages=()
 declare -A slots_of minutes_of needs_of result_of stage_of=()
 logs=.build/ci
+reap=$(dirname "${BASH_SOURCE[0]}")/reap
 free_slots=4
 grace_seconds=20
 
@@ -37,14 +38,14 @@ stop_group() {
 
 # `timeout` gives the stage its own process group.
 run_timed() {
-    local priority=() TIMEFORMAT='%0R %0U %0S'
+    local priority=() TIMEFORMAT='%0R %3U %3S'
     # Swift's tools would undo `nice`.
     [ "${slots_of[$1]}" != 0 ] || priority=(chrt --idle 0)
     trap 'stop_group $!' EXIT
     trap 'exit 1' TERM HUP
     time {
         timeout --verbose --kill-after 20 "${minutes_of[$1]}m" "${priority[@]}" \
-            .ci/run --stage "$1" >"$logs/$1.log" 2>&1 </dev/null &
+            "$reap" .ci/run --stage "$1" >"$logs/$1.log" 2>&1 </dev/null &
         wait $!
     }
 }
@@ -74,9 +75,8 @@ collect_finished_stages() {
     done
 }
 
-# CPU times exclude detached processes, such as the nodes of a devnet.
 report() {
-    local name elapsed user system ran=() failed=()
+    local name elapsed user system cpu total=0 ran=() failed=()
     for name in "${stages[@]}"; do
         [ "${result_of[$name]:-}" = FAILED ] || continue
         printf '\n== The end of %s\n' "$logs/$name.log"
@@ -91,12 +91,15 @@ report() {
             ran+=("$logs/$name.log")
             read -r elapsed user system < <(tail -n 1 "$logs/$name.time")
         fi
-        printf '%-16s %-8s %9d %7d\n' "$name" "${result_of[$name]}" "$elapsed" $((user + system))
+        cpu=$(((10#${user//[.,]/} + 10#${system//[.,]/} + 500) / 1000))
+        printf '%-16s %-8s %9d %7d\n' "$name" "${result_of[$name]}" "$elapsed" "$cpu"
+        total=$((total + cpu))
     done
+    printf '%-25s %9d %7d\n' Total "$SECONDS" "$total"
     echo
     grep -ah '^SKIPPED: ' "${ran[@]}" || true
     if [ ${#failed[@]} -gt 0 ]; then
-        echo "failed after $SECONDS s. To repeat: .ci/run ${failed[*]}" >&2
+        echo "failed after $SECONDS s. To repeat: .ci/run ${ALTHING_CI_PREBUILT:+--skip-build }${failed[*]}" >&2
         return 1
     fi
     echo "all passed in $SECONDS s"

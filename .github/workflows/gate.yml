@@ -2,7 +2,8 @@ name: Gate
 
 on:
   push:
-    branches: ["**"]
+    branches: [main]
+  pull_request:
   # The release workflow runs the gate for tags.
   workflow_call:
 
@@ -10,12 +11,47 @@ permissions:
   contents: read
 
 jobs:
-  gate:
+  build:
     runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    outputs:
+      key: ${{ steps.cache.outputs.cache-primary-key }}
     steps:
       - uses: actions/checkout@v6
         with:
-          # Upgrade tests build earlier releases from the history.
-          fetch-depth: 0
           persist-credentials: false
-      - run: .ci/container .ci/run
+      # An earlier commit's build saves compiling the dependencies.
+      - uses: actions/cache/restore@v5
+        id: cache
+        with:
+          path: .build/dev
+          key: build-${{ hashFiles('.swift-version', '.ci/Dockerfile', 'Tools/packaging/pins.txt') }}-${{ github.sha }}
+          restore-keys: build-${{ hashFiles('.swift-version', '.ci/Dockerfile', 'Tools/packaging/pins.txt') }}-
+      - if: steps.cache.outputs.cache-hit != 'true'
+        run: |
+          .ci/container .ci/run build-tests
+          sudo chown -R "$USER" .build/dev
+      - if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: .build/dev
+          key: ${{ steps.cache.outputs.cache-primary-key }}
+
+  test:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/cache/restore@v5
+        with:
+          path: .build/dev
+          key: ${{ needs.build.outputs.key }}
+          fail-on-cache-miss: true
+      - run: .ci/container .ci/run --skip-build shard ${{ matrix.shard }} ${{ strategy.job-total }}
