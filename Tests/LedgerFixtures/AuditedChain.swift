@@ -275,10 +275,9 @@ struct AuditedChain {
         if genesis.revision.reportsEveryMovement {
             try require(books.agrees(with: state), "events do not explain every balance")
         }
-        let records = State(over: state)
         let owed = (0...GovernanceQueries.lastProposal(over: state).value)
-            .compactMap { records.read(.proposal(ProposalID($0)), as: Proposal.self) }
-            .reduce(0) { $0 + $1.deposit.escrowed.value }
+            .compactMap { GovernanceQueries.proposal(ProposalID($0), over: state) }
+            .reduce(0) { $0 + $1.proposal.deposit.escrowed.value }
         let held = Queries.balance(of: ModuleAccounts.depositEscrow, over: state).value
         try require(held == owed, "the deposit escrow holds \(held) and owes \(owed)")
     }

@@ -3,6 +3,7 @@ import Codec
 import Cryptography
 import StateTree
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -66,7 +67,7 @@ final class Mainnet {
     /// Blocks 20 minutes apart make epochs as long as those of a quiet mainnet.
     func wait(days: UInt64 = 0, hours: UInt64 = 0) throws {
         for _ in 0..<3 * (24 * days + hours) {
-            events += try chain.idle(for: 20 * Milliseconds.minute).events
+            try passTime()
         }
         try chain.audit()
     }
@@ -74,7 +75,7 @@ final class Mainnet {
     func wait(for id: ProposalID, toLeave statuses: ProposalStatus...) throws {
         for _ in 0..<120 * 72 {
             guard try statuses.contains(proposal(id).status) else { return try chain.audit() }
-            events += try chain.idle(for: 20 * Milliseconds.minute).events
+            try passTime()
         }
         Issue.record("proposal \(id) is stuck")
     }
@@ -83,6 +84,12 @@ final class Mainnet {
     func outcome(of id: ProposalID) throws -> ProposalStatus {
         try wait(for: id, toLeave: .voting, .queued)
         return try proposal(id).status
+    }
+
+    /// Only a full run verifies every empty block twice.
+    private func passTime() throws {
+        let step = 20 * Milliseconds.minute
+        events += try (isFullScale ? chain.append(after: step) : chain.idle(for: step)).events
     }
 
     // MARK: Transactions
