@@ -22,19 +22,19 @@ final class PastingShell {
     init() throws {
         folder = try ScratchFolder()
         ports = try PortRange()
-        for name in ["home", "work", "steps"] {
+        for name in ["home", "project", "steps"] {
             try FileManager.default.createDirectory(
                 atPath: "\(folder.path)/\(name)", withIntermediateDirectories: false)
         }
         for name in ["Genesis", "Tools"] {
             try FileManager.default.createSymbolicLink(
-                atPath: "\(folder.path)/work/\(name)",
+                atPath: "\(folder.path)/project/\(name)",
                 withDestinationPath: DocumentedExample.root.appendingPathComponent(name).path)
         }
         shell.executableURL = URL(fileURLWithPath: "/bin/bash")
         shell.arguments = ["--noprofile", "--norc"]
         shell.environment = try environment()
-        shell.currentDirectoryURL = URL(fileURLWithPath: folder.path + "/work")
+        shell.currentDirectoryURL = URL(fileURLWithPath: folder.path + "/project")
         shell.standardInput = input
         shell.standardOutput = FileHandle.nullDevice
         shell.standardError = FileHandle.nullDevice
