@@ -20,7 +20,7 @@ RECORDS = "proof", "records"
 CLIENT_FILES = (
     "Sources/CLI/**/*.swift",
     "Sources/Client/AlthingClient/**/*.swift",
-    "Sources/Client/PageFiles/www/js/client/**/*.js",
+    "Sources/Client/JavaScript/**/*.js",
     "Tools/sdk/src/*.js",
 )
 RECENT_MS = range(10**12, 10**13)

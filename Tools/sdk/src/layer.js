@@ -7,16 +7,16 @@
 import {
   argumentBytes,
   contentHash,
-} from '../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
+} from '../../../Sources/Client/JavaScript/transactions/actions.js';
 import {
   addressBytes,
   addressOfKey,
   addressText,
-} from '../../../Sources/Client/PageFiles/www/js/client/address.js';
+} from '../../../Sources/Client/JavaScript/address.js';
 import {
   keyOf,
   keysOf,
-} from '../../../Sources/Client/PageFiles/www/js/client/accounts/authority.js';
+} from '../../../Sources/Client/JavaScript/accounts/authority.js';
 import {
   Reader,
   digest,
@@ -25,65 +25,65 @@ import {
   integer,
   toHex,
   utf8,
-} from '../../../Sources/Client/PageFiles/www/js/client/bytes.js';
-import { decoded, encoded } from '../../../Sources/Client/PageFiles/www/js/client/codec.js';
+} from '../../../Sources/Client/JavaScript/bytes.js';
+import { decoded, encoded } from '../../../Sources/Client/JavaScript/codec.js';
 import {
   allocationProblem,
   sharesFrom,
-} from '../../../Sources/Client/PageFiles/www/js/client/governance/election.js';
-import { inUnits } from '../../../Sources/Client/PageFiles/www/js/client/text/format.js';
-import { countElection } from '../../../Sources/Client/PageFiles/www/js/client/governance/governance.js';
-import { keyFrom, sign } from '../../../Sources/Client/PageFiles/www/js/client/keys.js';
-import { checkAccount } from '../../../Sources/Client/PageFiles/www/js/client/light/account.js';
-import { proposal as checkProposal } from '../../../Sources/Client/PageFiles/www/js/client/light/proposals.js';
+} from '../../../Sources/Client/JavaScript/governance/election.js';
+import { inUnits } from '../../../Sources/Client/JavaScript/text/format.js';
+import { countElection } from '../../../Sources/Client/JavaScript/governance/governance.js';
+import { keyFrom, sign } from '../../../Sources/Client/JavaScript/keys.js';
+import { checkAccount } from '../../../Sources/Client/JavaScript/light/account.js';
+import { proposal as checkProposal } from '../../../Sources/Client/JavaScript/light/proposals.js';
 import {
   hasCreated,
   provenOutcome,
   sequenceAtRestart,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
+} from '../../../Sources/Client/JavaScript/light/receipts.js';
 import {
   Lie,
   RENAMED,
   apiForm,
   resultOf,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/result.js';
+} from '../../../Sources/Client/JavaScript/light/result.js';
 import {
   contract as checkContract,
   stake as checkStake,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/answers.js';
+} from '../../../Sources/Client/JavaScript/light/answers.js';
 import {
   ProvenState,
   Refusal,
   decode,
   readHeader,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/blocks.js';
+} from '../../../Sources/Client/JavaScript/light/blocks.js';
 import {
   fromGenesis,
   persistable,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
+} from '../../../Sources/Client/JavaScript/light/chain.js';
 import {
   checkCommittee,
   motionWithActions,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/committees.js';
+} from '../../../Sources/Client/JavaScript/light/committees.js';
 import {
   describeRestart,
   readAncestry,
   readIdentity,
   readParameters,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/genesis.js';
+} from '../../../Sources/Client/JavaScript/light/genesis.js';
 import {
   blockOf,
   finalBlock,
   known,
   startFrom,
   trust,
-} from '../../../Sources/Client/PageFiles/www/js/client/light/seal.js';
+} from '../../../Sources/Client/JavaScript/light/seal.js';
 import {
   complaint,
   newWords,
   seedOf,
   wordsIn,
-} from '../../../Sources/Client/PageFiles/www/js/client/mnemonic.js';
+} from '../../../Sources/Client/JavaScript/mnemonic.js';
 import {
   Problem,
   get,
@@ -92,14 +92,14 @@ import {
   post,
   sleep,
   useNode,
-} from '../../../Sources/Client/PageFiles/www/js/client/node.js';
-import { parseAmount } from '../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
+} from '../../../Sources/Client/JavaScript/node.js';
+import { parseAmount } from '../../../Sources/Client/JavaScript/text/numbers.js';
 import {
   compacted,
   isRanked,
   rankingProblem,
-} from '../../../Sources/Client/PageFiles/www/js/client/governance/ranking.js';
-import { useChain } from '../../../Sources/Client/PageFiles/www/js/client/session.js';
+} from '../../../Sources/Client/JavaScript/governance/ranking.js';
+import { useChain } from '../../../Sources/Client/JavaScript/session.js';
 import {
   among,
   choose,
@@ -107,7 +107,7 @@ import {
   signersOf,
   withLowS,
   withSignatures,
-} from '../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
+} from '../../../Sources/Client/JavaScript/accounts/signers.js';
 import {
   bytesOf,
   defaultExpiry,
@@ -115,8 +115,8 @@ import {
   messageOf,
   sessionFor,
   simulate,
-} from '../../../Sources/Client/PageFiles/www/js/client/transactions/transaction.js';
-import * as wire from '../../../Sources/Client/PageFiles/www/js/client/wire.js';
+} from '../../../Sources/Client/JavaScript/transactions/transaction.js';
+import * as wire from '../../../Sources/Client/JavaScript/wire.js';
 
 /** @param {Pick<Storage, 'getItem' | 'setItem'>} [_storage] */
 export const createLayer = (_storage) => ({

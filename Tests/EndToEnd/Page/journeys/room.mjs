@@ -6,39 +6,39 @@ import assert from 'node:assert/strict';
 import { Agent, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer, json } from 'node:stream/consumers';
-import { withSignatures } from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
+import { withSignatures } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
 import {
   addressOfKey,
   addressText,
-} from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+} from '../../../../Sources/Client/JavaScript/address.js';
 import {
   Reader,
   concat,
   fromHex,
   toHex,
-} from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
-import { keyFrom } from '../../../../Sources/Client/PageFiles/www/js/client/keys.js';
+} from '../../../../Sources/Client/JavaScript/bytes.js';
+import { keyFrom } from '../../../../Sources/Client/JavaScript/keys.js';
 import {
   get,
   list,
   sleep,
   useNode,
-} from '../../../../Sources/Client/PageFiles/www/js/client/node.js';
+} from '../../../../Sources/Client/JavaScript/node.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
   RefreshSchedule,
   ballotCacheMs,
-} from '../../../../Sources/Client/PageFiles/www/js/client/refresh.js';
-import { chain, useChain } from '../../../../Sources/Client/PageFiles/www/js/client/session.js';
+} from '../../../../Sources/Client/JavaScript/refresh.js';
+import { chain, useChain } from '../../../../Sources/Client/JavaScript/session.js';
 import {
   bytesOf,
   plan,
   send,
   signWith,
   signed,
-} from '../../../../Sources/Client/PageFiles/www/js/client/transactions/transaction.js';
-import * as wire from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
+} from '../../../../Sources/Client/JavaScript/transactions/transaction.js';
+import * as wire from '../../../../Sources/Client/JavaScript/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */
 /** @typedef {Record<string, Request[][]>} Screen */
@@ -242,7 +242,7 @@ async function replay(accounts, recording) {
   const members = [];
   for (const account of accounts) {
     const client = await import(
-      `../../../../Sources/Client/PageFiles/www/js/client/node.js?${account.address}`
+      `../../../../Sources/Client/JavaScript/node.js?${account.address}`
     );
     client.useNode(node);
     members.push(new Member(account, recording, client));

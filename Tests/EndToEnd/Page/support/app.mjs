@@ -41,7 +41,7 @@ Object.defineProperty(globalThis, 'navigator', {
   configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(
+(await import('../../../../Sources/Client/JavaScript/node.js')).useNode(
   'http://node.test/',
 );
 globalThis.fetch = async ({ pathname, searchParams }, options) => {

@@ -40,7 +40,7 @@ async function visit(trusted, { genesis = devGenesis, checkpoint } = {}) {
   globalThis.fetch = async ({ pathname }) => new Response(bodies[pathname]);
   visits += 1;
   const seal = await import(
-    `../../../../Sources/Client/PageFiles/www/js/client/light/seal.js?${visits}`
+    `../../../../Sources/Client/JavaScript/light/seal.js?${visits}`
   );
   await (checkpoint ? seal.trust(checkpoint) : seal.blockOf(vectors.valid[0]));
   return seal;
@@ -92,7 +92,7 @@ test('a checkpoint that is still the newest block is verified, also after a relo
 
   const seal = await visit(null, { checkpoint: vectors.checkpoint });
   const reloaded = await import(
-    '../../../../Sources/Client/PageFiles/www/js/client/light/seal.js?reloaded'
+    '../../../../Sources/Client/JavaScript/light/seal.js?reloaded'
   );
   for (const tab of [reloaded, seal]) assert.equal((await tab.blockOf(proof)).header.epoch, 0);
   assert.equal(`0:${stored().next.base}`, vectors.checkpoint);

@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { fromHex, toHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
 import { ProvenState, Refusal, hashOf }
-  from '../../../../Sources/Client/PageFiles/www/js/client/light/blocks.js';
+  from '../../../../Sources/Client/JavaScript/light/blocks.js';
 import { check, follow, followBack, fromCheckpoint, fromGenesis, isAhead, persistable }
-  from '../../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
+  from '../../../../Sources/Client/JavaScript/light/chain.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));

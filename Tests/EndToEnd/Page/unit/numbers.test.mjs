@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
+} from '../../../../Sources/Client/JavaScript/text/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };
@@ -27,12 +27,12 @@ Object.defineProperty(globalThis, 'localStorage', {
   },
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/PageFiles/www/js/client/node.js')).useNode(
+(await import('../../../../Sources/Client/JavaScript/node.js')).useNode(
   'http://node.test/',
 );
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
-const { begin } = await import('../../../../Sources/Client/PageFiles/www/js/client/session.js');
+const { begin } = await import('../../../../Sources/Client/JavaScript/session.js');
 const { read } = await import('../../../../Sources/Client/PageFiles/www/js/components/forms.js');
 const deeds = await import('../../../../Sources/Client/PageFiles/www/js/screens/deeds.js');
 await begin();
@@ -189,14 +189,14 @@ test('dates follow the browser’s first valid locale', async () => {
   })) {
     navigator.languages = ['en-US@posix', locale];
     const { date } = await import(
-      `../../../../Sources/Client/PageFiles/www/js/client/text/format.js?${locale}`
+      `../../../../Sources/Client/JavaScript/text/format.js?${locale}`
     );
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });
 
 test('a German reader sees amounts that parse back, and machine formats stay', async () => {
-  const text = '../../../../Sources/Client/PageFiles/www/js/client/text';
+  const text = '../../../../Sources/Client/JavaScript/text';
   const format = await import(`${text}/format.js`);
   const { amountCell } = await import(`${text}/export.js`);
   const { parameterWithText } = await import(`${text}/../light/result.js`);

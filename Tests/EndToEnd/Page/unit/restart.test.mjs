@@ -69,7 +69,7 @@ async function visit(trusted, bytes = genesis()) {
   globalThis.fetch = async () => new Response(bytes);
   globalThis.sessionStorage = { getItem: () => null };
   tabs += 1;
-  return import(`../../../../Sources/Client/PageFiles/www/js/client/light/seal.js?${tabs}`);
+  return import(`../../../../Sources/Client/JavaScript/light/seal.js?${tabs}`);
 }
 const pinned = () => JSON.parse(storage.get('chain')).genesisHash;
 
