@@ -102,44 +102,55 @@ public enum Action: CanonicalCodable, Hashable, Sendable {
         return nil
     }
 
-    /// What a refusal calls it.
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .transfer: "transfer"
-        case .submitProposal: "submitProposal"
-        case .addDeposit: "addDeposit"
-        case .castBallot: "castBallot"
-        case .cancelProposal: "cancelProposal"
-        case .claimDeposit: "claimDeposit"
-        case .staking(let action): action.name
-        case .representation: "representation"
-        case .executeProposal: "executeProposal"
-        case .signPetition: "signPetition"
-        case .claimStream: "claimStream"
-        case .contract(let action): action.name
-        case .token(let action): action.name
-        case .account(let action): action.name
-        case .proposeWithDocuments: "proposeWithDocuments"
-        case .community(let action): action.name
-        case .committee(let action): action.name
-        case .misplaced(let decision): decision.name
+        case .transfer: .transfer
+        case .submitProposal: .submitProposal
+        case .addDeposit: .addDeposit
+        case .castBallot: .castBallot
+        case .cancelProposal: .cancelProposal
+        case .claimDeposit: .claimDeposit
+        case .staking(let action): action.actionType
+        case .representation: .setRepresentatives
+        case .executeProposal: .executeProposal
+        case .signPetition: .signPetition
+        case .claimStream: .claimStream
+        case .contract(let action): action.actionType
+        case .token(let action): action.actionType
+        case .account(let action): action.actionType
+        case .proposeWithDocuments: .proposeWithDocuments
+        case .community(let action): action.actionType
+        case .committee(let action): action.actionType
+        case .misplaced(let decision): decision.actionType
         }
+    }
+
+    /// What a refusal calls it. Receipts store these names, so one differs from the API's.
+    public var name: String {
+        actionType == .setRepresentatives ? "representation" : actionType.rawValue
+    }
+
+    /// Nil for a misplaced decision, which no account may sign.
+    private var definition: ActionDefinition? {
+        if case .misplaced = self { return nil }
+        return actionType.definition
     }
 
     /// The first rules whose nodes can decode it; no block of older ones may have it.
     public var revision: Revision {
-        switch self {
-        case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
-            .claimStream, .representation, .executeProposal, .signPetition:
-            .one
-        case .contract, .token, .account: .two
-        case .community: (proposalDraft?.decisions ?? []).map(\.revision).reduce(.three, max)
-        case .committee(.open(let content, _)): content.actions.map(\.revision).reduce(.four, max)
-        case .committee: .four
-        case .submitProposal(let draft): draft.decisions.map(\.revision).max() ?? .one
-        case .proposeWithDocuments(let draft, _):
-            draft.decisions.map(\.revision).reduce(.two, max)
-        case .misplaced(let decision): decision.revision
+        if case .misplaced(let decision) = self { return decision.revision }
+        let since = actionType.definition.since
+        if case .committee(.open(let content, _)) = self {
+            return content.actions.map(\.revision).reduce(since, max)
         }
+        return proposalDraft?.decisions.map(\.revision).reduce(since, max) ?? since
     }
+
+    /// What a session key needs for it; nil for what only signers may do.
+    public var permission: Session.Permission? { definition?.permission }
+
+    public var isAllowedInMotion: Bool { definition?.places.contains(.motion) ?? false }
+
+    /// Whether it lets a key or a guardian act for the sender, and so needs a `rightsVersion`.
+    public var changesRights: Bool { definition?.traits.contains(.changesRights) ?? false }
 }

@@ -31,6 +31,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
 
     /// Those of `Action` are below.
     static let tags: ClosedRange<UInt32> = 32...63
+    static let contractTag: UInt32 = 45
 
     /// Proposals do not nest: inside one, the actions that propose are unknown, so that the depth
     /// of what a stranger sends is bounded by the format itself.
@@ -64,7 +65,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case 42: self = .cancelQueued(try reader.read())
         case 43: self = .upgrade(try reader.read())
         case 44: self = .cancelUpgrade(try reader.read())
-        case 45: self = .contract(try reader.read())
+        case Decision.contractTag: self = .contract(try reader.read())
         case 46: self = try reader.read(Self.pauseContract)
         case 47: self = .resumeContract(try reader.read())
         case 48: self = .community(try reader.read())
@@ -87,7 +88,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         case .cancelQueued(let proposal): writer.write(Tag(42), proposal)
         case .upgrade(let plan): writer.write(Tag(43), plan)
         case .cancelUpgrade(let version): writer.write(Tag(44), version)
-        case .contract(let action): writer.write(Tag(45), action)
+        case .contract(let action): writer.write(Tag(Decision.contractTag), action)
         case .pauseContract(let contract, let duration): writer.write(Tag(46), contract, duration)
         case .resumeContract(let contract): writer.write(Tag(47), contract)
         case .community(let decision): writer.write(Tag(48), decision)
@@ -96,43 +97,41 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    /// As the API and refusals call it.
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .setParameter: "setParameter"
-        case .spend: "spend"
-        case .stream: "stream"
-        case .recallStream: "recallStream"
-        case .createAsset: "createAsset"
-        case .mint: "mint"
-        case .returnStake: "returnStake"
-        case .pause: "pause"
-        case .resume: "resume"
-        case .cancelQueued: "cancelQueued"
-        case .upgrade: "upgrade"
-        case .cancelUpgrade: "cancelUpgrade"
-        case .contract(let action): action.name
-        case .pauseContract: "pauseContract"
-        case .resumeContract: "resumeContract"
-        case .community(let decision): decision.name
-        case .committee(let decision): decision.name
-        case .misplaced(let action): action.name
+        case .setParameter: .setParameter
+        case .spend: .spend
+        case .stream: .stream
+        case .recallStream: .recallStream
+        case .createAsset: .createAsset
+        case .mint: .mint
+        case .returnStake: .returnStake
+        case .pause: .pause
+        case .resume: .resume
+        case .cancelQueued: .cancelQueued
+        case .upgrade: .upgrade
+        case .cancelUpgrade: .cancelUpgrade
+        case .contract(let action): action.actionType
+        case .pauseContract: .pauseContract
+        case .resumeContract: .resumeContract
+        case .community(let decision): decision.actionType
+        case .committee(let decision): decision.actionType
+        case .misplaced(let action): action.actionType
         }
     }
 
-    /// The first rules whose nodes can decode it.
+    /// As the API and refusals call it.
+    public var name: String {
+        if case .misplaced(let action) = self { return action.name }
+        return actionType.rawValue
+    }
+
+    /// The first rules whose nodes can decode it. Some fields have values that came later.
     public var revision: Revision {
-        switch self {
-        case .setParameter, .spend, .recallStream, .createAsset, .mint, .returnStake,
-            .cancelQueued, .upgrade, .cancelUpgrade:
-            .one
-        case .stream(let plan): plan.isRelative ? .three : .one
-        case .pause(let pause): pause.module.revision
-        case .resume(let module): module.revision
-        case .contract, .pauseContract, .resumeContract: .two
-        case .community: .three
-        case .committee: .four
-        case .misplaced(let action): action.revision
-        }
+        if case .misplaced(let action) = self { return action.revision }
+        if case .stream(let plan) = self, plan.isRelative { return .three }
+        if case .pause(let pause) = self { return pause.module.revision }
+        if case .resume(let module) = self { return module.revision }
+        return actionType.definition.since
     }
 }

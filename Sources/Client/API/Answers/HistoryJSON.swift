@@ -69,7 +69,5 @@ public struct HistoryJSON: Listing {
 
 extension Action {
     /// The `type` of its JSON.
-    public var type: String {
-        if case .representation = self { "setRepresentatives" } else { name }
-    }
+    public var type: String { actionType.rawValue }
 }

@@ -37,16 +37,18 @@ public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .setAuthority: "setAuthority"
-        case .stop: "stopChange"
-        case .recover: "recoverAccount"
-        case .create: "createAccount"
-        case .grant: "grantSession"
-        case .revoke: "revokeSession"
+        case .setAuthority: .setAuthority
+        case .stop: .stopChange
+        case .recover: .recoverAccount
+        case .create: .createAccount
+        case .grant: .grantSession
+        case .revoke: .revokeSession
         }
     }
+
+    public var name: String { actionType.rawValue }
 }
 
 extension Transaction {
@@ -65,15 +67,4 @@ extension Transaction {
 
     /// The fee payer, if it is not the sender.
     public var otherPayer: Address? { feePayer == sender ? nil : feePayer }
-}
-
-extension Action {
-    /// Whether it lets a key or a guardian act for the sender, and so needs a `rightsVersion`.
-    public var changesRights: Bool {
-        guard case .account(let action) = self else { return false }
-        return switch action {
-        case .setAuthority, .grant: true
-        case .stop, .recover, .create, .revoke: false
-        }
-    }
 }

@@ -137,22 +137,3 @@ extension [AssetBalance] {
         self[place] = AssetBalance(asset: more.asset, amount: sum)
     }
 }
-
-extension Action {
-    /// What a session key needs for it; nil for what only signers may do. No call of a contract is
-    /// among it: contracts hold tokens of the account, and pay them to whom the caller names.
-    public var permission: Session.Permission? {
-        switch self {
-        case .castBallot, .signPetition, .community(.castRanking), .community(.comment),
-            .committee(.castAllocation):
-            .vote
-        case .claimStream, .claimDeposit, .staking(.claim), .staking(.claimReturn): .claim
-        case .transfer: .pay
-        case .staking(.delegate): .stake
-        case .staking, .submitProposal, .proposeWithDocuments, .addDeposit, .cancelProposal,
-            .representation, .executeProposal, .contract, .token, .account, .community, .committee,
-            .misplaced:
-            nil
-        }
-    }
-}

@@ -35,15 +35,16 @@ public indirect enum TokenAction: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    /// As the API and refusals call it.
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .create: "createToken"
-        case .mint: "mintToken"
-        case .burn: "burnToken"
-        case .setMinter: "setMinter"
+        case .create: .createToken
+        case .mint: .mintToken
+        case .burn: .burnToken
+        case .setMinter: .setMinter
         }
     }
+
+    public var name: String { actionType.rawValue }
 }
 
 /// What the state keeps of an asset that an account or a contract made, besides its symbol and

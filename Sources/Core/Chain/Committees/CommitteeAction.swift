@@ -66,20 +66,22 @@ public enum CommitteeAction: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .create: "createCommittee"
-        case .setMembers: "setMembers"
-        case .dissolve: "dissolveCommittee"
-        case .resign: "resign"
-        case .open: "openMotion"
-        case .approve: "approveMotion"
-        case .reject: "rejectMotion"
-        case .execute: "executeMotion"
-        case .withdraw: "withdrawMotion"
-        case .stand: "stand"
-        case .withdrawCandidacy: "withdrawCandidacy"
-        case .castAllocation: "castAllocation"
+        case .create: .createCommittee
+        case .setMembers: .setMembers
+        case .dissolve: .dissolveCommittee
+        case .resign: .resign
+        case .open: .openMotion
+        case .approve: .approveMotion
+        case .reject: .rejectMotion
+        case .execute: .executeMotion
+        case .withdraw: .withdrawMotion
+        case .stand: .stand
+        case .withdrawCandidacy: .withdrawCandidacy
+        case .castAllocation: .castAllocation
         }
     }
+
+    public var name: String { actionType.rawValue }
 }

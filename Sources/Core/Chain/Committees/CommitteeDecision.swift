@@ -22,12 +22,14 @@ public enum CommitteeDecision: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .appoint: "appointCommittee"
-        case .elect: "electCommittee"
+        case .appoint: .appointCommittee
+        case .elect: .electCommittee
         }
     }
+
+    public var name: String { actionType.rawValue }
 
     public var committee: Address {
         switch self {

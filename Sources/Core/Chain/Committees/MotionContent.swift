@@ -69,32 +69,3 @@ public struct MotionContent: CanonicalCodable, Hashable, Sendable {
         }
     }
 }
-
-extension Action {
-    /// Every case is listed, so that a new action needs a decision. Retrying a proposal is excluded
-    /// because it could replace the members in the middle of their motion.
-    public var isAllowedInMotion: Bool {
-        switch self {
-        case .transfer, .claimStream, .submitProposal, .proposeWithDocuments, .addDeposit,
-            .castBallot, .cancelProposal, .claimDeposit, .representation, .signPetition,
-            .staking(.delegate), .staking(.undelegate), .staking(.cancel), .staking(.redelegate),
-            .staking(.setMode), .staking(.claim), .staking(.claimReturn),
-            .contract(.store), .contract(.create), .contract(.call), .contract(.migrate),
-            .contract(.setKeeper),
-            .token(.create), .token(.mint), .token(.burn), .token(.setMinter),
-            .community(.payFromStream), .community(.closeStream), .community(.delegateFromStream),
-            .community(.createInvitation), .community(.cancelInvitation), .community(.setProfile),
-            .community(.propose), .community(.revise), .community(.comment),
-            .community(.castRanking),
-            .committee(.setMembers), .committee(.dissolve), .committee(.castAllocation):
-            true
-        case .account, .executeProposal, .misplaced, .community(.acceptInvitation),
-            .staking(.createValidator), .staking(.editValidator), .staking(.unjail),
-            .staking(.leave), .staking(.rotateKey),
-            .committee(.create), .committee(.resign), .committee(.open), .committee(.approve),
-            .committee(.reject), .committee(.execute), .committee(.withdraw), .committee(.stand),
-            .committee(.withdrawCandidacy):
-            false
-        }
-    }
-}

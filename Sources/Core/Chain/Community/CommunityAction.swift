@@ -67,21 +67,23 @@ public enum CommunityAction: CanonicalCodable, Hashable, Sendable {
         return nil
     }
 
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .payFromStream: "payFromStream"
-        case .closeStream: "closeStream"
-        case .delegateFromStream: "delegateFromStream"
-        case .createInvitation: "createInvitation"
-        case .cancelInvitation: "cancelInvitation"
-        case .acceptInvitation: "acceptInvitation"
-        case .setProfile: "setProfile"
-        case .propose: "propose"
-        case .revise: "reviseProposal"
-        case .comment: "comment"
-        case .castRanking: "castRanking"
+        case .payFromStream: .payFromStream
+        case .closeStream: .closeStream
+        case .delegateFromStream: .delegateFromStream
+        case .createInvitation: .createInvitation
+        case .cancelInvitation: .cancelInvitation
+        case .acceptInvitation: .acceptInvitation
+        case .setProfile: .setProfile
+        case .propose: .propose
+        case .revise: .reviseProposal
+        case .comment: .comment
+        case .castRanking: .castRanking
         }
     }
+
+    public var name: String { actionType.rawValue }
 
     var pausableModule: PausableModule? {
         switch self {

@@ -39,14 +39,16 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .budget: "budget"
-        case .grant: "grant"
-        case .vesting: "vesting"
-        case .describe: "describe"
+        case .budget: .budget
+        case .grant: .grant
+        case .vesting: .vesting
+        case .describe: .describe
         }
     }
+
+    public var name: String { actionType.rawValue }
 }
 
 /// One part of a grant.

@@ -50,16 +50,17 @@ public enum ContractAction: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    /// As the API and refusals call it.
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .store: "storeCode"
-        case .create: "createContract"
-        case .call: "callContract"
-        case .migrate: "migrateContract"
-        case .setKeeper: "setKeeper"
+        case .store: .storeCode
+        case .create: .createContract
+        case .call: .callContract
+        case .migrate: .migrateContract
+        case .setKeeper: .setKeeper
         }
     }
+
+    public var name: String { actionType.rawValue }
 
     /// Nil where no code runs.
     public var terms: CallTerms? {

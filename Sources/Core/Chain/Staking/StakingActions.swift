@@ -206,21 +206,22 @@ public indirect enum StakingAction: CanonicalCodable, Hashable, Sendable {
         }
     }
 
-    /// The action's name in the API and in messages.
-    public var name: String {
+    public var actionType: ActionType {
         switch self {
-        case .createValidator: "createValidator"
-        case .editValidator: "editValidator"
-        case .unjail: "unjail"
-        case .leave: "leaveValidator"
-        case .rotateKey: "rotateKey"
-        case .delegate: "delegate"
-        case .undelegate: "undelegate"
-        case .cancel: "cancelUnbonding"
-        case .redelegate: "redelegate"
-        case .setMode: "setStakeMode"
-        case .claim: "claimStake"
-        case .claimReturn: "claimReturn"
+        case .createValidator: .createValidator
+        case .editValidator: .editValidator
+        case .unjail: .unjail
+        case .leave: .leaveValidator
+        case .rotateKey: .rotateKey
+        case .delegate: .delegate
+        case .undelegate: .undelegate
+        case .cancel: .cancelUnbonding
+        case .redelegate: .redelegate
+        case .setMode: .setStakeMode
+        case .claim: .claimStake
+        case .claimReturn: .claimReturn
         }
     }
+
+    public var name: String { actionType.rawValue }
 }

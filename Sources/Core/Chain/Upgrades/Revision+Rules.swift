@@ -1,3 +1,12 @@
+// The rules of protocol version 2 that clients depend on.
+extension Revision {
+    /// Accounts keep a minimum balance, and new balances take a storage deposit.
+    public var chargesBalanceDeposits: Bool { self >= .two }
+
+    /// Votes on the spend tracks wait until members' stake has warmed up.
+    public var delaysEarlySpends: Bool { self >= .two }
+}
+
 // The rules that protocol version 3 introduces (<doc:StateAndEncoding>).
 extension Revision {
     /// A redelegation moves stake that is still warming up before it moves counted stake.
@@ -129,4 +138,7 @@ extension Revision {
 
     /// The state permanently keeps the hash of each ended motion.
     public var commitsEndedMotions: Bool { self >= .five }
+
+    /// Every node that can run this version serves receipt proofs, so clients may insist on them.
+    public var servesReceiptProofs: Bool { self >= .five }
 }

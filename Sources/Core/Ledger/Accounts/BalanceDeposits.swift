@@ -13,7 +13,7 @@ enum BalanceDeposits {
 
     /// In base units of the native asset.
     static func least(_ rules: Rules) -> Amount {
-        rules.revision >= .two ? least(rules.parameters) : .zero
+        rules.revision.chargesBalanceDeposits ? least(rules.parameters) : .zero
     }
 
     static func least(_ parameters: Parameters) -> Amount {

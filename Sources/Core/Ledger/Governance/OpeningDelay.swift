@@ -47,7 +47,7 @@ extension Track {
     public func waitsForWarmUp(_ revision: Revision) -> Bool {
         switch self {
         case .text, .fast: false
-        case .spendSmall, .spendMedium, .spendLarge: revision >= .two
+        case .spendSmall, .spendMedium, .spendLarge: revision.delaysEarlySpends
         case .people, .constitution: revision.delaysEarlyRuleChanges
         case .parameter, .protocol: revision.delaysEveryExecutingTrack
         }
