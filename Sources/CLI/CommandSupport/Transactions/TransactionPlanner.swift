@@ -128,7 +128,7 @@ package struct TransactionPlanner {
                 sequence: last.nextSequence, balance: .zero, after: last.height,
                 blocks: last.blocks(chain))
             standing.keys = [try keystore.entry(name)]
-            let plan = try? await plan(actions, sender, name, standing, trialGas: trial.limit)
+            let plan = try? await plan(actions, sender, name, standing, trial: trial)
             // A node of release 0.1 does not say whether another one waits with this sequence.
             guard let plan, plan.simulation.json["pool"]?.isNull == true else {
                 throw LastTransaction.Outdated()
@@ -138,25 +138,22 @@ package struct TransactionPlanner {
         var shortage: CommandError?
         for _ in 1..<TransactionPlanner.attemptsMax {
             do {
-                return try await plan(actions, sender, name, trialGas: trial.limit)
+                return try await plan(actions, sender, name, trial: trial)
             } catch let error as CommandError {
-                if GasTrial.shortOfFunds.contains(error.code) {
-                    shortage = error
-                    guard trial.isTooDear() else { throw error }
-                } else if GasTrial.shortOfGas.contains(error.code) {
+                if GasTrial.shortOfFunds.contains(error.code) { shortage = error }
+                if TransactionPlanner.takenSequence.contains(error.code) { continue }
+                guard trial.retries(after: error.code) else {
                     // More gas was tried before, and it was the money that did not suffice.
-                    guard trial.isTooLittle() else { throw shortage ?? error }
-                } else if !TransactionPlanner.takenSequence.contains(error.code) {
-                    throw error
+                    throw GasTrial.shortOfGas.contains(error.code) ? shortage ?? error : error
                 }
             }
         }
-        return try await plan(actions, sender, name, trialGas: trial.limit)
+        return try await plan(actions, sender, name, trial: trial)
     }
 
     private func plan(
         _ actions: @escaping TransactionPlan.Actions, _ sender: Address, _ name: String,
-        _ known: Standing? = nil, trialGas: UInt64
+        _ known: Standing? = nil, trial: GasTrial
     ) async throws -> TransactionPlan {
         let standing: Standing
         if let known {
@@ -166,11 +163,11 @@ package struct TransactionPlanner {
         }
         // The dry run asks for the floor of the price, whatever is offered later.
         let trialFee = try FeeOffer(named: nil, floor: chain.parameters.priceFloor)
-            .fee(forGas: trialGas, chain.text)
+            .fee(forGas: trial.limit, chain.text)
         var transaction = Transaction(
             chainID: chain.chainID, sender: sender, sequence: standing.sequence,
             lane: standing.lane, validUntil: standing.validUntil, maxFee: trialFee,
-            gasLimit: trialGas, feePayer: standing.payer,
+            gasLimit: trial.limit, feePayer: standing.payer,
             actions: try actions(standing.payer == nil ? trialFee : .zero, standing.balance),
             memo: Array((memo ?? options.memo).utf8))
         transaction.expiresAt = standing.expiresAt
@@ -184,9 +181,8 @@ package struct TransactionPlanner {
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, parties: standing.parties,
             keys: standing.keys, reservation: standing.reservation)
-        plan.transaction.gasLimit = min(
-            GasTrial.limit(simulated: simulation.gasUsed.value, of: transaction.actions),
-            chain.parameters.blockGasLimit)
+        plan.transaction.gasLimit = trial.finalLimit(
+            simulated: simulation.gasUsed.value, of: transaction.actions)
         let offer = try await offer(
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
@@ -374,13 +370,13 @@ package struct TransactionPlanner {
     private func session(
         for draft: Transaction, of account: AccountJSON, among keys: [AccountKey]
     ) -> SessionJSON? {
-        let signers = account.authority.signers
-        let own = keys.filter { signers?.contains($0) ?? $0.isFirst(of: draft.sender) }
-        let isEnough = options.file != nil || signers?.isReached(by: own) ?? true
-        guard own.isEmpty || !isEnough else { return nil }
-        let sessions = (account.sessions ?? []).filter { $0.accountKey.map(keys.contains) == true }
-        let fitting = sessions.first { $0.permits(draft) }
-        return fitting ?? (own.isEmpty && options.file == nil ? sessions.first : nil)
+        let parties = Parties(sender: account.authority.signers)
+        let hasOwnKey = parties.hasOwnKey(among: keys, for: draft)
+        guard !hasOwnKey || options.file == nil else { return nil }
+        let sessions = account.sessions ?? []
+        return parties.session(among: sessions, keys, for: draft)
+            ?? (hasOwnKey || options.file != nil
+                ? nil : sessions.first { $0.accountKey.map(keys.contains) == true })
     }
 
     /// An absent agent must not block a session key that may sign this.
@@ -517,11 +513,5 @@ extension UInt64 {
     package func advanced(clampingBy other: UInt64) -> UInt64 {
         let (sum, overflow) = addingReportingOverflow(other)
         return overflow ? .max : sum
-    }
-}
-
-extension SessionJSON {
-    fileprivate func permits(_ transaction: Transaction) -> Bool {
-        transaction.actions.allSatisfy { may.map(\.value).contains($0.permission) }
     }
 }

@@ -114,16 +114,16 @@ extension Client {
         _ transaction: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo
     ) async throws -> Bool {
         guard let check else { return true }
+        var (inclusion, slot): (ProvenOutcome.Inclusion?, ProvenOutcome.Slot?)
         if let hash = status.hash {
-            return try await verifiedReceipt(of: hash)?.rulesOut(transaction) ?? false
+            inclusion = try await verifiedReceipt(of: hash)?.inclusion
+        } else if transaction.lane == 0, let block = await check.newest {
+            // Read after the block, so it is at least that block's sequence.
+            let next = try await get(Routes.account, chain.text(transaction.sender)).sequence
+            slot = ProvenOutcome.Slot(next: next.value, at: block.height, block.timestamp)
         }
-        // Only lane 0 never restarts, so only there an unused sequence shows that nothing happened.
-        guard transaction.lane == 0, let block = await check.newest,
-            block.height >= transaction.validUntil
-                || transaction.expiresAt.map({ $0 < block.timestamp }) == true
-        else { return false }
-        return try await get(Routes.account, chain.text(transaction.sender)).sequence.value
-            <= transaction.sequence
+        let outcome = ProvenOutcome(of: transaction, inclusion, slot)
+        return outcome != nil && outcome != .succeeded
     }
 
     /// The node's latest checkpoint. Others will trust it, so its block must be final.

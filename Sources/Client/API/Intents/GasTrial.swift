@@ -16,9 +16,11 @@ public struct GasTrial: Sendable {
     /// Those that may still do.
     private var open: Range<Int>
     private var index: Int
+    private let most: UInt64
 
     /// - Parameter most: what a block has for all.
     public init(most: UInt64) {
+        self.most = most
         var limits: [UInt64] = []
         var limit = GasTrial.limitMin
         while limit < min(most, GasTrial.firstLimit) {
@@ -61,6 +63,12 @@ public struct GasTrial: Sendable {
     ]
     public static let shortOfGas: Set = ["fee.out_of_gas", "fee.gas_limit_too_low"]
 
+    /// Moves on after a dry run with this code, and returns whether another limit is worth trying.
+    package mutating func retries(after code: String) -> Bool {
+        if GasTrial.shortOfFunds.contains(code) { return isTooDear() }
+        return GasTrial.shortOfGas.contains(code) && isTooLittle()
+    }
+
     /// What a transaction asks for after its dry run, which had no signature. The state may change
     /// a little until the block; what is not used is given back.
     public static func limit(
@@ -70,12 +78,15 @@ public struct GasTrial: Sendable {
             GasSchedule.signature
             + UInt64(TransactionSignature.encodedByteCount) * GasSchedule.transactionByte
         let gas = used.addingClamping(count * signature)
-        let varies = actions.contains { action in
-            if case .committee = action { return true }
-            if case .contract = action { return true }
-            return false
-        }
+        let varies = actions.contains { $0.actionType.definition.traits.contains(.hasVaryingGas) }
         return gas.addingClamping(gas / 4).addingClamping(varies ? spare : 0)
+    }
+
+    /// Like `limit(simulated:of:signatures:)`, but no more than a block has.
+    package func finalLimit(simulated used: UInt64, of actions: [Action], signatures: UInt64 = 1)
+        -> UInt64
+    {
+        min(GasTrial.limit(simulated: used, of: actions, signatures: signatures), most)
     }
 
     /// What others do meanwhile can lead a contract another way. This is twice what a new entry

@@ -29,13 +29,10 @@ public struct VerifiedReceipt: Sendable {
     /// Whether this proves that the actions of `other` did not take effect and never can, so that
     /// they may be signed again under another sequence.
     public func rulesOut(_ other: Transaction) -> Bool {
-        let own = signed.transaction
-        guard own != other else { return !receipt.status.isOK }
-        guard (own.sender, own.lane, own.sequence) == (other.sender, other.lane, other.sequence)
-        else { return false }
-        // Any other lane restarts at 0 after its last transaction expires, so `other` could have
-        // executed before a restart, or could still execute after one.
-        return own.lane == 0
-            || header.height <= other.validUntil && other.validUntil <= own.validUntil
+        inclusion.rulesOut(other)
+    }
+
+    package var inclusion: ProvenOutcome.Inclusion {
+        ProvenOutcome.Inclusion(signed.transaction, isOK: receipt.status.isOK, at: header.height)
     }
 }

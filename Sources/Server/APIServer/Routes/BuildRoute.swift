@@ -134,11 +134,9 @@ extension TransactionRoutes {
             attempt.maxFee = leastFee(forGas: trial.limit, parameters, nil)
             let answer = await self.trial(
                 of: SignedTransaction(transaction: attempt, signatures: []))
-            let code = answer.failure?.code ?? ""
-            if GasTrial.shortOfFunds.contains(code), trial.isTooDear() { continue }
-            if GasTrial.shortOfGas.contains(code), trial.isTooLittle() { continue }
+            if trial.retries(after: answer.failure?.code ?? "") { continue }
             guard case .executed(let done) = answer else { return trial.limit }
-            return GasTrial.limit(
+            return trial.finalLimit(
                 simulated: done.receipt.gasUsed, of: attempt.actions,
                 signatures: attempt.feePayer == nil ? 1 : 2)
         }

@@ -23,6 +23,23 @@ package struct Parties {
             + transaction.newSigners
     }
 
+    /// Whether one of the keys is among the sender's own signers.
+    func hasOwnKey(among keys: [AccountKey], for transaction: Transaction) -> Bool {
+        keys.contains { sender?.contains($0) ?? $0.isFirst(of: transaction.sender) }
+    }
+
+    /// The session that lets one of the keys sign, unless the sender's own signers suffice.
+    func session(among sessions: [SessionJSON], _ keys: [AccountKey], for transaction: Transaction)
+        -> SessionJSON?
+    {
+        guard !(sender?.isReached(by: keys) ?? hasOwnKey(among: keys, for: transaction)) else {
+            return nil
+        }
+        return sessions.first {
+            $0.accountKey.map(keys.contains) == true && $0.permits(transaction)
+        }
+    }
+
     /// Those of the keys that the transaction carries; nil if they are too few.
     func choose(from keys: [AccountKey], for transaction: Transaction) -> [AccountKey]? {
         let sets = sets(of: transaction, among: keys)
@@ -65,5 +82,11 @@ extension Parties {
         session = account.sessions?.first { $0.lane == transaction.lane }?.accountKey
         guard let other = transaction.otherPayer else { return }
         payer = try await client.get(Routes.account, chain.text(other)).authority.signers
+    }
+}
+
+extension SessionJSON {
+    func permits(_ transaction: Transaction) -> Bool {
+        transaction.actions.allSatisfy { may.map(\.value).contains($0.permission) }
     }
 }
