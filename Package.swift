@@ -188,6 +188,8 @@ let programs: [Target] = [
         name: "simulate-devnet",
         dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
         path: "Tools/simulate-devnet", exclude: ["run"]),
+    .executableTarget(
+        name: "generate", dependencies: ["Chain"], path: "Tools/generate", exclude: ["run"]),
     .target(name: "Harness", path: "Tools/harness"),
     .executableTarget(
         name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
@@ -331,7 +333,7 @@ let tests: [Target] = [
     .testTarget(
         name: "FuzzTests", dependencies: fuzzed + ["AlthingClient"], exclude: ["Driver"],
         resources: [.copy("Corpus")]),
-    .testTarget(name: "TidyTests"),
+    .testTarget(name: "TidyTests", dependencies: ["generate"]),
 ]
 
 let layers = ["System": system, "Core": core, "Client": client, "Server": server, "CLI": cli]

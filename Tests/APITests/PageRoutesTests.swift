@@ -12,9 +12,13 @@ struct PageRoutesTests {
         .deletingLastPathComponent().appendingPathComponent("../../Sources/Client/PageFiles/www")
         .standardizedFileURL
 
-    /// By their paths below the folder.
+    /// By their paths below the folder, in which `js/client` is a link.
     private static func files() throws -> [String: String] {
-        let paths = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+        let client = folder.appendingPathComponent("js/client").resolvingSymlinksInPath()
+        let paths =
+            try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+            + FileManager.default.subpathsOfDirectory(atPath: client.path)
+            .filter { $0.hasSuffix(".js") }.map { "js/client/" + $0 }
         return try Dictionary(
             uniqueKeysWithValues: paths.filter { $0.contains(".") }.map {
                 ($0, try String(contentsOf: folder.appendingPathComponent($0), encoding: .utf8))

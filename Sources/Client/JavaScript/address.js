@@ -42,6 +42,8 @@ export function addressBytes(text, prefix = text.slice(0, text.lastIndexOf('1'))
   return bytes[32] === 0 ? Uint8Array.from(bytes.slice(0, 32)) : null;
 }
 
+export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
+
 export const addressOfKey = (publicKey) => digest('alt.address.v1', publicKey);
 
 /**
@@ -50,19 +52,6 @@ export const addressOfKey = (publicKey) => digest('alt.address.v1', publicKey);
  */
 export const numberedAccount = (module, id) =>
   digest('alt.module.v1', integer(module, 2), integer(id, 8));
-
-/**
- * The first committee or multisig that a transaction creates, or null.
- * @type {(transaction: Record<string, any>, prefix: string) =>
- *   Promise<{type: string, address: string} | null>}
- */
-export async function createdAccount({ sender, lane, sequence, actions }, prefix) {
-  const index = [...actions].findIndex(({ type }) => /^create(Account|Committee)$/.test(type));
-  if (index < 0) return null;
-  const slot = [integer(lane, 2), integer(sequence, 8), integer(index, 2)];
-  const bytes = await digest('alt.address.v1', addressBytes(sender), ...slot);
-  return { type: actions[index].type, address: addressText(bytes, prefix) };
-}
 
 /**
  * The address of the elected committee with this name, whether or not it exists.

@@ -73,10 +73,15 @@ export const joined = (...groups) => both((writer, value) => {
   for (const group of groups) group(writer, value);
 }, (reader) => Object.assign({}, ...groups.map((group) => group.read(reader))));
 
-export const choice = (...names) => both((writer, value) => {
+export const choice = (...names) => Object.assign(both((writer, value) => {
   if (!names.includes(value)) throw new RangeError(`${value} is not one of ${names.join(', ')}.`);
   writer.u8(names.indexOf(value));
-}, (reader) => names[reader.u8()]);
+}, (reader) => names[reader.u8()]), { names });
+
+/** One byte, with a bit for each name, lowest first. */
+export const flags = (...names) => both(
+  (writer, all) => writer.u8(all.reduce((bits, name) => bits | (1 << names.indexOf(name)), 0)),
+  (reader) => ((bits) => names.filter((_, index) => (bits >> index) & 1))(reader.u8()));
 
 export const address = both((writer, value) => {
   const plain = addressBytes(value);
@@ -101,6 +106,22 @@ export function oneOf(forms, by = 'type') {
     return { [by]: name, ...struct(formOf(name)[1]).read(reader) };
   });
 }
+
+// JSON writes these without the name of their variant.
+
+const ratio = struct({ numerator: u32, denominator: u32 });
+export const parameterValue = both(
+  (writer, value) => (typeof value === 'object' ? ratio(writer.u8(1), value)
+    : writer.u8(0).u64(value)),
+  (reader) => (reader.u8() ? ratio : u64).read(reader));
+export const quantity = both(
+  (writer, value) => optional(u64)(writer, value === 'all' ? null : value),
+  (reader) => reader.optional(u64.read) ?? 'all');
+const origin = struct({ validator: address, exitEpoch: u64 });
+const places = [struct({ validator: address }), struct({ validator: address, origin })];
+export const position = both(
+  (writer, value) => places[value.origin ? 1 : 0](writer.u8(value.origin ? 1 : 0), value),
+  (reader) => places[reader.u8()].read(reader));
 
 export function encoded(type, value) {
   const writer = new Writer();

@@ -1,20 +1,10 @@
 // The keys of this browser. WebCrypto holds them so that no script can read them, not even this
 // page's own: it can only ask for signatures.
 
-import { addressOfKey } from './address.js';
-import { concat, fromBase64, fromHex, keyFor, random, toHex, utf8 } from './bytes.js';
+import { addressOfKey, fromHex, keyFor, keyFrom, random, toHex, utf8 } from './index.js';
 import { storedKeys, transact } from './storage.js';
 
-/** What stands before the 32 bytes of a seed in PKCS #8 (RFC 8410). */
-const envelope = fromHex('302e020100300506032b657004220420');
 const rounds = 1_000_000;
-
-export async function keyFrom(seed) {
-  const key = (isOpen) =>
-    crypto.subtle.importKey('pkcs8', concat(envelope, seed), 'Ed25519', isOpen, ['sign']);
-  const { x } = await crypto.subtle.exportKey('jwk', await key(true));
-  return { publicKey: fromBase64(x), privateKey: await key(false) };
-}
 
 /** Whether this browser knows Ed25519 and keeps keys; some do neither in private windows. */
 export async function canKeepKeys() {
@@ -41,9 +31,6 @@ export async function keepKey(name, seed) {
 export const renameKey = (key, name) =>
   transact('keys', 'readwrite', (keys) => keys.put({ ...key, name }));
 export const forgetKey = (id) => transact('keys', 'readwrite', (keys) => keys.delete(id));
-
-export const sign = async (key, bytes) =>
-  new Uint8Array(await crypto.subtle.sign('Ed25519', key.privateKey, bytes));
 
 async function lock(password, salt) {
   const secret = await keyFor('deriveKey', 'PBKDF2', utf8(password));

@@ -1,19 +1,18 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
-import { addressBytes, addressText, electedAddress } from './address.js';
-import { fromHex, hasCrypto, toHex } from './bytes.js';
+import { addressBytes, addressText, electedAddress, fromHex, hasCommittees, hasCommunity, hasCrypto,
+  hasRule, readAccounts, readAncestry, readIdentity, short, toHex } from './index.js';
 import { chainNow, syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './text/format.js';
 import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './text/labels.js';
-import { readAccounts, readAncestry, readIdentity } from './light/genesis.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './text/lookalikes.js';
-import { get, getBytes, list, pageProblem } from './node.js';
-import { hasCommittees, hasCommunity, protocolVersion } from './protocol.js';
+import { client, get, getBytes, list, pageProblem } from './node.js';
 import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';
 
 /** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
 const DEPOSIT_ACCOUNT = fromHex('455e7ad465c2eef7739319ce37dc4ff2e367bf141ed2c8f0187dc6a37f7cae70');
 
+/** @type {any} the client's chain, with the functions that display its amounts */
 export let chain;
 // The accounts of this browser, the one that acts, and all keys that can sign for any.
 /** @type {any[]} */
@@ -46,12 +45,9 @@ export const common = new Map();
 /** @type {{version: number, owners: Map<string, Set<string>>} | null} see `namesakes` */
 let nameIndex = null;
 
-const chainOf = (answer) => ({
-  lineage: [], firstEpoch: 0,
-  ...answer,
+const displayOf = (answer) => ({
   symbol: answer.asset.symbol.toUpperCase(), decimals: answer.asset.decimals,
   entry: (name) => chain.parameters.find((parameter) => parameter.name === name),
-  parameter: (name) => chain.entry(name)?.value,
   has: (amount) => `${rounded(amount, chain.decimals)} ${chain.symbol}`,
   staked: (amount) => `${roundedStake(amount, chain.decimals)} ${chain.symbol}`,
   lacks: (amount) => `${rounded(amount, chain.decimals, true)} ${chain.symbol}`,
@@ -59,13 +55,15 @@ const chainOf = (answer) => ({
   typed: (amount) => asTyped(amount, chain),
   /** Holds storage deposits. Under version 1, a transfer to it is an ordinary payment. */
   get depositAccount() {
-    return protocolVersion(chain) >= 2 ? addressText(DEPOSIT_ACCOUNT, chain.prefix) : null;
+    return hasRule(chain, 'chargesBalanceDeposits')
+      ? addressText(DEPOSIT_ACCOUNT, chain.prefix) : null;
   },
 });
 
 /** @param {object} description in the form of `/v1/chain` */
 export function useChain(description) {
-  chain = chainOf(description);
+  chain = client.useChain(description);
+  Object.defineProperties(chain, Object.getOwnPropertyDescriptors(displayOf(description)));
   parametersAtMs = Date.now();
 }
 
@@ -102,13 +100,6 @@ async function genesisFacts(genesisHash) {
   } catch { /* Browsing works without storage. */ }
   return facts;
 }
-
-/**
- * @param {string} genesisHash
- * @returns {import('./light/genesis.js').Ancestor | undefined} if this chain continues that one
- */
-export const ancestorWith = (genesisHash) =>
-  chain.lineage.find((each) => each.genesisHash === genesisHash);
 
 /**
  * The storage keys of a journal: this chain's, and its ancestors'.
@@ -341,8 +332,6 @@ export const maturedStake = ({ items }) => items
   .reduce((sum, { value }) => sum + BigInt(value), 0n);
 
 export const isMine = (address) => accounts.some((account) => account.address === address);
-
-export const short = (address) => `${address.slice(0, 13)}…${address.slice(-6)}`;
 
 /** @type {(one: string, other: string) => boolean} whether two addresses are easily confused */
 export const resembles = (one, other) => one !== other

@@ -1,7 +1,7 @@
 // Durable storage for keys and records. A write resolves only once it is on disk. `localStorage`
 // cannot promise that: Chromium flushes it up to a minute later.
 
-import { pageProblem } from './node.js';
+import { Problem } from './index.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -10,12 +10,12 @@ const DATABASES = { keys: 'althing', records: 'althing-records' };
 
 /** @param {unknown} cause */
 function storageProblem(cause) {
-  const problem = pageProblem(
-    'storage',
-    'Cannot save in this browser: its storage is full or disabled.',
-    `Free some disk space or allow site data, then try again. Do not clear this site’s data: it
-    holds your keys and the record of your payments.`,
-  );
+  const problem = new Problem({
+    code: 'page.storage',
+    detail: 'Cannot save in this browser: its storage is full or disabled.',
+    hint: `Free some disk space or allow site data, then try again. Do not clear this site’s data:
+    it holds your keys and the record of your payments.`,
+  });
   return Object.assign(problem, { cause });
 }
 
@@ -205,7 +205,7 @@ function contentOf(name, stored) {
 }
 
 /**
- * A copy of a record as last loaded. It needs no IndexedDB, which the SDK lacks in Node.js.
+ * A copy of a record as last loaded.
  * @param {RecordKey} name
  */
 export const readRecord = (name) => contentOf(name, snapshot.get(keysOf(name).key));

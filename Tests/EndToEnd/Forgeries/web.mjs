@@ -18,7 +18,7 @@ globalThis.document = { createElement: () => ({}) };
 // A screen that fails abandons its other requests.
 process.on('unhandledRejection', () => {});
 
-(await module('client/node')).useNode(world.url);
+(await module('client/node')).client.node.url = world.url;
 await (await module('client/session')).begin();
 const seal = await module('client/light/seal');
 const { about, representativeTable } = await module('client/light/answers');
@@ -92,12 +92,7 @@ const operations = {
     return Object.assign(table, { complete: JSON.stringify(table.topics) });
   },
   invitations: () =>
-    community.provenList(
-      `accounts/${world.accounts[0]}/invitations`,
-      {},
-      9,
-      community.checkInvitation,
-    ),
+    seal.provenList(`accounts/${world.accounts[0]}/invitations`, {}, 9, community.checkInvitation),
 };
 for (const file of readdirSync(SCREENS, { recursive: true }).sort()) {
   const name = file.match(/([\w-]+)\.js$/)?.[1];

@@ -1,11 +1,10 @@
 // Converts actions from the API's JSON form to the encoder's, and validates them.
 
+import { apiForm, decoded as decode, encoded, toHex, traitsOf, wire } from './client/index.js';
 import { AlthingError, ensure } from './errors.js';
-import { createLayer } from './layer.js';
 
 /** @import {Verifier} from './verifier.js' */
 
-const { RENAMED } = createLayer();
 /** Fields that the API lets you omit. */
 const DEFAULTS = { asset: 0, arguments: '', payments: [], supply: [], cliff: 0 };
 /** Dates that the CLI prints beside the offsets of a relative schedule. The node ignores them. */
@@ -14,8 +13,6 @@ const ESTIMATES = {
   afterMs: /^time(Ms)?$/,
   tranches: /^amount$/,
 };
-/** These need cosigners or a review of the account's current keys. */
-const KEY_MANAGEMENT = /^(setAuthority|(create|recover)Account|(grant|revoke)Session)$/;
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => value !== null && typeof value === 'object';
@@ -26,7 +23,7 @@ function encoderForm(value) {
   if (!isObject(value)) return value;
   const fields = Object.entries(value)
     .filter(([, field]) => field !== undefined)
-    .map(([name, field]) => [RENAMED[value.type]?.[name] ?? name, encoderForm(field)]);
+    .map(([name, field]) => [traitsOf(value).renamed?.[name] ?? name, encoderForm(field)]);
   return { ...DEFAULTS, ...Object.fromEntries(fields) };
 }
 
@@ -44,7 +41,7 @@ function ensureSame(given, shown, decoded, path) {
   if (isObject(given) && isObject(shown)) {
     for (const name of Object.keys({ ...given, ...shown })) {
       const part = Array.isArray(shown) ? `${path}[${name}]` : `${path}.${name}`;
-      const source = decoded[RENAMED[shown.type]?.[name] ?? name];
+      const source = decoded[traitsOf(shown).renamed?.[name] ?? name];
       if (given[name] === undefined && (name in DEFAULTS || source === undefined)) continue;
       if (!Object.hasOwn(shown, name)) {
         ensure(given[name] === null || isEstimate(shown, name), `${part} is not a known field.`);
@@ -68,7 +65,7 @@ function ensureSame(given, shown, decoded, path) {
 /** @type {(error: any, actions: any[]) => AlthingError} */
 function encodingError({ path, isMissing, message }, actions) {
   const [, index, field] = path.match(/^\[(\d+)\]\.(\w+)$/) ?? [];
-  const renamed = Object.entries(RENAMED[actions[index]?.type] ?? {});
+  const renamed = Object.entries(traitsOf(actions[index] ?? {}).renamed ?? {});
   const name = renamed.find(([, encoder]) => encoder === field)?.[0];
   const place = name ? `actions[${index}].${name}` : `actions${path}`;
   const text = isMissing ? `${place} is missing.` : `${place} is invalid: ${message}`;
@@ -84,22 +81,22 @@ function encodingError({ path, isMissing, message }, actions) {
  * @type {(verifier: Verifier, actions: any) => any[]}
  */
 export function checkedActions(verifier, actions) {
-  const { layer, chain } = verifier;
+  const { chain } = verifier;
   ensure(Array.isArray(actions) && actions.length > 0, 'Pass an array with at least one action.');
   for (const [index, action] of actions.entries()) {
     ensure(action?.type, `actions[${index}].type is missing.`);
-    ensure(!KEY_MANAGEMENT.test(action.type), `Use the CLI or web wallet for ${action.type}.`);
+    ensure(!traitsOf(action).managesKeys, `Use the CLI or web wallet for ${action.type}.`);
   }
   let decoded;
   try {
-    const bytes = layer.encoded(layer.wire.actions, encoderForm(actions));
-    decoded = layer.decoded(layer.wire.actions, layer.toHex(bytes), chain.prefix);
+    const bytes = encoded(wire.actions, encoderForm(actions));
+    decoded = decode(wire.actions, toHex(bytes), chain.prefix);
   } catch (error) {
     throw encodingError(
       { path: '', message: `${Object(error).message}`, ...Object(error) },
       actions,
     );
   }
-  ensureSame(actions, layer.apiForm(decoded), decoded, 'actions');
+  ensureSame(actions, apiForm(decoded, chain), decoded, 'actions');
   return decoded;
 }

@@ -1,169 +1,124 @@
-// Submits signed transactions, and decides what became of them.
+// Turns the client's outcomes into the SDK's receipts, statuses and errors.
 //
 // A program that hears "never executes" pays again, and a node can execute a transaction while it
 // reports a rejection or a replacement. So an error omits `hash`, or has the code `wallet.expired`
 // or `wallet.replaced`, only with a proof.
 
 import {
-  AlthingError,
-  checkOptions,
-  ensure,
-  fromNode,
-  isTransient,
-  parsed,
-  rethrow,
-} from './errors.js';
-import { readAccount } from './reads.js';
+  Reader,
+  createdAccounts,
+  digest,
+  fromHex,
+  isGenuine,
+  messageOf,
+  toHex,
+  wire,
+} from './client/index.js';
+import { AlthingError, checkOptions, ensure, fromNode, isTransient, parsed } from './errors.js';
 
 /** @import * as SDK from './types.js' */
 /** @import {Context} from './index.js' */
 /** @import {Verifier} from './verifier.js' */
-/**
- * `ancestor` is the genesis hash that it was signed for, if that predates a restart.
- * @typedef {{bytes: Uint8Array, hash: string, hex: string, transaction: any,
- *   ancestor?: string}} Signed
- */
+/** @import {Outcome, Rejection, Result, Transaction} from './client/index.js' */
+/** @typedef {{hash: string, signed: string}} Sent */
 
 const TIMEOUT_MS = 120_000;
-const WAIT_MS = 10_000;
-const RETRY_MIN_MS = 100;
-const RETRY_MAX_MS = 1_500;
-const RETRY_AFTER_MAX_MS = 30_000;
 /** A signature list of this length or more names the kind of each key. */
 const KINDED_SIGNATURES = 64;
-const CREATES_ADDRESS = /^create(Account|Committee|Contract)$/;
-const STATUSES = ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown'];
+const OPEN = 'It may still be executed. Broadcast it again; do not create a new one.';
 
-/** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<Signed>} */
-async function readSigned({ layer, chain, ancestry }, signed) {
+/** @type {(bytes: Uint8Array) => Promise<Sent>} */
+export const identified = async (bytes) => ({
+  hash: toHex(await digest('alt.txid.v1', bytes)),
+  signed: toHex(bytes),
+});
+
+/**
+ * `genesisHash` is the chain that it was signed for: this one, or one that a restart continues.
+ * @type {(verifier: Verifier, signed: string | Uint8Array) =>
+ *   Promise<{bytes: Uint8Array, transaction: Transaction, genesisHash: string}>}
+ */
+async function readSigned({ chain, ancestry }, signed) {
   const { bytes, transaction, signature } = parsed('signed transaction', () => {
-    const bytes = signed instanceof Uint8Array ? signed.slice() : layer.fromHex(signed.trim());
-    const reader = new layer.Reader(bytes, chain.prefix);
-    const transaction = layer.wire.transaction.read(reader);
+    const bytes = signed instanceof Uint8Array ? signed.slice() : fromHex(signed.trim());
+    const reader = new Reader(bytes, chain.prefix);
+    const transaction = wire.transaction.read(reader);
     const kind = reader.u8() < KINDED_SIGNATURES ? [0] : [];
     const rest = Uint8Array.from([...kind, ...reader.raw(reader.rest)]);
-    return { bytes, transaction, signature: layer.wire.signature.read(new layer.Reader(rest)) };
+    return { bytes, transaction, signature: wire.signature.read(new Reader(rest)) };
   });
-  const hash = layer.toHex(await layer.digest('alt.txid.v1', bytes));
-  const hex = layer.toHex(bytes);
-  for (const ancestor of [undefined, ...ancestry.lineage.map((each) => each.genesisHash)]) {
-    if (await layer.isGenuine(signature, await layer.messageOf(transaction, ancestor)))
-      return { bytes, hex, hash, transaction, ancestor };
+  for (const { genesisHash } of [chain, ...ancestry.lineage]) {
+    if (await isGenuine(signature, await messageOf(transaction, genesisHash)))
+      return { bytes, transaction, genesisHash };
   }
   // This chain would call a transaction expired that another chain has executed.
   const message = 'The transaction was signed for another chain, or its bytes are damaged.';
-  throw new AlthingError('chain.mismatch', message, { hash, signed: hex });
+  throw new AlthingError('chain.mismatch', message, await identified(bytes));
 }
 
-/** @type {(verifier: Verifier, signed: Signed) => Promise<SDK.TransactionStatus>} */
-async function statusAfterRestart({ layer }, { ancestor, transaction }) {
-  if ((await layer.sequenceAtRestart(ancestor, transaction).catch(rethrow)) === 'unused') {
-    const detail =
-      'The transaction predates a chain restart, and a proof shows that it has no effect.';
-    return { status: 'expired', hash: null, detail, verified: true };
-  }
-  const detail = 'The transaction predates a chain restart, and may have been executed.';
-  return { status: 'unknown', hash: null, detail, verified: false };
-}
-
-/**
- * @type {(verifier: Verifier, signed: Signed) =>
- *   Promise<SDK.TransactionStatus & {unused: boolean}>}
- */
-async function statusOf(verifier, { bytes, transaction }) {
-  const { sender, lane, sequence, validUntil, expiresAtMs } = transaction;
-  // First, so that the history below reaches at least this block.
-  const { verifiedAt, sequence: next } = await readAccount(verifier, sender);
-  const response = await verifier.fromThisChain(verifier.layer.post('txs/status', bytes));
-  ensure(STATUSES.includes(response?.status), 'The status is malformed.', 'node.bad_response');
-  const { status, hash, detail, unused } = response;
-  const isExpired =
-    verifiedAt.height >= validUntil || (expiresAtMs != null && verifiedAt.timeMs >= expiresAtMs);
-  // Other lanes restart at sequence 0, which can make a replaced transaction valid again.
-  const isSpent = lane === 0 && BigInt(next) > BigInt(sequence);
-  const hasEnded = ['expired', 'replaced'].includes(status);
-  if (!unused && (!hasEnded || isExpired || isSpent)) {
-    const proven =
-      hasEnded && (await verifier.layer.provenOutcome(transaction, hash).catch(rethrow));
-    if (!proven) return { status, hash, detail, unused, verified: false };
-    // The proof may show another outcome than the node has reported.
-    const text = proven.state === status ? detail : `A proof shows the status “${proven.state}”.`;
-    return { status: proven.state, hash: proven.hash, detail: text, unused, verified: true };
-  }
-  const advice = 'It may still be executed. Broadcast it again; do not create a new one.';
-  return { status: 'pending', hash: null, detail: advice, unused, verified: false };
+/** @type {(outcome: Outcome, predatesRestart: boolean) => SDK.TransactionStatus} */
+function statusOf({ state, hash = null, detail, isVerified: verified = false }, predatesRestart) {
+  if (state === 'unsent' || state === 'queued' || state === 'pending')
+    return { status: 'pending', hash: null, detail: detail ?? OPEN, verified };
+  const effect = verified ? 'a proof shows that it has no effect' : 'may have been executed';
+  const text = predatesRestart
+    ? `The transaction predates a chain restart, and ${effect}.`
+    : (detail ?? `${verified ? 'A proof shows' : 'The node reports'} the status “${state}”.`);
+  return { status: state, hash, detail: text, verified };
 }
 
 /** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<SDK.TransactionStatus>} */
 export async function transactionStatus(verifier, given) {
   const signed = await readSigned(verifier, given);
-  if (signed.ancestor) return statusAfterRestart(verifier, signed);
-  const { status, hash, detail, verified } = await statusOf(verifier, signed);
-  return { status, hash, detail, verified };
+  const outcome = await verifier.fromThisChain(verifier.client.transactions.outcomeOf(signed));
+  return statusOf(outcome, signed.genesisHash !== verifier.chain.genesisHash);
 }
 
-/** @type {(receipt: any, hash: unknown) => any} */
-function matching(receipt, hash) {
-  ensure(receipt?.hash === hash && receipt.code, 'No matching receipt.', 'node.bad_response');
-  return receipt;
-}
-
-/**
- * One submission. Returns a receipt, or an error after which the transaction never executes.
- * @type {(verifier: Verifier, signed: Signed, isFirst: boolean) => Promise<any>}
- */
-async function attempt(verifier, signed, isFirst) {
-  if (signed.ancestor) {
-    const { detail, verified } = await statusAfterRestart(verifier, signed);
-    if (verified) return new AlthingError('wallet.expired', detail);
-    const hint = 'Check the account’s statement before you create a new transaction.';
-    throw new AlthingError('wallet.outcome_unknown', detail, { hint });
+/** @type {(verifier: Verifier, error: unknown, sent: Sent) => Promise<never>} */
+export async function rethrowFromBroadcast(verifier, error, sent) {
+  const { code, outcome, isFirst, cause: last } = /** @type {Rejection} */ (Object(error));
+  const cause = fromNode(last ?? error);
+  if (outcome || last) {
+    // Any status may be true of another chain only.
+    await verifier.identify().catch((other) => {
+      if (!isTransient(other)) throw Object.assign(other, sent);
+    });
   }
-  const { layer } = verifier;
-  let rejection;
-  try {
-    const query = { wait: 'final', timeout: WAIT_MS };
-    return matching(await layer.post('txs', signed.bytes, query), signed.hash);
-  } catch (error) {
-    rejection = fromNode(error);
-    if (!(error instanceof layer.Problem) || isTransient(rejection)) throw error;
+  if (code === 'client.unconfirmed') {
+    const message = `The outcome of ${sent.hash} is unknown. Broadcast \`signed\` again.`;
+    throw new AlthingError('wallet.unconfirmed', message, { cause, ...sent });
   }
-  if (isFirst && rejection.code !== 'tx.known') throw rejection;
-
-  const { status, hash, detail, unused, verified } = await statusOf(verifier, signed);
-  if (status === 'succeeded' || status === 'failed') {
-    // A copy with other signatures has another hash.
-    return matching(await layer.get(`txs/${encodeURIComponent(`${hash}`)}`), hash);
-  }
-  if (verified) {
-    const fields = { cause: rejection, ...(hash && { replacedBy: hash }) };
-    return new AlthingError(`wallet.${status}`, detail, fields);
-  }
-  if (status !== 'pending') {
-    const message =
-      status === 'unknown'
-        ? 'This node’s history cannot tell whether the transaction was executed.'
-        : `The node reports the transaction as ${status}, but gives no proof.`;
-    const hint = 'Broadcast the same bytes to an archive node. Do not create a new transaction.';
-    throw new AlthingError('wallet.outcome_unknown', message, { hint, cause: rejection });
-  }
-  // Nothing with this sequence is in the mempool, so waiting would not settle it.
-  if (unused) throw rejection;
-  throw new AlthingError('wallet.unconfirmed', detail, { cause: rejection });
-}
-
-/**
- * A node could name any address in the receipt's events.
- * @type {(verifier: Verifier, signed: Signed) => Promise<string[]>}
- */
-async function createdBy({ layer, chain }, { transaction: { sender, lane, sequence, actions } }) {
-  const slot = [layer.addressBytes(sender), layer.integer(lane, 2), layer.integer(sequence, 8)];
-  const hashes = [...actions].flatMap(({ type }, index) =>
-    CREATES_ADDRESS.test(type)
-      ? layer.digest('alt.address.v1', ...slot, layer.integer(index, 2))
-      : [],
+  const predatesRestart = code === 'client.restarted';
+  const { status, hash, detail, verified } = statusOf(
+    outcome ?? { state: 'unsent' },
+    predatesRestart,
   );
-  return (await Promise.all(hashes)).map((hash) => layer.addressText(hash, chain.prefix));
+  // Nothing with this sequence is in the mempool, so the node's reason stands.
+  if (isFirst || status === 'pending') throw Object.assign(cause, sent);
+  const fields = predatesRestart ? {} : { cause };
+  if (verified && status === 'expired') throw new AlthingError('wallet.expired', detail, fields);
+  if (verified) throw new AlthingError('wallet.replaced', detail, { ...fields, replacedBy: hash });
+  const message =
+    status === 'unknown'
+      ? 'This node’s history cannot tell whether the transaction was executed.'
+      : `The node reports the transaction as ${status}, but gives no proof.`;
+  const hint = predatesRestart
+    ? 'Check the account’s statement before you create a new transaction.'
+    : 'Broadcast the same bytes to an archive node. Do not create a new transaction.';
+  const text = predatesRestart ? detail : message;
+  throw new AlthingError('wallet.outcome_unknown', text, { hint, ...fields, ...sent });
+}
+
+/**
+ * Derives `created` from the signed bytes, because a node could name any address in its events.
+ * @type {(verifier: Verifier, transaction: Transaction, result: Result, sent: Sent) =>
+ *   Promise<SDK.Receipt>}
+ */
+export async function receiptOf({ chain }, transaction, { receipt: _, ...result }, sent) {
+  const { code, error, hint } = Object(result);
+  if (code !== 'ok') throw new AlthingError(code, error, { hint, receipt: result, ...sent });
+  const created = await createdAccounts(transaction, chain.prefix);
+  return { ...Object(result), created: created.map(({ address }) => address) };
 }
 
 /** @param {number | undefined} timeoutMs */
@@ -173,49 +128,19 @@ export function checkedTimeout(timeoutMs = TIMEOUT_MS) {
 }
 
 /**
- * @type {(verifier: Verifier, signed: Signed, timeoutMs: number, isFirst: boolean) => Promise<any>}
- */
-async function settle(verifier, signed, timeoutMs, isFirst) {
-  const deadline = Date.now() + timeoutMs;
-  for (let count = 0; ; count += 1) {
-    try {
-      return await attempt(verifier, signed, isFirst && count === 0);
-    } catch (thrown) {
-      const cause = fromNode(thrown);
-      const isOpen = ['wallet.unconfirmed', 'node.bad_response'].includes(cause.code);
-      if (!isOpen && !isTransient(cause)) throw cause;
-      if (Date.now() >= deadline) {
-        const message = `The outcome of ${signed.hash} is unknown. Broadcast \`signed\` again.`;
-        throw new AlthingError('wallet.unconfirmed', message, { cause });
-      }
-      const backoffMs = Math.min(RETRY_MIN_MS * 2 ** count, RETRY_MAX_MS);
-      const delayMs = Math.min(Object(thrown).retryInMs ?? backoffMs, RETRY_AFTER_MAX_MS);
-      await verifier.layer.sleep(Math.min(delayMs, deadline - Date.now()));
-    }
-  }
-}
-
-/**
  * @param {Context} context
  * @param {string | Uint8Array} given
  * @param {SDK.BroadcastOptions} [options]
- * @param {boolean} [isFirst] whether the bytes have never left the SDK
  */
-export async function broadcast({ verifier, subscriptions }, given, options = {}, isFirst = false) {
+export async function broadcast({ verifier, subscriptions }, given, options = {}) {
   checkOptions(options, ['timeoutMs']);
   const timeoutMs = checkedTimeout(options.timeoutMs);
-  const signed = await readSigned(verifier, given);
-  const sent = { hash: signed.hash, signed: signed.hex };
+  const { bytes, transaction, genesisHash } = await readSigned(verifier, given);
+  const sent = await identified(bytes);
   // A stream that was opened earlier must not start after this transaction's block.
   await Promise.all(subscriptions);
-  const result = await settle(verifier, signed, timeoutMs, isFirst).catch((error) => {
-    throw Object.assign(error, sent);
-  });
-  if (result instanceof AlthingError) throw result;
-  if (result.code === 'ok') return { ...result, created: await createdBy(verifier, signed) };
-  throw new AlthingError(result.code, result.error, {
-    hint: result.hint,
-    receipt: result,
-    ...sent,
-  });
+  const result = await verifier.client.transactions
+    .broadcast(bytes, { genesisHash, timeoutMs })
+    .catch((error) => rethrowFromBroadcast(verifier, error, sent));
+  return receiptOf(verifier, transaction, result, sent);
 }

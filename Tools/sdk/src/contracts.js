@@ -1,5 +1,6 @@
 // Encodes contract calls, and runs queries, by a contract's method descriptions.
 
+import { argumentBytes, check, toHex, utf8 } from './client/index.js';
 import { AlthingError, checkOptions, ensure, parsed, unsigned } from './errors.js';
 
 /** @import * as SDK from './types.js' */
@@ -14,7 +15,6 @@ const TEXT_BYTES_MAX = 64;
  * @type {(verifier: Verifier, field: {label: string, type: string}, value: any) => string}
  */
 function argumentText(verifier, { label, type }, value) {
-  const { layer } = verifier;
   const name = `The argument ${label}`;
   ensure(value != null, `${name} is missing.`);
   switch (type) {
@@ -29,15 +29,13 @@ function argumentText(verifier, { label, type }, value) {
       return parsed(`argument ${label}`, () => verifier.address(value));
     case 'text':
       ensure(
-        typeof value === 'string' &&
-          !value.includes('\0') &&
-          layer.utf8(value).length <= TEXT_BYTES_MAX,
+        typeof value === 'string' && !value.includes('\0') && utf8(value).length <= TEXT_BYTES_MAX,
         `${name} must be a string of at most 64 bytes, without NUL.`,
       );
       return value;
     default:
       ensure(type === 'bytes', `${name} has the unsupported type ${type}. Update the SDK.`);
-      if (value instanceof Uint8Array) return layer.toHex(value);
+      if (value instanceof Uint8Array) return toHex(value);
       ensure(
         typeof value === 'string' && /^([\da-f]{2})*$/i.test(value),
         `${name} must be a Uint8Array or hexadecimal digits.`,
@@ -81,10 +79,9 @@ function checkedPayments(payments) {
  *   Promise<SDK.Contract>}
  */
 export async function openContract(verifier, text, options = {}) {
-  const { layer } = verifier;
   checkOptions(options, ['code', 'methods']);
   const address = verifier.address(text);
-  const found = await verifier.read(`contracts/${address}`, { address }, layer.checkContract);
+  const found = await verifier.read(`contracts/${address}`, { address }, check.contract);
   const { code, keeper, verifiedAt } = found;
   ensure(
     options.code === undefined || options.code === code,
@@ -129,7 +126,9 @@ export async function openContract(verifier, text, options = {}) {
         caller: options.caller === undefined ? undefined : verifier.address(options.caller),
       });
       const path = `contracts/${address}/query`;
-      return verifier.fromThisChain(layer.post(path, body, {}, 'json').then(resultOf));
+      return verifier.fromThisChain(
+        verifier.client.node.post(path, body, {}, 'json').then(resultOf),
+      );
     },
     action(method, values = [], options = {}) {
       checkOptions(options, ['payments', 'depositMax']);
@@ -138,7 +137,7 @@ export async function openContract(verifier, text, options = {}) {
         contract: address,
         code,
         method,
-        arguments: layer.argumentBytes(argumentsOf(method, values)),
+        arguments: argumentBytes(argumentsOf(method, values)),
         payments: checkedPayments(options.payments ?? []),
         depositMax: `${unsigned('depositMax', options.depositMax ?? DEPOSIT_MAX)}`,
       };

@@ -22,7 +22,8 @@ export class AlthingError extends Error {
 export function fromNode(error) {
   if (error instanceof AlthingError) return error;
   const { code, message, hint, status, details, facts } = error;
-  return typeof code === 'string' && status !== undefined
+  const isFromNode = typeof code === 'string' && !code.startsWith('client.');
+  return isFromNode && status !== undefined
     ? new AlthingError(code, message, { hint, status, details, facts })
     : new AlthingError('node.bad_response', 'The response is malformed.', { cause: error });
 }

@@ -1,5 +1,12 @@
 // Writes the actions that vote on and submit proposals.
 
+import {
+  allocationProblem,
+  compacted,
+  isRanked,
+  rankingProblem,
+  sharesFrom,
+} from './client/index.js';
 import { checkOptions, ensure, unsigned } from './errors.js';
 import { derivedProposal } from './reads.js';
 import { build } from './transactions.js';
@@ -25,25 +32,24 @@ export function weightedBallot(choice) {
   return { type: 'castBallot', weights: { ...none, ...given } };
 }
 
-/** @type {(verifier: Verifier, proposal: any, ranks: number[]) => object} */
-export function rankedBallot({ layer }, proposal, ranks) {
-  ensure(layer.isRanked(proposal), `Proposal ${proposal.id} has no options. Use vote.`);
+/** @type {(proposal: any, ranks: number[]) => object} */
+export function rankedBallot(proposal, ranks) {
+  ensure(isRanked(proposal), `Proposal ${proposal.id} has no options. Use vote.`);
   ensure(Array.isArray(ranks), 'ranks must be an array.');
-  const problem = layer.rankingProblem(ranks, proposal.options.length);
+  const problem = rankingProblem(ranks, proposal.options.length);
   ensure(!problem, `${problem}`);
-  return { type: 'castRanking', ranks: layer.compacted(ranks) };
+  return { type: 'castRanking', ranks: compacted(ranks) };
 }
 
 /** @type {(verifier: Verifier, proposal: any, choice: SDK.Allocation) => object} */
 export function electionBallot(verifier, proposal, choice) {
-  const { layer } = verifier;
   const shares = Array.isArray(choice)
-    ? layer.sharesFrom(choice.map((each) => [verifier.address(each), 1]))
+    ? sharesFrom(choice.map((each) => [verifier.address(each), 1]))
     : Object.entries(choice ?? {}).map(([each, weight]) => ({
         candidate: verifier.address(each),
         weight,
       }));
-  const problem = layer.allocationProblem(proposal, shares);
+  const problem = allocationProblem(proposal, shares);
   ensure(!problem, `${problem}`);
   return { type: 'castAllocation', candidatesHash: proposal.election.candidatesHash, shares };
 }
@@ -70,7 +76,7 @@ async function requiredDeposit(account, action, options) {
     if (error.code !== 'gov.deposit_too_low') throw error;
     return trial(error.facts.minimum.value);
   });
-  const required = BigInt(simulation.proposals[0].deposit.required);
+  const required = BigInt(Object(simulation).proposals[0].deposit.required);
   const parameters = await account.verifier.refresh();
   const base = BigInt(parameters.get(DEPOSIT_BASE_ID));
   ensure(

@@ -1,10 +1,10 @@
 // The SDK's entry point. types.d.ts documents the public interface.
 
 import { broadcast, transactionStatus } from './broadcast.js';
+import { Client, decimal, hasCrypto, parseAmount, phrases } from './client/index.js';
 import { openContract } from './contracts.js';
 import { checkOptions, ensure, parsed, unsigned } from './errors.js';
 import { followEvents } from './events.js';
-import { createLayer } from './layer.js';
 import {
   readAccount,
   readCommittee,
@@ -30,14 +30,14 @@ export { AlthingError } from './errors.js';
  * @property {Set<Promise<unknown>>} subscriptions event streams that are fixing their start
  */
 
-function isolatedLayer() {
-  const layer = createLayer({ getItem: () => null, setItem() {} });
-  ensure(layer.hasCrypto, 'WebCrypto is unavailable. Use HTTPS or localhost.', 'crypto.missing');
-  return layer;
-}
+const ensureCrypto = () =>
+  ensure(hasCrypto, 'WebCrypto is unavailable. Use HTTPS or localhost.', 'crypto.missing');
 
 /** @type {typeof SDK.newRecoveryPhrase} */
-export const newRecoveryPhrase = async () => (await isolatedLayer().newWords()).join(' ');
+export async function newRecoveryPhrase() {
+  ensureCrypto();
+  return (await phrases.newWords()).join(' ');
+}
 
 /** @type {typeof SDK.connect} */
 export async function connect(url, options) {
@@ -52,19 +52,18 @@ export async function connect(url, options) {
   ensure(/^[\da-f]{64}$/i.test(genesisHash), 'genesisHash must be 64 hexadecimal digits.');
   ensure(!checkpoint || /^\d+:[\da-f]{64}$/i.test(checkpoint), 'checkpoint must be EPOCH:HASH.');
   ensure(maxAgeMs === undefined || maxAgeMs > 0, 'maxAgeMs must be positive.');
-  const layer = isolatedLayer();
-  layer.useNode(base.href);
-  return createClient(await Verifier.open(layer, options), base);
+  ensureCrypto();
+  return createClient(await Verifier.open(new Client({ url: base }), options), base);
 }
 
 /** @type {(verifier: Verifier, base: URL) => SDK.Client} */
 function createClient(verifier, base) {
-  const { layer, chain } = verifier;
+  const { client, chain } = verifier;
   /** @type {Context} */
   const context = { verifier, base, queues: new Map(), subscriptions: new Set() };
   /** @type {(route: any, parameters?: any) => Promise<any>} */
   const get = async (route, parameters) =>
-    verifier.fromThisChain(layer.get(...resolve(route, parameters)));
+    verifier.fromThisChain(client.node.get(...resolve(route, parameters)));
   return {
     chain,
     get checkpoint() {
@@ -98,9 +97,8 @@ function createClient(verifier, base) {
     transactionStatus: (signed) => transactionStatus(verifier, signed),
     // Without grouping, which `parse` would reject as ambiguous.
     format: (amount, unit = chain.asset) =>
-      layer.inUnits(unsigned('The amount', amount), unit).replaceAll(',', ''),
-    parse: (text, unit = chain.asset) =>
-      BigInt(parsed('amount', () => layer.parseAmount(text, unit))),
+      `${decimal(unsigned('The amount', amount), unit.decimals)} ${unit.symbol.toUpperCase()}`,
+    parse: (text, unit = chain.asset) => BigInt(parsed('amount', () => parseAmount(text, unit))),
   };
 }
 
@@ -112,7 +110,7 @@ const readOptions = ([options, array]) => (Array.isArray(array) ? undefined : op
 
 /**
  * Fills in a route's placeholders. The remaining parameters form the query.
- * @type {(route: string, parameters?: Record<string, unknown>) => [string, object]}
+ * @type {(route: string, parameters?: Record<string, unknown>) => [string, Record<string, unknown>]}
  */
 function resolve(route, parameters) {
   ensure(/^\/v1(\/[\w{][\w{}.-]*)+$/.test(route), 'Use a route such as /v1/assets/{asset}.');

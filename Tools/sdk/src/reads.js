@@ -1,5 +1,13 @@
 // Verified reads. The light client derives each result from the proven records.
 
+import {
+  apiForm,
+  check,
+  checkAccount,
+  checkProposal,
+  committees,
+  countElection,
+} from './client/index.js';
 import { checkOptions, ensure, unsigned } from './errors.js';
 import { PROVEN, withUnverified } from './proven.js';
 
@@ -16,13 +24,7 @@ function heightQuery(options = {}) {
 export async function readAccount(verifier, text, options) {
   const address = verifier.address(text);
   const [path, finish] = [`accounts/${address}`, withUnverified(PROVEN.Account)];
-  return verifier.read(
-    path,
-    { address },
-    verifier.layer.checkAccount,
-    heightQuery(options),
-    finish,
-  );
+  return verifier.read(path, { address }, checkAccount, heightQuery(options), finish);
 }
 
 /**
@@ -31,7 +33,7 @@ export async function readAccount(verifier, text, options) {
 export async function readStake(verifier, text, options) {
   const address = verifier.address(text);
   const [path, query] = [`accounts/${address}/stake`, { ...heightQuery(options), limit: 100 }];
-  const stake = await verifier.read(path, { address }, verifier.layer.checkStake, query);
+  const stake = await verifier.read(path, { address }, check.stake, query);
   return {
     bonded: BigInt(stake.bonded),
     unbonding: BigInt(stake.unbonding),
@@ -45,7 +47,6 @@ export async function readStake(verifier, text, options) {
  */
 export async function derivedProposal(verifier, number, options, finish) {
   const id = String(unsigned('The proposal ID', number));
-  const { checkProposal } = verifier.layer;
   return verifier.read(`gov/proposals/${id}`, { id }, checkProposal, heightQuery(options), finish);
 }
 
@@ -66,26 +67,33 @@ export async function readElection(verifier, id, options) {
   }));
   // Before the vote, the rules are unverified and cannot affect the count.
   const rules = proposal.totalPower ? proposal.rules : { minYes: { numerator: 0, denominator: 1 } };
-  const count = isReceipt ? null : verifier.layer.countElection({ ...proposal, rules });
+  const count = isReceipt ? null : countElection({ ...proposal, rules });
   return { committee, candidates, candidatesHash, restructures, count, verifiedAt };
 }
 
 /** @type {(verifier: Verifier, address: string, options?: SDK.ReadOptions) => Promise<any>} */
 export async function readCommittee(verifier, text, options) {
   const address = verifier.address(text);
-  const { checkCommittee } = verifier.layer;
-  return verifier.read(`committees/${address}`, { address }, checkCommittee, heightQuery(options));
+  return verifier.read(
+    `committees/${address}`,
+    { address },
+    committees.checkCommittee,
+    heightQuery(options),
+  );
 }
 
 /** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
 export async function readMotion(verifier, number, options) {
-  const { layer } = verifier;
   const id = String(unsigned('The motion ID', number));
   const { duplicates = [], ...motion } = await verifier.read(
     `motions/${id}`,
     { id },
-    layer.motionWithActions,
+    committees.motionWithActions,
     heightQuery(options),
   );
-  return { ...motion, actions: layer.apiForm(motion.actions), unverified: { duplicates } };
+  return {
+    ...motion,
+    actions: apiForm(motion.actions, verifier.chain),
+    unverified: { duplicates },
+  };
 }

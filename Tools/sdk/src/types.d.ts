@@ -1,5 +1,6 @@
 // The public interface. `pack` generates api.d.ts from the node's OpenAPI description.
 
+import type { ProposalActionType, WalletActionType } from './action-types.js';
 import type * as API from './api.js';
 
 export type { API };
@@ -253,7 +254,7 @@ export interface TransactionStatus {
   /** The transaction that was executed: this one, a copy, or its replacement. */
   hash: string | null;
   detail: string;
-  /** Whether a proof confirms `status`. Only a reported `expired` or `replaced` is checked. */
+  /** Whether a proof confirms `status`. */
   verified: boolean;
 }
 
@@ -297,42 +298,10 @@ export type Choice = VoteOption | Partial<Record<VoteOption, number>>;
 /** Candidates' addresses for an even split, or weights by address that add up to 10,000. */
 export type Allocation = readonly string[] | Record<string, number>;
 
-type KeyManagement =
-  | 'setAuthority'
-  | 'createAccount'
-  | 'recoverAccount'
-  | 'grantSession'
-  | 'revokeSession';
-type ContractManagement = 'createContract' | 'callContract' | 'migrateContract' | 'setKeeper';
-type GovernanceOnly =
-  | 'setParameter'
-  | 'spend'
-  | 'stream'
-  | 'recallStream'
-  | 'createAsset'
-  | 'mint'
-  | 'returnStake'
-  | 'pause'
-  | 'resume'
-  | 'cancelQueued'
-  | 'upgrade'
-  | 'cancelUpgrade'
-  | 'pauseContract'
-  | 'resumeContract'
-  | 'budget'
-  | 'grant'
-  | 'vesting'
-  | 'describe'
-  | 'appointCommittee'
-  | 'electCommittee';
-
 /** An account's action in the API's JSON form. Key management is not supported. */
-export type Action = Exclude<API.WrittenAction, { type: KeyManagement | GovernanceOnly }>;
+export type Action = Extract<API.WrittenAction, { type: WalletActionType }>;
 /** An action that a proposal executes, in the API's JSON form. */
-export type ProposalAction = Extract<
-  API.WrittenAction,
-  { type: GovernanceOnly | ContractManagement }
->;
+export type ProposalAction = Extract<API.WrittenAction, { type: ProposalActionType }>;
 
 export interface ProposalDraft {
   title: string;

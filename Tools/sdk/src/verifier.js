@@ -1,20 +1,36 @@
 // Drives the light client. The web app marks unverified data; the SDK refuses to return it.
 
+import {
+  Lie,
+  Problem,
+  Reader,
+  Refusal,
+  addressBytes,
+  describeRestart,
+  fromGenesis,
+  fromHex,
+  persistable,
+  readAncestry,
+  readHeader,
+  readIdentity,
+  readParameters,
+  resultOf,
+} from './client/index.js';
 import { AlthingError, ensure, fromNode, isTransient, rethrow } from './errors.js';
 
-/** @import {Layer} from './layer.js' */
+/** @import {Client} from './client/index.js' */
 /** @import {ChainInfo, ConnectOptions} from './types.js' */
 
 const INVALID = 'proof.invalid';
 const AGE_MAX_MS = 600_000;
 const PARAMETERS_KEY = '030000';
 
-/** @type {(layer: Layer, error: any) => AlthingError} */
-function rejection(layer, error) {
-  if (error instanceof AlthingError || error instanceof layer.Problem) return fromNode(error);
+/** @type {(error: any) => AlthingError} */
+function rejection(error) {
+  if (error instanceof AlthingError || error instanceof Problem) return fromNode(error);
   const proven = error.signed;
-  let message = error instanceof layer.Refusal ? error.message : 'The proof is malformed.';
-  if (error instanceof layer.Lie) {
+  let message = error instanceof Refusal ? error.message : 'The proof is malformed.';
+  if (error instanceof Lie) {
     message = `The node reports that ${error.message}, but the proof shows ${proven}.`;
   }
   return new AlthingError(INVALID, message, { hint: 'Use another node.', cause: error });
@@ -22,12 +38,12 @@ function rejection(layer, error) {
 
 /**
  * Anyone can derive a restart, so the error describes it but omits its genesis hash.
- * @type {(layer: Layer, trusted: {genesisHash: string, height?: number}, genesis?: Uint8Array) =>
+ * @type {(client: Client, trusted: {genesisHash: string, height?: number}, genesis?: Uint8Array) =>
  *   Promise<AlthingError>}
  */
-async function chainMismatch(layer, trusted, genesis) {
-  const restart = await Promise.resolve(genesis ?? layer.getBytes('genesis'))
-    .then((bytes) => layer.describeRestart(bytes, trusted))
+async function chainMismatch(client, trusted, genesis) {
+  const restart = await Promise.resolve(genesis ?? client.node.getBytes('genesis'))
+    .then((bytes) => describeRestart(bytes, trusted))
     .catch(() => null);
   if (!restart) {
     const message = 'The node serves another chain. Check the URL and genesisHash.';
@@ -46,38 +62,38 @@ export class Verifier {
   checkpoint;
 
   /**
-   * @param {Layer} layer
+   * @param {Client} client
    * @param {ChainInfo} chain
-   * @param {ReturnType<Layer['readAncestry']>} ancestry
+   * @param {ReturnType<typeof readAncestry>} ancestry
    * @param {number} [maxAgeMs]
    */
-  constructor(layer, chain, ancestry, maxAgeMs = chain.kind === 'dev' ? Infinity : AGE_MAX_MS) {
-    this.layer = layer;
+  constructor(client, chain, ancestry, maxAgeMs = chain.kind === 'dev' ? Infinity : AGE_MAX_MS) {
+    this.client = client;
     this.chain = chain;
     this.ancestry = ancestry;
     this.maxAgeMs = maxAgeMs;
   }
 
-  /** @type {(layer: Layer, options: ConnectOptions) => Promise<Verifier>} */
-  static async open(layer, { genesisHash, checkpoint, maxAgeMs }) {
+  /** @type {(client: Client, options: ConnectOptions) => Promise<Verifier>} */
+  static async open(client, { genesisHash, checkpoint, maxAgeMs }) {
     try {
       // The kind must come from the genesis, because dev chains skip the time checks.
-      const genesis = await layer.getBytes('genesis');
-      const chain = Object.freeze(await layer.readIdentity(genesis));
+      const genesis = await client.node.getBytes('genesis');
+      const chain = Object.freeze(await readIdentity(genesis));
       const trusted = { genesisHash: genesisHash.toLowerCase() };
       if (chain.genesisHash !== trusted.genesisHash)
-        throw await chainMismatch(layer, trusted, genesis);
-      const ancestry = layer.readAncestry(genesis);
-      layer.useChain({ ...chain, ...ancestry });
-      if (checkpoint) await layer.trust(checkpoint.toLowerCase());
-      else layer.startFrom(await layer.fromGenesis(genesis));
-      const isOwn = layer.known().genesisHash === chain.genesisHash;
+        throw await chainMismatch(client, trusted, genesis);
+      const ancestry = readAncestry(genesis);
+      client.useChain({ ...chain, ...ancestry });
+      if (checkpoint) await client.light.trust(checkpoint.toLowerCase());
+      else client.light.startFrom(await fromGenesis(genesis));
+      const isOwn = client.light.known?.genesisHash === chain.genesisHash;
       ensure(isOwn, 'The checkpoint is from another chain.', INVALID);
-      const verifier = new Verifier(layer, chain, ancestry, maxAgeMs);
+      const verifier = new Verifier(client, chain, ancestry, maxAgeMs);
       await verifier.refresh();
       return verifier;
     } catch (error) {
-      throw rejection(layer, error);
+      throw rejection(error);
     }
   }
 
@@ -86,18 +102,18 @@ export class Verifier {
    * @returns {Promise<Map<number, any>>} the proven parameters, by ID
    */
   async refresh() {
-    const { layer } = this;
+    const { client } = this;
     const { parameters, proven } = await this.read('chain', {}, async (response, state) => {
-      const proven = await state.read(PARAMETERS_KEY, layer.readParameters);
+      const proven = await state.read(PARAMETERS_KEY, readParameters);
       return { proven: () => proven, parameters: () => response.parameters };
     });
-    layer.useChain({ ...this.chain, ...this.ancestry, parameters });
+    client.useChain({ ...this.chain, ...this.ancestry, parameters });
     return proven;
   }
 
   /** The node's unverified status, if the node still serves this chain. */
   async identify() {
-    const status = await this.layer.get('status').catch(rethrow);
+    const status = await this.client.node.get('status').then(Object, rethrow);
     ensure(status?.genesisHash, 'The node’s status names no chain.', 'node.bad_response');
     await this.#ensureChain(status.genesisHash);
     return status;
@@ -107,7 +123,7 @@ export class Verifier {
   async #ensureChain(found) {
     const { genesisHash } = this.chain;
     if (found !== genesisHash)
-      throw await chainMismatch(this.layer, { genesisHash, height: this.height });
+      throw await chainMismatch(this.client, { genesisHash, height: this.height });
   }
 
   /**
@@ -125,7 +141,7 @@ export class Verifier {
     const { prefix } = this.chain;
     // Does not quote the text, which may be a misplaced secret.
     ensure(
-      typeof text === 'string' && this.layer.addressBytes(text, prefix),
+      typeof text === 'string' && addressBytes(text, prefix),
       `Invalid address. Check for typos; addresses on this chain start with ${prefix}1.`,
     );
     return text.toLowerCase();
@@ -142,35 +158,39 @@ export class Verifier {
    */
   async read(path, subject, derive, query = {}, finish = (result) => result) {
     // Concurrent requests may finish in any order, so only earlier ones set the minimum height.
-    const { layer, height: heightMin } = this;
+    const { client, height: heightMin } = this;
     try {
-      const response = await layer.get(path, { ...query, proof: 1 }).catch(async (problem) => {
-        // "Not found" may be true of another chain only.
-        if (!isTransient(problem)) await this.identify();
-        throw problem;
-      });
-      const { proof, ...data } = response;
+      const response = await client.node
+        .get(path, { ...query, proof: 1 })
+        .catch(async (problem) => {
+          // "Not found" may be true of another chain only.
+          if (!isTransient(problem)) await this.identify();
+          throw problem;
+        });
+      const { proof, ...data } = Object(response);
       ensure(proof, 'The node sent no proof.', INVALID);
       const header = await this.#verifyBlock(proof, query.at, heightMin);
       for (const [name, value] of Object.entries(subject)) {
         ensure(String(data[name]) === value, `The response is for another ${name}.`, INVALID);
       }
-      const state = new layer.ProvenState(header.stateRoot, proof.records);
+      const state = client.light.stateOf(header.stateRoot, proof.records);
       const verifiedAt = { height: header.height, timeMs: header.time };
-      return { ...finish(await layer.resultOf(derive, response, state, header), data), verifiedAt };
+      return { ...finish(await resultOf(derive, response, state, header), data), verifiedAt };
     } catch (error) {
-      throw rejection(layer, error);
+      throw rejection(error);
     }
   }
 
   /** @type {(proof: any, at: bigint | undefined, heightMin: number) => Promise<any>} */
   async #verifyBlock(proof, at, heightMin) {
-    const { layer, chain } = this;
-    const claimed = layer.decode(layer.fromHex(proof.header), layer.readHeader);
+    const { client, chain } = this;
+    const claimed = readHeader(new Reader(fromHex(proof.header)));
     await this.#ensureChain(claimed.genesisHash);
     if (at === undefined) this.#ensureFresh(claimed, heightMin);
     else ensure(BigInt(claimed.height) === at, 'The proof is for another height.', INVALID);
-    const { header, known } = await (at === undefined ? layer.blockOf : layer.finalBlock)(proof);
+    const { header, known } = await (at === undefined
+      ? client.light.blockOf(proof)
+      : client.light.finalBlock(proof));
     ensure(
       chain.kind === 'dev' || !known.isForgeable,
       'The trusting period has expired. Connect with a recent checkpoint from a trusted source.',
@@ -178,14 +198,14 @@ export class Verifier {
     );
     if (at === undefined && header.height >= this.height) {
       this.height = header.height;
-      this.protocolVersion = new layer.Reader(header.bytes).u16();
-      const { epoch, base } = layer.persistable(known, header.epoch).next;
+      this.protocolVersion = new Reader(header.bytes).u16();
+      const { epoch, base } = persistable(known, header.epoch).next;
       if (epoch > this.ancestry.firstEpoch) this.checkpoint = `${epoch - 1}:${base}`;
     }
     return header;
   }
 
-  /** @type {(header: Record<string, number>, heightMin: number) => void} */
+  /** @type {(header: {height: number, time: number}, heightMin: number) => void} */
   #ensureFresh(header, heightMin) {
     ensure(
       header.height >= heightMin && Date.now() - header.time <= this.maxAgeMs,

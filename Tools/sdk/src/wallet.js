@@ -1,7 +1,8 @@
 // A wallet: an account with a key, and the steps from actions to a receipt.
 
 import { checkedActions } from './actions.js';
-import { broadcast, checkedTimeout } from './broadcast.js';
+import { checkedTimeout, identified, receiptOf, rethrowFromBroadcast } from './broadcast.js';
+import { RULES, addressOfKey, addressText, contentHash, fromHex, wire } from './client/index.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
   electionBallot,
@@ -12,7 +13,16 @@ import {
 } from './governance.js';
 import { derivedProposal, readMotion } from './reads.js';
 import { openKey } from './signers.js';
-import { build, sign, sponsor } from './transactions.js';
+import {
+  build,
+  ensureFee,
+  intentOf,
+  planOptions,
+  rethrowFromPlan,
+  sign,
+  sponsor,
+  sponsorOf,
+} from './transactions.js';
 
 /** @import * as SDK from './types.js' */
 /** @import {Context} from './index.js' */
@@ -21,26 +31,43 @@ import { build, sign, sponsor } from './transactions.js';
 const BUILD_OPTIONS = ['memo', 'feePayer', 'sequence', 'validUntil'];
 const SUBMIT_OPTIONS = [...BUILD_OPTIONS, 'maxFee', 'timeoutMs', 'onSigned'];
 const MOTION_LIFETIME_MS = 14 * 86_400_000;
-/** Every node that runs this protocol version serves receipt proofs. */
-const RECEIPT_PROOFS_VERSION = 5;
 
 /**
  * @type {(context: Context, account: Account, actions: unknown, options?: SDK.SubmitOptions) =>
- *   Promise<{signed: string, receipt: any}>}
+ *   Promise<{receipt: any, proven?: import('./client/index.js').Receipt}>}
  */
-async function signAndSend(context, account, given, options = {}) {
-  const { verifier, queues } = context;
+async function signAndSend({ verifier, queues, subscriptions }, account, actions, options = {}) {
   checkOptions(options, SUBMIT_OPTIONS);
-  const { onSigned, timeoutMs, ...rest } = options;
+  const { onSigned, maxFee } = options;
   ensure(!onSigned || typeof onSigned === 'function', 'onSigned must be a function.');
-  const limit = { timeoutMs: checkedTimeout(timeoutMs) };
+  const timeoutMs = checkedTimeout(options.timeoutMs);
   // A copy, because the caller may reuse the objects while this transaction waits for its turn.
-  const actions = verifier.layer.apiForm(checkedActions(verifier, given));
+  const intent = intentOf(account, actions, options);
+  const sponsor = sponsorOf(verifier, options.feePayer);
   async function run() {
-    const { transaction } = await build(account, actions, rest).catch(rethrow);
-    const signed = await sign(account, transaction, rest);
-    await onSigned?.(signed);
-    return { signed, receipt: await broadcast(context, signed, limit, !onSigned) };
+    /** @type {(error: unknown) => Promise<never> | never} */
+    let fail = rethrowFromPlan;
+    const { transaction, bytes, result } = await verifier.client.transactions
+      .submit(intent, {
+        ...(await planOptions(account)),
+        sponsor,
+        timeoutMs,
+        // Whoever has stored the bytes may have sent them.
+        isFirst: !onSigned,
+        confirm: (plan) => ensureFee(plan.transaction, maxFee),
+        async journal(signed) {
+          const sent = await identified(signed.bytes);
+          // The program's own errors pass unchanged.
+          fail = (error) => Promise.reject(error);
+          await onSigned?.(sent.signed);
+          fail = (error) => rethrowFromBroadcast(verifier, error, sent);
+          // A stream that was opened earlier must not start after this transaction's block.
+          await Promise.all(subscriptions);
+        },
+      })
+      .catch((error) => fail(error));
+    const receipt = await receiptOf(verifier, transaction, Object(result), await identified(bytes));
+    return { receipt, proven: result?.receipt };
   }
   // Concurrent transactions of one account would get the same sequence.
   const result = Promise.resolve(queues.get(account.address)).then(run, run);
@@ -74,9 +101,8 @@ const completed = (signed, stored) => ({
  */
 async function create(context, account, given, options) {
   const { verifier } = context;
-  const { layer } = verifier;
   const [action] = checkedActions(verifier, [given]);
-  const { signed, receipt } = await signAndSend(context, account, [given], options);
+  const { receipt, proven } = await signAndSend(context, account, [given], options);
   const isMotion = action.type === 'openMotion';
   const [event, noun] = isMotion ? ['motionOpened', 'motion'] : ['proposalSubmitted', 'proposal'];
   try {
@@ -84,16 +110,14 @@ async function create(context, account, given, options) {
     ensure(Number.isSafeInteger(id), `The receipt names no ${noun}.`, 'node.bad_response');
     const found = await (isMotion ? readMotion : derivedProposal)(verifier, id);
     const isOwn = isMotion
-      ? found.author === account.address &&
-        found.contentHash === (await layer.wire.motionHash(action))
+      ? found.author === account.address && found.contentHash === (await wire.motionHash(action))
       : found.contentHash ===
-        (await layer.contentHash({ ...completed(action, found), id, proposer: account.address }));
+        (await contentHash({ ...completed(action, found), id, proposer: account.address }));
     ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
-    const reader = new layer.Reader(layer.fromHex(signed), verifier.chain.prefix);
-    const proven = await layer.provenOutcome(layer.wire.transaction.read(reader), receipt.hash);
-    const isNew = proven?.receipt
-      ? proven.state === 'succeeded' && (await layer.hasCreated(proven.receipt, id))
-      : verifier.protocolVersion < RECEIPT_PROOFS_VERSION;
+    const { client, protocolVersion } = verifier;
+    const isNew = proven
+      ? await client.transactions.hasCreated(proven, id)
+      : protocolVersion < RULES.servesReceiptProofs;
     ensure(isNew, `No proof shows that the transaction created ${noun} ${id}.`, 'proof.invalid');
     return id;
   } catch (error) {
@@ -140,10 +164,10 @@ function motionMethods(context, account) {
 /** @type {(account: Account, motion: {id: number, status: string}) => Promise<boolean>} */
 async function wouldSucceed({ verifier, address }, { id, status }) {
   if (status !== 'open') return false;
-  const dryRun = await verifier.layer
+  const dryRun = await verifier.client.node
     .get(`motions/${id}/dry-run`, { executor: address })
     .catch(rethrow);
-  return dryRun?.code === 'ok';
+  return Object(dryRun).code === 'ok';
 }
 
 /**
@@ -151,14 +175,11 @@ async function wouldSucceed({ verifier, address }, { id, status }) {
  *   Promise<Account>}
  */
 async function openAccount({ verifier }, source, options) {
-  const { layer, chain } = verifier;
+  const { chain } = verifier;
   checkOptions(options, ['index', 'account']);
-  const key = await openKey(layer, source, Number(unsigned('index', options.index ?? 0, 31)));
+  const key = await openKey(source, Number(unsigned('index', options.index ?? 0, 31)));
   ensure(options.account || key.kind === 'ed25519', 'A P-256 key has no address. Pass account.');
-  const own = layer.addressText(
-    await layer.addressOfKey(layer.fromHex(key.publicKey)),
-    chain.prefix,
-  );
+  const own = addressText(await addressOfKey(fromHex(key.publicKey)), chain.prefix);
   return { verifier, key, address: verifier.address(options.account ?? own) };
 }
 
@@ -207,7 +228,7 @@ export async function openWallet(context, source, walletOptions) {
     },
     vote: (id, choice, options = {}) => cast(id, options, () => weightedBallot(choice)),
     rank: (id, ranks, options = {}) =>
-      cast(id, options, (proposal) => rankedBallot(verifier, proposal, ranks)),
+      cast(id, options, (proposal) => rankedBallot(proposal, ranks)),
     elect: (id, choice, options = {}) =>
       cast(id, options, (proposal) => electionBallot(verifier, proposal, choice)),
     async propose(draft, options = {}) {

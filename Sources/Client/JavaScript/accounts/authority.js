@@ -1,18 +1,30 @@
 // Looks up the keys that can sign for an account.
 
-import { addressOfKey, addressText } from '../address.js';
-import { digest, fromHex, hasCrypto, toHex, utf8 } from '../bytes.js';
-import { encoded } from '../codec.js';
-import { checkAccount } from '../light/account.js';
-import { about } from '../light/answers.js';
-import { ProvenState } from '../light/blocks.js';
-import { resultOf } from '../light/result.js';
-import { blockOf, isProven, proven } from '../light/seal.js';
-import { get, list } from '../node.js';
+import {
+  about,
+  addressOfKey,
+  addressText,
+  alone,
+  among,
+  checkAccount,
+  digest,
+  encoded,
+  fromHex,
+  hasCrypto,
+  isSameSet,
+  keyOf,
+  keysOf,
+  resultOf,
+  signers,
+  signersOf,
+  toHex,
+  utf8,
+  weightOf,
+} from '../index.js';
+import { isProven, proven } from '../light/seal.js';
+import { client, get, list } from '../node.js';
 import { accounts, chain, keyring } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
-import { signers } from '../wire.js';
-import { alone, among, isSameSet, signersOf, weightOf } from './signers.js';
 
 /** @typedef {{kind: string, publicKey: string}} Key */
 /** @typedef {Record<string, any>} Fields */
@@ -42,17 +54,10 @@ export const rightsOf = (address) =>
   );
 
 /**
- * @param {Record<string, any>} account
- * @param {Key[]} known searched if the account has never signed, so the chain lacks its key
+ * An account's signers. The names of this browser's keys are known afterwards.
+ * @param {Fields} account
  */
-export async function keysOf({ address, authority }, known) {
-  await learnKeys(known);
-  return signersOf(
-    authority.type !== 'unknown'
-      ? authority
-      : (known.find(({ publicKey }) => homes.get(publicKey) === address) ?? {}),
-  );
-}
+export const ownersOf = async (account) => keysOf(account, await learnKeys(keyring));
 
 /**
  * The account whose address derives from an Ed25519 key. No other account may name the key,
@@ -64,8 +69,8 @@ export async function originalAccount(key) {
   const address = addressText(await addressOfKey(fromHex(key.publicKey)), chain.prefix);
   // `proven` would mark the whole screen as verified.
   const response = await get(`accounts/${address}`, { proof: 1 }, { isOptional: true });
-  const { header } = await blockOf(response.proof);
-  const state = new ProvenState(header.stateRoot, response.proof.records);
+  const { header } = await client.light.blockOf(response.proof);
+  const state = client.light.stateOf(header.stateRoot, response.proof.records);
   const account = await resultOf(about(address, checkAccount), response, state, header);
   const signers = signersOf(account.authority);
   const weight = account.authority.type === 'unknown' ? 1 : weightOf(signers, [key]);
@@ -91,9 +96,6 @@ export async function formerKeyUses({ address, authority }) {
     () => null,
   );
 }
-
-/** @param {{kind: string, key: string}} session */
-export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
 
 /**
  * Whether a wallet of this browser has lost its account to other keys, as after a recovery.

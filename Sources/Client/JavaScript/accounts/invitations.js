@@ -1,13 +1,9 @@
 // Invitation links and their status.
 
-import { addressBytes } from '../address.js';
-import { fromHex, toHex } from '../bytes.js';
-import { keyFrom } from '../keys.js';
-import { same } from '../light/result.js';
-import { checkInvitation } from '../light/community.js';
-import { isRestartConfirmed, proven } from '../light/seal.js';
-import { get, list, pageProblem } from '../node.js';
-import { ancestorWith, chain } from '../session.js';
+import { addressBytes, checkInvitation, fromHex, keyFrom, same, toHex } from '../index.js';
+import { proven } from '../light/seal.js';
+import { client, get, list, pageProblem } from '../node.js';
+import { chain } from '../session.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -39,9 +35,9 @@ export function parseInvitation(query) {
       'Copy the whole link from your message. It ends with “secret=” and 64 characters.',
     );
   }
-  if (ancestorWith(hash)) {
+  if (client.ancestorWith(hash)) {
     // The link's checkpoint belongs to the old chain.
-    if (isRestartConfirmed()) return { chain: hash, from, checkpoint: '', secret };
+    if (client.light.isRestartConfirmed()) return { chain: hash, from, checkpoint: '', secret };
     const problem = pageProblem('restarted', 'The chain was restarted after this invitation.');
     throw Object.assign(problem, { ancestor: hash });
   }

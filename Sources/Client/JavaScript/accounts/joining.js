@@ -1,13 +1,11 @@
 // The transaction that accepts an invitation.
 
-import { addressText, numberedAccount } from '../address.js';
+import { INVITATION_MODULE, addressText, atPrice, numberedAccount } from '../index.js';
 import { representEverywhere } from '../governance/delegates.js';
 import { commentCharge } from '../governance/governance.js';
-import { INVITATION_MODULE } from '../light/community.js';
 import { pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
-import { atPrice } from '../transactions/fees.js';
-import { plan } from '../transactions/transaction.js';
+import { plan, submit } from '../transactions/transaction.js';
 import { invitationKey } from './invitations.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -40,12 +38,14 @@ export function invitationStake({ amount }) {
  * @param {Link} link
  * @param {Fields} invitation
  * @param {{account: string, name?: string, validator?: string, representative?: string}} choices
- * @returns {Promise<Fields>} the plan, with the keys that sign it
+ * @param {(plan: Fields) => unknown} [confirm] with this, it also submits what that approves
+ * @returns {Promise<Fields>} the plan, and any result
  */
 export async function planAcceptance(
   { secret },
   invitation,
   { account, name, validator, representative },
+  confirm,
 ) {
   const key = await invitationKey(secret);
   const keys = [...keyring, key];
@@ -58,11 +58,13 @@ export async function planAcceptance(
   if (name) actions.push({ type: 'setProfile', name, statement: '', link: '' });
   if (validator) actions.push({ type: 'delegate', validator, amount: invitationStake(invitation) });
   if (representative) actions.push(...representEverywhere(representative));
-  const planned = await plan(account, actions, { feePayer, payerKey: key.publicKey, keys });
-  if (planned.isWhole) return { ...planned, keys };
-  throw pageProblem(
-    'signers',
-    'This browser cannot sign for that account alone.',
-    'Go back and choose another wallet.',
-  );
+  const options = { feePayer, payerKey: key.publicKey, keys, mayShare: false, confirm };
+  return (confirm ? submit : plan)(account, actions, options).catch((problem) => {
+    if (problem.code !== 'client.cannot_sign') throw problem;
+    throw pageProblem(
+      'signers',
+      'This browser cannot sign for that account alone.',
+      'Go back and choose another wallet.',
+    );
+  });
 }

@@ -1,10 +1,9 @@
 // Passkeys: keys that a device keeps for this page's domain, and uses after a fingerprint or a PIN.
 
-import { random, toHex } from '../bytes.js';
+import { fromDER, isGenuine, opening, random, toHex } from '../index.js';
 import { renameKey } from '../keys.js';
 import { pageProblem } from '../node.js';
 import { openAccounts } from '../session.js';
-import { fromDER, isGenuine, opening } from './signers.js';
 
 const domain = globalThis.location?.hostname;
 const isAddress = /^[\d.]+$|:/.test(domain);

@@ -1,18 +1,37 @@
 // Keys of three kinds: their signatures, which of them a transaction carries, and the file in which
 // people collect them.
 
-import { concat, fromHex, keyFor, sha256, toBase64, toHex, utf8 } from '../bytes.js';
+import { addressBytes, addressOfKey } from '../address.js';
+import { concat, fromBase64, fromHex, isEqual, keyFor, sha256, toBase64, toHex, utf8 }
+  from '../bytes.js';
 import { decoded, encoded } from '../codec.js';
+import { key as keyCodec } from '../definitions.js';
 import * as wire from '../wire.js';
 
 /** Lists of keys ascend by this. */
-export const idOf = (key) => toHex(encoded(wire.key, key));
+export const idOf = (key) => toHex(encoded(keyCodec, key));
 export const among = (keys, key) => keys.find((each) => idOf(each) === idOf(key));
 export const keyText = ({ kind, publicKey }) => (kind === 'ed25519' ? '' : `${kind}:`) + publicKey;
 
 export const alone = (key) => ({ keys: [{ ...key, weight: 1 }], threshold: 1 });
 export const signersOf = ({ keys, threshold, publicKey = '' }) =>
   (keys ? { keys, threshold } : alone({ kind: 'ed25519', publicKey }));
+
+/** @param {{kind: string, key: string}} session */
+export const keyOf = ({ kind, key }) => ({ kind, publicKey: key });
+
+/**
+ * Searches `known` if the account has never signed, so that the chain lacks its key.
+ * @type {(account: any, known: any[]) => Promise<import('../types.js').SignerSet>}
+ */
+export async function keysOf({ address, authority }, known) {
+  if (authority.type !== 'unknown') return signersOf(authority);
+  for (const { kind, publicKey } of known) {
+    const own = kind === 'ed25519' && await addressOfKey(fromHex(publicKey));
+    if (own && isEqual(own, addressBytes(address))) return signersOf({ publicKey });
+  }
+  return signersOf({});
+}
 
 /** @type {(one: Record<string, any>, other: Record<string, any>) => boolean} */
 export const isSameSet = (one, other) => one.threshold === other.threshold
@@ -37,12 +56,30 @@ export function choose(signed, sets) {
   }, all) : null;
 }
 
+/** Those of some keys that are still missed. Passkeys come last, since each asks the person. */
+export const useful = (keys, sets, signed = []) => keys.reduce((added, key) =>
+  (!among(signed, key) && sets.some((set) => among(set.keys, key)
+    && weightOf(set, [...signed, ...added]) < set.threshold) ? [...added, key] : added), []);
+
 /** Ed25519 alone has the older form, without kinds. */
 export function withSignatures(bytes, signatures) {
   const isPlain = signatures.every(({ kind }) => kind === 'ed25519');
   return concat(bytes, [signatures.length + (isPlain ? 0 : 64)],
     ...signatures.map((each) => encoded(wire.signature, each).slice(isPlain ? 1 : 0)));
 }
+
+/** What stands before the 32 bytes of a seed in PKCS #8 (RFC 8410). */
+const envelope = fromHex('302e020100300506032b657004220420');
+
+export async function keyFrom(seed) {
+  const key = (isOpen) =>
+    crypto.subtle.importKey('pkcs8', concat(envelope, seed), 'Ed25519', isOpen, ['sign']);
+  const { x } = await crypto.subtle.exportKey('jwk', await key(true));
+  return { publicKey: fromBase64(x), privateKey: await key(false) };
+}
+
+export const signWithKey = async ({ privateKey }, bytes) =>
+  new Uint8Array(await crypto.subtle.sign('Ed25519', privateKey, bytes));
 
 /** The curve P-256. Source: FIPS 186-4, D.1.2.3. */
 const p = 2n ** 256n - 2n ** 224n + 2n ** 192n + 2n ** 96n - 1n;

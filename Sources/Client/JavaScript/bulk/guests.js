@@ -1,9 +1,8 @@
 // Turns a list of people into a run of invitations that funds nobody twice.
 
+import { random, toHex } from '../index.js';
 import { invitationKey } from '../accounts/invitations.js';
-import { random, toHex } from '../bytes.js';
-import { isCancelledBy } from '../light/receipts.js';
-import { list, pageProblem } from '../node.js';
+import { client, list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
 import {
@@ -51,7 +50,10 @@ async function refundedKeys(sender, matches, trusted) {
   for (const match of candidates.flat()) {
     const { key } = match.row.action;
     const hash = reported.get(key);
-    if (trusted?.includes(key) || (hash && (await isCancelledBy(hash, sender, key))))
+    if (
+      trusted?.includes(key) ||
+      (hash && (await client.transactions.isCancelledBy(hash, sender, key)))
+    )
       refunded.add(key);
     else doubtful.push(match);
   }

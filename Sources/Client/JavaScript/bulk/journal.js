@@ -1,8 +1,7 @@
 // This browser's record of lists that are sent in batches. A run is identified by its contents, so
 // choosing the same file again resumes it. Callers that change a run hold the storage lock.
 
-import { readJournalFile } from '../accounts/signers.js';
-import { sha256, toHex, utf8 } from '../bytes.js';
+import { readJournalFile, sha256, toHex, utf8 } from '../index.js';
 import { pageProblem } from '../node.js';
 import { chain, journalKeys } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';

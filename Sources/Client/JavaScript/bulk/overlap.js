@@ -1,8 +1,8 @@
 // Compares a list with the sender's other lists. Rows are matched by whom they pay, never by their
 // amounts or order, because a corrected file may differ in both.
 
+import { short } from '../index.js';
 import { pageProblem } from '../node.js';
-import { short } from '../session.js';
 import { isInviting, isStarted, isUnfinished, rowsOf, savedRuns, slotsOf } from './journal.js';
 import { statusOf } from './status.js';
 

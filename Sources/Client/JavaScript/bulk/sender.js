@@ -1,24 +1,26 @@
 // Sends a run's batches so that each executes at most once.
 
-import { choose, fileText, readFile, withSignatures } from '../accounts/signers.js';
-import { toHex } from '../bytes.js';
-import { encoded } from '../codec.js';
-import { Problem, pageProblem } from '../node.js';
-import { chain, keyring } from '../session.js';
-import { withStorageLock } from '../storage.js';
-import { feeCeiling } from '../transactions/fees.js';
-import { reserveLane } from '../transactions/lanes.js';
-import { openedMotion } from '../transactions/outcome.js';
 import {
-  bytesOf,
+  Problem,
+  encoded,
+  feeCeiling,
+  fileText,
+  readFile,
+  toHex,
+  wire,
+  withSignatures,
+} from '../index.js';
+import { pageProblem } from '../node.js';
+import { chain } from '../session.js';
+import { withStorageLock } from '../storage.js';
+import {
   executeAtOnce,
   hasMotionChanged,
+  openedMotion,
   plan,
-  send,
-  signWith,
-  useful,
+  resend,
+  submit,
 } from '../transactions/transaction.js';
-import * as wire from '../wire.js';
 import {
   actionsOf,
   attemptOf,
@@ -76,29 +78,46 @@ const changedProblem = () =>
 /** @param {Fields} transaction */
 const actionsHex = ({ actions }) => toHex(encoded(wire.actions, actions));
 
-/** @type {(run: Run, batch: Batch, reviewed?: Fields) => Promise<void>} */
-async function signBatch(run, batch, reviewed) {
-  await refuseRepeats(run, rowsOf([batch]));
-  const trimmed = await takeOver(run);
-  const fresh = await planBatch(run, batch);
-  const { transaction, sets, head, isWhole } = fresh;
+/** @type {(fresh: Fields, reviewed?: Fields) => void} */
+function confirmBatch(fresh, reviewed) {
   if (
     !reviewed ||
     hasMotionChanged(fresh, reviewed) ||
-    reviewed.isWhole !== isWhole ||
-    transaction.maxFee > feeCeiling(reviewed.transaction) ||
-    actionsHex(transaction) !== actionsHex(reviewed.transaction)
+    reviewed.isWhole !== fresh.isWhole ||
+    fresh.transaction.maxFee > feeCeiling(reviewed.transaction) ||
+    actionsHex(fresh.transaction) !== actionsHex(reviewed.transaction)
   ) {
     throw changedProblem();
   }
-  const keys = useful(keyring, sets);
-  const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
-  if (!isWhole) await reserveLane(transaction, head);
-  const file = fileText(chain.genesisHash, bytesOf(transaction), signatures);
-  Object.assign(batch, { file, slots: [...slotsOf(run, batch), slotOf(file)], restart: undefined });
-  Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
-  Object.assign(batch, { isAbandoned: undefined, isProven: undefined });
-  await saveRuns(...trimmed, run);
+}
+
+/** @type {(run: Run, batch: Batch, reviewed?: Fields) => Promise<Fields | undefined>} */
+async function submitBatch(run, batch, reviewed) {
+  await refuseRepeats(run, rowsOf([batch]));
+  const trimmed = await takeOver(run);
+  /** @param {Fields} signed */
+  function journal({ transaction, signatures, isWhole }) {
+    const file = fileText(chain.genesisHash, wire.bytesOf(transaction), signatures);
+    Object.assign(batch, {
+      file,
+      slots: [...slotsOf(run, batch), slotOf(file)],
+      restart: undefined,
+    });
+    Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
+    Object.assign(batch, { isAbandoned: undefined, isProven: undefined });
+    return saveRuns(...trimmed, run);
+  }
+  /** @param {Fields} fresh */
+  const confirm = (fresh) => confirmBatch(fresh, reviewed);
+  return (await submit(run.sender, actionsOf([batch]), { memo: run.memo, confirm, journal }))
+    .result;
+}
+
+/** @param {Batch} batch */
+function resendBatch({ file, isShared }) {
+  if (isShared) return undefined;
+  const { transaction, signatures } = readFile(file, chain);
+  return resend(transaction, withSignatures(wire.bytesOf(transaction), signatures));
 }
 
 /**
@@ -127,10 +146,10 @@ export const sendBatch = (id, index, reviewed) =>
     if (!batch) throw changedProblem();
     const { stage } = await statusOf(run, batch);
     if (stage === 'paid' || stage === 'blocked') return;
-    if (stage === 'unsigned') await signBatch(run, batch, reviewed);
-    if (batch.isShared) return;
-    const { transaction, signatures } = readFile(batch.file, chain);
-    const result = await send(withSignatures(bytesOf(transaction), signatures));
+    const result = await (stage === 'unsigned'
+      ? submitBatch(run, batch, reviewed)
+      : resendBatch(batch));
+    if (!result) return;
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
     await recordOutcome(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
     await proveBatch(run, batch, result.hash);

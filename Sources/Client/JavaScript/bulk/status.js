@@ -1,17 +1,12 @@
 // The status of a batch. It counts as paid only with a proof, and as unsigned again only with a
 // proof or by the user's choice. Releases 0.3 and 0.4 kept no paid file, so their records stand.
 
-import { readFile } from '../accounts/signers.js';
-import { isEqual } from '../bytes.js';
-import { encoded } from '../codec.js';
-import { isTrusted, motionOpenedBy, provenOutcome, sequenceAtRestart } from '../light/receipts.js';
-import { isProven, known } from '../light/seal.js';
-import { get } from '../node.js';
+import { encoded, isEqual, isExpired, isTrusted, readFile, wire } from '../index.js';
+import { isProven, motionOf } from '../light/seal.js';
+import { client, get } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
-import { isExpired } from '../transactions/lanes.js';
-import { openedMotion, outcomeOfFile } from '../transactions/outcome.js';
-import * as wire from '../wire.js';
+import { openedMotion } from '../transactions/transaction.js';
 import { recordOutcome, savedRuns, slotsOf } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
@@ -21,7 +16,7 @@ import { recordOutcome, savedRuns, slotsOf } from './journal.js';
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
  * A committee's batch counts as `paid` while its motion is open, too.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
- * @typedef {{stage: Stage, outcome?: import('../transactions/outcome.js').Outcome,
+ * @typedef {{stage: Stage, outcome?: import('../index.js').Outcome,
  *   motionStatus?: string, canAbandon?: boolean, predatesRestart?: boolean}} BatchStatus
  */
 
@@ -37,12 +32,12 @@ const unprovenStatus = ({ isAbandoned }, canAbandon) =>
 
 /** @type {(batch: Batch, id: number) => Promise<BatchStatus>} */
 async function statusOfMotion(batch, id) {
-  const { motionOf } = await import('../light/committees.js');
   const motion = await motionOf(id).catch(ignoreMissing);
   const isDiscarded = ['rejected', 'withdrawn', 'expired', 'voided'].includes(motion.status);
   // Another motion has a valid proof too, so the ID needs its own.
   const isOwn = batch.isProven || (!batch.file && !isDiscarded);
-  if (!isOwn || !isProven(motion) || !isTrusted(known)) return unprovenStatus(batch, isDiscarded);
+  if (!isOwn || !isProven(motion) || !isTrusted(client.light.known))
+    return unprovenStatus(batch, isDiscarded);
   return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: motion.status };
 }
 
@@ -59,10 +54,10 @@ const paysTheSame = (one, other) =>
  */
 export async function proveBatch(run, batch, hash) {
   const { transaction } = readFile(batch.file, chain);
-  const outcome = await provenOutcome(transaction, hash);
+  const outcome = await client.transactions.provenOutcome(transaction, hash);
   // An abandoned attempt can take the sequence of the next one, and pay the same rows.
   if (outcome?.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
-    const motion = await motionOpenedBy(outcome.receipt);
+    const { motion } = outcome.receipt;
     const slots = slotsOf(run, batch);
     // A restart is judged by the transaction that paid, which may expire at another height.
     const { validUntil } = outcome.receipt.transaction;
@@ -81,7 +76,8 @@ async function settleRestart(run, batch) {
   const isCurrent = !slots.length || slots.at(-1)?.genesisHash === chain.genesisHash;
   if (isCurrent || batch.restart === 'kept') return true;
   const sequences = [];
-  for (const slot of slots) sequences.push(await sequenceAtRestart(slot.genesisHash, slot));
+  for (const slot of slots)
+    sequences.push(await client.transactions.sequenceAtRestart(slot.genesisHash, slot));
   if (sequences.every((each) => each === 'unused')) {
     const unpaid = { file: undefined, paidBy: undefined, motion: undefined, isProven: undefined };
     await recordOutcome(run, batch, { ...unpaid, slots: [], restart: 'undone' });
@@ -109,8 +105,8 @@ export async function statusOf(run, batch) {
   }
   const { transaction } = readFile(batch.file, chain);
   const head = await get('status');
-  const { state = 'pending', hash } = (await outcomeOfFile(transaction, head)) ?? {};
-  if (state === 'queued' || state === 'pending') return { stage: 'signed' };
+  const { state, hash } = await client.transactions.claimedOutcome(transaction);
+  if (['unsent', 'queued', 'pending'].includes(state)) return { stage: 'signed' };
   const proven = await proveBatch(run, batch, hash ?? batch.paidBy);
   if (batch.isProven) return statusOf(run, batch);
   if (proven) return { stage: 'unsigned', outcome: { ...proven, isVerified: true } };

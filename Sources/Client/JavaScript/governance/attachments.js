@@ -1,9 +1,8 @@
 // Attaches files to a proposal. The transaction carries only their hashes, and a node accepts the
 // contents once the proposal is final.
 
-import { Writer, utf8 } from '../bytes.js';
+import { Writer, documentTree, utf8 } from '../index.js';
 import { get, pageProblem, put } from '../node.js';
-import { documentTree } from '../transactions/actions.js';
 
 /** @typedef {{name: string, length: number, root: string, isPublished?: boolean}} Attachment */
 

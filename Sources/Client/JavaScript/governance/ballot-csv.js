@@ -1,10 +1,9 @@
 // Writes a proposal's ballots as CSV, byte for byte as `althing gov votes --csv` does.
 
+import { answers, rankGroups } from '../index.js';
 import { chain } from '../session.js';
 import { amountCell, csvFile, plainCell, textCell } from '../text/export.js';
 import { sharesText } from './election.js';
-import { rankGroups } from './ranking.js';
-import { answers } from './tally.js';
 
 /** @typedef {Record<string, any>} Fields */
 

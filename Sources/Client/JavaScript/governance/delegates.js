@@ -1,10 +1,10 @@
 // The delegate directory. Its names are self-declared, so they never enter `nameOf`.
 
+import { topicNames } from '../index.js';
 import { list } from '../node.js';
-import { topicNames } from '../transactions/actions.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../light/community.js').Profile} Profile */
+/** @typedef {import('../light/seal.js').Profile} Profile */
 
 /** @typedef {{address: string, profile: Profile, topics: Fields[]}} Delegate */
 

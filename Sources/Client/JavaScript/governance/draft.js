@@ -56,7 +56,7 @@ export async function proposalFile({ title, body, actions, conditions }, lookup)
 }
 
 /**
- * @param {string | number | import('./governance.js').Ratio} value
+ * @param {string | number | {numerator: number, denominator: number}} value
  * @param {string} unit
  * @param {Unit} native
  */

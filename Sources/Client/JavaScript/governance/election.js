@@ -1,52 +1,15 @@
 // Election ballots: their shares, their effect on the count, and what a candidacy costs.
 
+import { splitByWeight } from '../index.js';
 import { chainNow } from '../clock.js';
 import { chain, declaredIdentity, identityOf, resembles } from '../session.js';
 import { nameKey } from '../text/lookalikes.js';
 import { candidacyOf } from './governance.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {{candidate: string, weight: number}} Share in basis points */
+/** @import {Share} from '../index.js' */
 
 export const CANDIDATES_MAX = 32;
-const BASIS_POINTS = 10_000;
-
-/**
- * Rounds down, and gives the remainder to the first of the largest weights, as the ledger does.
- * @type {(amount: bigint, weights: number[]) => bigint[]}
- */
-function split(amount, weights) {
-  const whole = BigInt(weights.reduce((sum, weight) => sum + weight, 0));
-  const parts = weights.map((weight) => (amount * BigInt(weight)) / whole);
-  const remainder = parts.reduce((rest, part) => rest - part, amount);
-  const largest = weights.indexOf(Math.max(...weights));
-  return parts.map((part, index) => (index === largest ? part + remainder : part));
-}
-
-/** @type {(points: [candidate: string, points: number][]) => Share[]} */
-export function sharesFrom(points) {
-  const weights = split(
-    BigInt(BASIS_POINTS),
-    points.map(([, each]) => each),
-  );
-  return points.map(([candidate], index) => ({ candidate, weight: Number(weights[index]) }));
-}
-
-/** @type {(proposal: Fields, shares: Share[]) => string | undefined} */
-export function allocationProblem(proposal, shares) {
-  if (!proposal.election) return `Proposal ${proposal.id} is not an election.`;
-  const { seats } = proposal.election;
-  const chosen = new Set(shares.map(({ candidate }) => candidate));
-  if (!shares.length) return 'Choose at least one candidate.';
-  if (shares.length > seats) return `Choose at most ${seats} of the candidates, one for each seat.`;
-  if (chosen.size < shares.length) return 'Choose each candidate only once.';
-  if ([...chosen].some((each) => !candidacyOf(proposal, each)))
-    return 'Choose only candidates who stand in this election.';
-  const isWhole =
-    shares.every(({ weight }) => Number.isInteger(weight) && weight > 0) &&
-    shares.reduce((sum, { weight }) => sum + weight, 0) === BASIS_POINTS;
-  return isWhole ? undefined : 'Shares must be positive and add up to 100% (10,000 basis points).';
-}
 
 /** @type {(election: Fields, shares: Share[]) => string | false} */
 export const spreadWarning = ({ threshold }, shares) =>
@@ -62,7 +25,7 @@ export const spreadWarning = ({ threshold }, shares) =>
 export function withBallot(proposal, { ballot, lent, power, cappedPower }, shares) {
   /** @type {(cast: {power: string, allocation?: Share[]}, account: string) => bigint} */
   const votesFor = ({ power: amount, allocation = [] }, account) => {
-    const parts = split(
+    const parts = splitByWeight(
       BigInt(amount),
       allocation.map(({ weight }) => weight),
     );

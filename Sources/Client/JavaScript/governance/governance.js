@@ -1,7 +1,7 @@
 // Governance rules that the web app derives from API responses.
 
+import { hasCommunity, hasRule } from '../index.js';
 import { chainNow } from '../clock.js';
-import { hasCommunity, protocolVersion } from '../protocol.js';
 import { chain } from '../session.js';
 import { date, duration } from '../text/format.js';
 
@@ -48,100 +48,6 @@ export function eligibleVotes(chain, { nextElection }) {
 export function stakeVotes(chain) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
   return warmUpMs ? `votes after a warm-up of ${duration(warmUpMs)}` : 'votes';
-}
-
-/** @typedef {{numerator: number, denominator: number}} Ratio */
-/** @typedef {{quorum: Ratio, approve: Ratio, minYes: Ratio}} Rules */
-/** @typedef {{yes: bigint, no: bigint, abstain: bigint, veto: bigint}} Votes */
-/** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
-/**
- * @typedef {object} Vote
- * @property {Votes} tally
- * @property {bigint} totalPower
- * @property {Rules} rules
- * @property {boolean} [allowsSecondCall]
- * @property {boolean} [isSecondCall]
- */
-
-/** @type {(dividend: bigint, divisor: bigint) => bigint} */
-const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
-
-/**
- * Counts a vote as the ledger does (“Thresholds” and “Second call” in the governance manual).
- * @param {Vote} vote
- * @returns {{passing: boolean, secondCall?: SecondCall}}
- */
-export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecondCall = false }) {
-  const { yes, no, abstain, veto } = tally;
-  const nonAbstaining = yes + no + veto;
-  /** @param {Ratio} ratio */
-  const share = (ratio) =>
-    divideUp(totalPower * BigInt(ratio.numerator), BigInt(ratio.denominator));
-  const isApproved =
-    yes * BigInt(rules.approve.denominator) > nonAbstaining * BigInt(rules.approve.numerator);
-  const passesOrdinary =
-    isApproved &&
-    nonAbstaining + abstain >= share(rules.quorum) &&
-    yes >= share(rules.minYes) &&
-    3n * veto <= nonAbstaining;
-  if (!allowsSecondCall) return { passing: passesOrdinary };
-
-  const yesNeeded = divideUp(share(rules.quorum), 3n);
-  const met = isApproved && yes >= yesNeeded && 5n * yes >= 4n * nonAbstaining;
-  const decisive = isSecondCall && met && !passesOrdinary;
-  return {
-    passing: passesOrdinary || decisive,
-    secondCall: { started: isSecondCall, yesNeeded, met, decisive },
-  };
-}
-
-/**
- * Counts an election as the ledger does (“Counting” in the committees manual).
- * @param {Record<string, any>} proposal
- * @returns {Record<'leaders' | 'winners' | 'tied', string[]> &
- *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
- */
-export function countElection({
-  election: { seats, threshold, candidates, restructures },
-  rules: { minYes },
-  totalPower,
-  isReceipt,
-  tally,
-}) {
-  // The sort is stable, so a tie goes to the earlier nomination.
-  const ranked = [...candidates]
-    .map(({ account, votes }) => ({ account, votes: BigInt(votes) }))
-    .sort((one, other) => Number(other.votes - one.votes));
-  /** @param {typeof ranked} some */
-  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
-  /** @param {typeof ranked} some */
-  const accounts = (some) => some.map(({ account }) => account);
-  const yes = total(ranked);
-  const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
-  const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
-  // Version 4 never drops a leader with a full quota. A receipt does not record its version, but
-  // both select the same winners if the vote has passed.
-  const keepsAssured = restructures == null && !(isReceipt && tally.passing);
-  const assured = leaders.filter(
-    ({ votes }) => keepsAssured && votes * BigInt(seats + 1) > yes,
-  ).length;
-  const lineups = leaders
-    .map((_, index) => leaders.slice(0, index + 1))
-    .slice(Math.max(threshold, assured) - 1);
-  const needed = divideUp(
-    BigInt(totalPower ?? 0) * BigInt(minYes.numerator),
-    BigInt(minYes.denominator),
-  );
-  const winners = lineups.findLast((lineup) => total(lineup.slice(-threshold)) >= needed);
-  const last = (winners ?? leaders).at(-1);
-  const equal = ranked.filter(({ votes }) => votes === last?.votes);
-  return {
-    minimum,
-    leaders: accounts(leaders),
-    winners: accounts(winners ?? []),
-    tied: equal.at(-1) === last ? [] : accounts(equal),
-    mandate: lineups.length ? total((winners ?? lineups[0]).slice(-threshold)) : null,
-  };
 }
 
 /** Matches `CommitteeStructure.handoverPeriod`. */
@@ -217,17 +123,6 @@ export async function depositRefund(proposal, address, listDeposits) {
 export const REFUNDS_MAX = 16;
 
 /**
- * The power that a petition needs.
- * @param {Vote} vote
- * @param {'reopen' | 'cancel'} kind
- */
-export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
-  const usual = divideUp(totalPower, kind === 'cancel' ? 3n : 10n);
-  const reduced = kind === 'cancel' ? tally.yes : divideUp(tally.yes, 4n);
-  return isSecondCall && reduced < usual ? reduced : usual;
-}
-
-/**
  * Whether the vote would get a second call if it ended now.
  * @param {{passing: boolean, secondCall?: {met: boolean}}} tally
  */
@@ -251,7 +146,7 @@ const NEEDS_FULL_QUORUM = [
  */
 export function mayGetSecondCall(chain, { track, actions }) {
   if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
-  if (protocolVersion(chain) >= 4) {
+  if (hasRule(chain, 'restrictsSecondCalls')) {
     const isLow = track === 'spend-S' || track === 'spend-M';
     return actions.every(({ type }) => type === 'upgrade' || (isLow && SPENDS.includes(type)));
   }
@@ -287,18 +182,10 @@ export function withdrawalCost(chain, { status, deposit, history, revisions, ele
     const later = election ? 'you cannot withdraw it' : 'withdrawing costs your whole deposit';
     return `${now} Once the vote opens, ${later}.`;
   }
-  return protocolVersion(chain) >= 4 && history?.at(-1)?.code === 'gov.deposit_rose'
+  return hasRule(chain, 'refundsRaisedDeposits') && history?.at(-1)?.code === 'gov.deposit_rose'
     ? 'You can claim your whole deposit, because the required amount rose after it was met.'
     : 'Your own deposit goes to the treasury.';
 }
-
-/**
- * Whether the node has a part of a proposal. Older nodes keep no archive.
- * @param {{isReceipt?: boolean, archive?: {missing: string[]}}} proposal
- * @param {'text' | 'timeline' | 'effects' | 'ballots'} part
- */
-export const hasPart = ({ isReceipt, archive }, part) =>
-  !isReceipt || Boolean(archive && !archive.missing.includes(part));
 
 // MARK: Drafts and comments
 

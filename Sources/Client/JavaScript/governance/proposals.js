@@ -1,7 +1,6 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
-import * as check from '../light/proposals.js';
-import { numbered } from '../light/result.js';
+import { checkProposal, checkProposals, checkVotes, numbered } from '../index.js';
 import { proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
@@ -18,11 +17,11 @@ const SCAN_SIZE = 100;
 
 /** @type {(query: Query) => Promise<Page>} */
 export const listProposals = (query) =>
-  proven('gov/proposals', { limit: PAGE_SIZE, voter: me?.address, ...query }, check.proposals);
+  proven('gov/proposals', { limit: PAGE_SIZE, voter: me?.address, ...query }, checkProposals);
 
 /** @type {(id: string | number) => Promise<Proposal>} */
 export const provenProposal = (id) =>
-  proven(`gov/proposals/${id}`, {}, numbered('proposal', id, check.proposal));
+  proven(`gov/proposals/${id}`, {}, numbered('proposal', id, checkProposal));
 
 /**
  * A pruned proposal's ballots come from the node's archive, which has no proofs.
@@ -30,7 +29,7 @@ export const provenProposal = (id) =>
  */
 export const listBallots = ({ id, isReceipt }, limit) =>
   list(`gov/proposals/${id}/votes`, {}, limit, (path, query) =>
-    isReceipt ? get(path, query) : proven(path, query, check.votes(id)),
+    isReceipt ? get(path, query) : proven(path, query, checkVotes(id)),
   );
 
 /** @param {string} text */

@@ -2,7 +2,7 @@
 // then that of None, and rank 1 is the best.
 
 import { utf8 } from '../bytes.js';
-import { countVote } from './governance.js';
+import { countVote } from './counting.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -109,7 +109,7 @@ function schulzeWinners(matrix, candidates) {
 
 /**
  * Counts as the ledger does. `best` is the leader or, without one, the option with most support.
- * @param {import('./governance.js').Vote} vote
+ * @param {import('../types.js').Vote} vote
  * @param {bigint[][]} matrix the power that prefers the row to the column
  */
 export function countRanked(vote, matrix) {

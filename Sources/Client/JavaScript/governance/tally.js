@@ -1,13 +1,11 @@
 // How a vote stands against the four lines that it has to pass, also with an answer that nobody has
 // given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
 
+import { answers, byAnswer, countElection, countVote } from '../index.js';
 import { capital, percent, ratioPercent } from '../text/format.js';
-import { countElection, countVote, expectsSecondCall } from './governance.js';
+import { expectsSecondCall } from './governance.js';
 import { chain } from '../session.js';
 
-export const answers = ['yes', 'no', 'abstain', 'veto'];
-
-export const byAnswer = (value) => Object.fromEntries(answers.map((each) => [each, value(each)]));
 const amounts = (source) => byAnswer((answer) => BigInt(source[answer]));
 
 /** What of a weight falls to each answer; shares are in basis points. */

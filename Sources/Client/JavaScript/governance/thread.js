@@ -1,12 +1,14 @@
 // A proposal's discussion: loading it, arranging it in threads, and deciding what is collapsed.
 
-import { loadArchive } from '../light/archive.js';
+import { Lie, Problem } from '../index.js';
+import { isProven, reportLie } from '../light/seal.js';
+import { client } from '../node.js';
 import { isMine } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
 import { REVISIONS_MAX } from './governance.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @import { Archive } from '../light/archive.js' */
+/** @import { Archive } from '../index.js' */
 /**
  * @typedef {object} Post
  * @property {Fields} entry a comment, or a ballot with a reason
@@ -22,6 +24,25 @@ const COMMENTS_PER_STEP = 1_000;
 const AUTHORS_PER_PAGE = 25;
 /** The minimum stake is cheap and refundable, so stake alone does not stop a flood. */
 const POSTS_PER_AUTHOR = 10;
+
+/**
+ * Never throws, so that a broken archive does not hide the proposal.
+ * @param {Fields} proposal
+ * @param {'comments' | 'revisions'} kind
+ * @param {number} limit
+ * @param {Map<string, Fields>} checked earlier calls' entries by hash, which this call extends
+ * @returns {Promise<Archive>}
+ */
+export const loadArchive = (proposal, kind, limit, checked = new Map()) =>
+  client.archive.walk(proposal, kind, limit, checked).catch((error) => {
+    if (error instanceof Lie && isProven(proposal)) reportLie(error);
+    const cause = error instanceof Problem ? error.message : 'Their format is unsupported.';
+    const failure =
+      error instanceof Lie
+        ? `Verification failed: this node omitted, altered or reordered ${kind}.`
+        : `Could not load the ${kind}. ${cause}`;
+    return { items: [], count: proposal[kind].count, hasMore: false, failure };
+  });
 
 /** Loads a discussion repeatedly, and requests only what has changed. */
 export class Thread {

@@ -19,9 +19,8 @@ import {
   u64,
   u8,
 } from '../codec.js';
-import { chain } from '../session.js';
-import { roster } from '../transactions/actions.js';
-import { authority, session, signers } from '../wire.js';
+import { signers } from '../definitions.js';
+import { fieldsOf } from '../wire.js';
 import { holdings } from './answers.js';
 import { dated, digits, distinct, readAll, record, stalledMs, unverified } from './result.js';
 
@@ -29,6 +28,7 @@ import { dated, digits, distinct, readAll, record, stalledMs, unverified } from 
 
 // MARK: Records
 
+const [authority, session, roster] = ['setAuthority', 'grantSession', 'setMembers'].map(fieldsOf);
 const change = optional(struct({ ...authority, at: u64 }));
 const votes = list(struct({ guardian: address, signersHash: bytes, until: u64 }));
 const agreed = optional(struct({ signers, at: u64, stopped: u8 }));
@@ -72,9 +72,10 @@ export const committeeRecord = struct({
  * The hash of a slate's current and scheduled signers; zero if it has only its first key.
  * @param {string} owner the address in hexadecimal
  * @param {Uint8Array | null} stored its rights record
+ * @param {string} prefix
  */
-export async function slateHash(owner, stored) {
-  const record = stored && decoded(rights, toHex(stored), chain.prefix);
+export async function slateHash(owner, stored, prefix) {
+  const record = stored && decoded(rights, toHex(stored), prefix);
   const sets = [record, record?.change, !record?.agreed?.stopped && record?.agreed]
     .filter(Boolean)
     .map((each) => each.signers);
@@ -97,8 +98,8 @@ export async function hasSlateChanged(owner, recorded, state) {
   const stored = await state.bytes(`010003${owner}`);
   // Only a committee has a hash without rights.
   const record = !stored && recorded.some(Boolean) && (await state.bytes(`050080${owner}`));
-  if (!record) return !isEqual(recorded, await slateHash(owner, stored));
-  const { members, threshold } = decoded(committeeRecord, toHex(record), chain.prefix);
+  if (!record) return !isEqual(recorded, await slateHash(owner, stored, state.chain.prefix));
+  const { members, threshold } = decoded(committeeRecord, toHex(record), state.chain.prefix);
   const current = { members: [...members].map(({ account }) => account), threshold };
   return !isEqual(recorded, await digest('alt.signers.v1', encoded(struct(roster), current)));
 }

@@ -1,14 +1,14 @@
 // Derives balances, stake, profiles, contracts and parameters from their proven records.
 
-import { publicProfile, topicNames } from '../transactions/actions.js';
-import { addressBytes, addressText } from '../address.js';
+import { topicNames } from '../transactions/actions.js';
+import { addressBytes, addressText, short } from '../address.js';
 import { Reader, digest, fromHex, integer, toHex } from '../bytes.js';
 import { struct } from '../codec.js';
-import { inUnits } from '../text/format.js';
-import { chain, short, whoText } from '../session.js';
+import { decimal } from '../text/numbers.js';
+import { fieldsOf } from '../wire.js';
 import { refuseUnless } from './blocks.js';
 import { parameterNames, readParameters } from './genesis.js';
-import { UNVERIFIED, addressFrom, digits, key, pageOf, parameterWithText, readAll, record, same,
+import { Lie, UNVERIFIED, digits, key, pageOf, parameterWithText, readAll, record, same,
   unverified } from './result.js';
 
 const addressOf = (reader) => toHex(reader.raw(32));
@@ -63,11 +63,15 @@ export async function holdings({ address, balances }, state) {
     const balance =
       { ...await unit(id, state), amount: await state.amount(`020000${owner}${key(id)}`) };
     // The likeliest forgery gets a message that anybody understands.
-    same(`${whoText(address)} has`, listed.get(id) ?? 0, balance.amount,
-      (sum) => inUnits(sum, balance));
+    const sums = [listed.get(id) ?? 0, balance.amount].map(String);
+    if (sums[0] !== sums[1]) {
+      const texts = sums.map((sum) =>
+        `${decimal(sum, balance.decimals)} ${balance.symbol.toUpperCase()}`);
+      throw Object.assign(new Lie(`${short(address)} has`, ...texts), { address, sums, balance });
+    }
     return balance;
   });
-  return { address: addressFrom(owner), balances: all.filter(({ asset }) => listed.has(asset)) };
+  return { address: state.address(owner), balances: all.filter(({ asset }) => listed.has(asset)) };
 }
 
 const TREASURY_MODULE = 1;
@@ -75,9 +79,9 @@ const TREASURY_MODULE = 1;
 /** @type {(answer: any, state: object) => Promise<object>} */
 export async function daoTreasury(answer, state) {
   const address = await digest('alt.module.v1', integer(TREASURY_MODULE, 2));
-  same('the treasury has the address', answer.address, addressText(address, chain.prefix));
+  same('the treasury has the address', answer.address, addressText(address, state.chain.prefix));
   // Screens label accounts from an earlier response, which had no proof.
-  same('the treasury has the address', chain.treasury, answer.address);
+  same('the treasury has the address', state.chain.treasury, answer.address);
   return holdings(answer, state);
 }
 
@@ -129,7 +133,7 @@ async function earned(place, { shares, principal }, value, state) {
  * The fields that identify a position, in the API's form.
  * @param {string} place the end of the position's key
  */
-function holdingAt(place) {
+function holdingAt(place, { chain }) {
   const reader = new Reader(fromHex(place));
   const address = () => addressText(reader.raw(32), chain.prefix);
   const epoch = () => parseInt(toHex(reader.raw(8)), 16);
@@ -161,11 +165,11 @@ export async function stake({ address }, state) {
     const rewards = await earned(place, position, value, state);
     sums.claimable += rewards;
     const isPool = place.startsWith('00');
-    positions.push({ ...holdingAt(place), value, void: value > 0n ? false : UNVERIFIED,
+    positions.push({ ...holdingAt(place, state), value, void: value > 0n ? false : UNVERIFIED,
       ...(isPool && { mode: position.principal ? 'paying' : 'compounding', claimable: rewards }),
       ...unverified('moniker free principal shares') });
   }
-  return { address: addressFrom(owner), ...sums, items: positions.slice(0, PAGE_MAX),
+  return { address: state.address(owner), ...sums, items: positions.slice(0, PAGE_MAX),
     ...unverified('next records snapshot votingPower') };
 }
 
@@ -174,7 +178,7 @@ async function validator({ operator, seat }, state) {
   const set = seat && await state.read(`040002${key(seat.epoch)}`, (reader) =>
     new Map(reader.list(() => [addressOf(reader), reader.u64()])));
   return {
-    operator: addressFrom(digits(operator)),
+    operator: state.address(digits(operator)),
     bonded: (await state.read(`040020${digits(operator)}`, readShares))?.amount ?? 0n,
     seat: seat ? { ...unverified('epoch index publicKey'), power: set.get(seat.publicKey),
       totalPower: [...set.values()].reduce((sum, power) => sum + power, 0n) } : null,
@@ -194,13 +198,14 @@ export const validatorNamed = (name) => (answer, state) => {
 
 /** The newest choice for a topic has the lowest key. A node can omit it, so screens mark these. */
 export const representatives = async ({ address, topics }, state) => ({
-  address: addressFrom(digits(address)),
+  address: state.address(digits(address)),
   topics: await readAll(topics, async ({ topic, representatives: lent }) => {
     const index = topicNames.indexOf(topic);
     const [newest] = state.keys(`050011${digits(address)}0${index}`).sort();
     refuseUnless(newest || !lent.length, 'The proof omits the account’s representatives.');
     const chosen = newest ? await state.read(newest, (reader) => reader.list(() =>
-      ({ account: addressFrom(addressOf(reader)), weight: reader.u16(), power: UNVERIFIED }))) : [];
+      ({ account: state.address(addressOf(reader)), weight: reader.u16(), power: UNVERIFIED })))
+      : [];
     return { topic: topicNames[index], representatives: chosen,
       ...unverified('kept own received refusedPlaces') };
   }),
@@ -210,8 +215,8 @@ export const representatives = async ({ address, topics }, state) => ({
 export async function representativeTable({ address }, state) {
   const topics = await state.read(`050010${digits(address)}`, (reader) => topicNames.map((topic) =>
     ({ topic, representatives: reader.list(() =>
-      ({ account: addressFrom(addressOf(reader)), weight: reader.u16() })) })));
-  return { address: addressFrom(digits(address)),
+      ({ account: state.address(addressOf(reader)), weight: reader.u16() })) })));
+  return { address: state.address(digits(address)),
     topics: topics ?? topicNames.map((topic) => ({ topic, representatives: [] })) };
 }
 
@@ -219,15 +224,15 @@ export async function representativeTable({ address }, state) {
 
 /** @type {(owner: string) => (answer: unknown, state: object) => Promise<object>} */
 export const checkProfile = (owner) => async (_, state) =>
-  await record(state, `050076${digits(owner)}`, struct(publicProfile))
+  await record(state, `050076${digits(owner)}`, struct(fieldsOf('setProfile')))
     ?? { name: '', statement: '', link: '' };
 
 // MARK: Contracts
 
 export const contract = ({ address }, state) =>
   state.read(`060001${digits(address)}`, partly((reader) => ({
-    address: addressFrom(digits(address)), code: addressOf(reader),
-    keeper: reader.optional(() => addressFrom(addressOf(reader))),
+    address: state.address(digits(address)), code: addressOf(reader),
+    keeper: reader.optional(() => state.address(addressOf(reader))),
     ...unverified('creator deposit height methods pausedUntilMs storedBytes'),
   })));
 
@@ -239,7 +244,8 @@ export const parameters = async (_, state) => ({
     refuseUnless(name, 'This chain has an unsupported parameter.');
     const [numerator, denominator] = `${stored}`.split('/').map(Number);
     const integral = Number.isSafeInteger(numerator) ? numerator : stored;
-    const [value] = parameterWithText(name, denominator ? { numerator, denominator } : integral);
+    const [value] = parameterWithText(name, denominator ? { numerator, denominator } : integral,
+      state.chain);
     return { name, value, ...unverified('description min max text track unit') };
   }),
 });

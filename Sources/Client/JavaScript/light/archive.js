@@ -1,13 +1,11 @@
 // Loads comments and revisions, and verifies them against their proposal's hash chains. Entries are
 // rebuilt from the hashed bytes, so no field that the hash omits can pass for verified.
 
-import { contentHash, documents, optionList, writeContent } from '../transactions/actions.js';
 import { digest, hasCrypto, toHex, utf8 } from '../bytes.js';
 import { address, bytes, decoded, encoded, joined, optional, struct, u64 } from '../codec.js';
-import { Problem, get } from '../node.js';
-import { chain } from '../session.js';
-import { Lie, same } from './result.js';
-import { isProven, reportLie } from './seal.js';
+import { documents, optionList } from '../definitions.js';
+import { contentHash, writeContent } from '../transactions/actions.js';
+import { same } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -45,14 +43,14 @@ const revisionRecord = joined(
   struct({ documents, options: optionList }),
 );
 
-/** @type {(type: Function, value: Fields) => Fields} */
-const rebuilt = (type, value) => decoded(type, toHex(encoded(type, value)), chain.prefix);
+/** @type {(type: Function, value: Fields, prefix: string) => Fields} */
+const rebuilt = (type, value, prefix) => decoded(type, toHex(encoded(type, value)), prefix);
 
-/** @type {Record<string, Record<'rebuild' | 'hash', (entry: Fields) => any>>} */
+/** @type {Record<string, Record<'rebuild' | 'hash', (entry: Fields, prefix: string) => any>>} */
 const KINDS = {
   comments: {
-    rebuild: (item) => ({
-      ...rebuilt(commentHeader, item),
+    rebuild: (item, prefix) => ({
+      ...rebuilt(commentHeader, item, prefix),
       text: item.text == null ? null : String(item.text),
       stake: BigInt(item.stake),
     }),
@@ -63,7 +61,7 @@ const KINDS = {
     },
   },
   revisions: {
-    rebuild: (item) => rebuilt(revisionRecord, { ...item, id: item.proposal }),
+    rebuild: (item, prefix) => rebuilt(revisionRecord, { ...item, id: item.proposal }, prefix),
     async hash(entry) {
       same(
         `the content hash of revision ${entry.number} is`,
@@ -76,10 +74,10 @@ const KINDS = {
 };
 
 /**
- * @type {(proposal: Fields, kind: string, limit: number, checked: Map<string, Fields>) =>
- *   Promise<Archive>}
+ * @type {(client: import('../client.js').Client, proposal: Fields, kind: string, limit: number,
+ *   checked: Map<string, Fields>) => Promise<Archive>}
  */
-async function walk(proposal, kind, limit, checked) {
+export async function walk({ chain, node }, proposal, kind, limit, checked) {
   const { count = 0, hash } = proposal[kind] ?? {};
   /** @type {Fields[]} */
   const items = [];
@@ -93,15 +91,16 @@ async function walk(proposal, kind, limit, checked) {
       continue;
     }
     // The cursor excludes entries that are newer than the proof.
-    const page = await get(`gov/proposals/${proposal.id}/${kind}`, {
+    /** @type {{items: Fields[], next?: string}} */
+    const page = await node.get(`gov/proposals/${proposal.id}/${kind}`, {
       cursor: count - items.length + 1,
       limit: Math.min(PAGE_SIZE_MAX, limit - items.length, Math.max(1, count - checked.size)),
     });
-    for (const entry of page.items.map(KINDS[kind].rebuild)) {
+    for (const entry of page.items.map((item) => KINDS[kind].rebuild(item, chain.prefix))) {
       if (hasCrypto) {
         same(
           `number ${count - items.length} of the ${kind} has the hash`,
-          toHex(await KINDS[kind].hash(entry)),
+          toHex(await KINDS[kind].hash(entry, chain.prefix)),
           nextHash(),
         );
       }
@@ -112,22 +111,3 @@ async function walk(proposal, kind, limit, checked) {
   }
   return { items, count, hasMore };
 }
-
-/**
- * Never throws, so that a broken archive does not hide the proposal.
- * @param {Fields} proposal
- * @param {'comments' | 'revisions'} kind
- * @param {number} limit
- * @param {Map<string, Fields>} checked earlier calls' entries by hash, which this call extends
- * @returns {Promise<Archive>}
- */
-export const loadArchive = (proposal, kind, limit, checked = new Map()) =>
-  walk(proposal, kind, limit, checked).catch((error) => {
-    if (error instanceof Lie && isProven(proposal)) reportLie(error);
-    const cause = error instanceof Problem ? error.message : 'Their format is unsupported.';
-    const failure =
-      error instanceof Lie
-        ? `Verification failed: this node omitted, altered or reordered ${kind}.`
-        : `Could not load the ${kind}. ${cause}`;
-    return { items: [], count: proposal[kind].count, hasMore: false, failure };
-  });

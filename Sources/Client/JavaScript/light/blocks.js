@@ -1,5 +1,6 @@
 // Blocks, their certificates and their state proofs, as the manual's page "Proofs" specifies them.
 
+import { addressText } from '../address.js';
 import { Reader, concat, digest, fromHex, integer, isEqual, keyFor, toHex, utf8 }
   from '../bytes.js';
 
@@ -11,8 +12,8 @@ export function refuseUnless(condition, reason) {
 }
 
 /** Reads one value that is all of the bytes. */
-export function decode(bytes, read) {
-  const reader = new Reader(bytes);
+export function decode(bytes, read, prefix = '') {
+  const reader = new Reader(bytes, prefix);
   const value = read(reader);
   reader.end();
   return value;
@@ -123,7 +124,8 @@ export async function holds(root, { key, value, proof }) {
 
 /** The part of a state that a node proves. Each record is checked when somebody reads it. */
 export class ProvenState {
-  constructor(root, records) {
+  constructor(root, records, chain) {
+    this.chain = chain;
     this.root = root;
     // Copies only the proof's fields, so that a node cannot preset `isRight`.
     this.records = new Map(records.map(({ key, value, proof }) => [key, { key, value, proof }]));
@@ -148,8 +150,11 @@ export class ProvenState {
 
   async read(key, read) {
     const bytes = await this.bytes(key);
-    return bytes && decode(bytes, read);
+    return bytes && decode(bytes, read, this.chain.prefix);
   }
+
+  /** @param {string} hex */
+  address(hex) { return addressText(fromHex(hex), this.chain.prefix); }
 
   /** An amount, which the state leaves out where it is 0. */
   async amount(key) { return (await this.read(key, (reader) => reader.u64())) ?? 0n; }

@@ -96,6 +96,8 @@ export const persistable = (known, epoch) => ({ ...known, epochs: [],
 export const hasLapsed = (known, now) =>
   known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
 
+export const isTrusted = (known) => known.kind === 'dev' || !known.isForgeable;
+
 /** @param {{header: string, descendants: string[]}} proof */
 const signedHeader = (proof) =>
   decode(fromHex(proof.descendants.at(-1) ?? proof.header), readHeader);

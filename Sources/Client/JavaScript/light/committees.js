@@ -1,5 +1,6 @@
 // Derives committees and motions from their proven records.
 
+import { short } from '../address.js';
 import { digest, fromHex, toHex } from '../bytes.js';
 import {
   address,
@@ -16,17 +17,13 @@ import {
   u64,
   u8,
 } from '../codec.js';
-import { chain, short } from '../session.js';
 import { motionContent } from '../wire.js';
-import { about } from './answers.js';
 import { refuseUnless } from './blocks.js';
 import {
   UNVERIFIED,
-  addressFrom,
   dated,
   digits,
   key,
-  numbered,
   pageOf,
   record as read,
   recordsTenures,
@@ -34,7 +31,6 @@ import {
   stalledMs,
 } from './result.js';
 import { committeeRecord, flag, rights } from './account.js';
-import { proven } from './seal.js';
 
 /** @import {Fields, Read, State} from './result.js' */
 
@@ -60,8 +56,8 @@ const tenureRecord = struct({ seats: u8, appointed: flag, openedHeight: u64, pro
 
 /** @typedef {Map<number, Fields>} Archive unchecked records, by motion */
 
-/** @type {(response: Fields) => Archive} */
-const archiveOf = ({ proof }) =>
+/** @type {(response: Fields, state: State) => Archive} */
+const archiveOf = ({ proof }, { chain }) =>
   new Map(
     [...(proof?.motions ?? [])]
       .map((hex) => decoded(archivedMotion, hex, chain.prefix))
@@ -81,7 +77,7 @@ async function readCommittee(account, state, time) {
   const { name, control, members, threshold, termEnd, queue } = record;
   const termEndMs = termEnd === null ? null : termEnd + (await stalledMs(state));
   return {
-    address: addressFrom(digits(account)),
+    address: state.address(digits(account)),
     name,
     elected: control.type === 'elected',
     members,
@@ -172,16 +168,16 @@ async function readMotion(id, state, time, archive) {
 
 /**
  * One page of a committee's motions, which have no actions.
- * @type {(committee: string) => Read}
+ * @type {(committee: string, ...input: Parameters<Read>) => ReturnType<Read>}
  */
-export const motionsOf = (committee) => (page, state, header) => {
-  const archive = archiveOf(page);
+export function checkMotions(committee, page, state, header) {
+  const archive = archiveOf(page, state);
   return pageOf(async ({ id }) => {
     const motion = await readMotion(id, state, header.time, archive);
     refuseUnless(motion.committee === committee.toLowerCase(), 'The list is another account’s.');
     return motion;
   })(page, state, header);
-};
+}
 
 /**
  * An ended motion has actions only if the node's archive does. They are in the encoder's form,
@@ -189,7 +185,7 @@ export const motionsOf = (committee) => (page, state, header) => {
  * @type {Read}
  */
 export async function motionWithActions(response, state, { time }) {
-  const archive = archiveOf(response);
+  const archive = archiveOf(response, state);
   const motion = await readMotion(response.id, state, time, archive);
   if (motion.endedHeight === null) {
     const { actions } = await read(state, `050085${key(motion.id)}`, motionContent);
@@ -199,14 +195,6 @@ export async function motionWithActions(response, state, { time }) {
   if (!content) return motion;
   const hash = await hashOf('alt.motion.v1', fromHex(content));
   same(`the content of motion ${motion.id} has the hash`, hash, motion.contentHash);
-  const { actions } = decoded(motionContent, content, chain.prefix);
+  const { actions } = decoded(motionContent, content, state.chain.prefix);
   return { ...motion, actions: () => actions };
 }
-
-/** @type {(account: string) => Promise<Fields>} */
-export const committeeOf = (account) =>
-  proven(`committees/${account}`, {}, about(account, checkCommittee), { awaitsVerdict: true });
-
-/** @type {(id: string | number) => Promise<Fields>} */
-export const motionOf = (id) =>
-  proven(`motions/${id}`, {}, numbered('motion', id, motionWithActions), { awaitsVerdict: true });

@@ -1,30 +1,12 @@
-// Derives streams, invitations and profiles from their proven records.
+// Derives streams and invitations from their proven records.
 
-import { milestones, schedule } from '../transactions/actions.js';
 import { numberedAccount } from '../address.js';
 import { Reader, toHex } from '../bytes.js';
 import { address, bytes, oneOf, struct, u64 } from '../codec.js';
-import { list } from '../node.js';
-import { chain } from '../session.js';
-import { vestedAt } from '../treasury/streams.js';
-import { checkProfile } from './answers.js';
-import { refuseUnless } from './blocks.js';
-import {
-  UNVERIFIED,
-  addressFrom,
-  dated,
-  displayed,
-  key,
-  numbered,
-  pageOf,
-  record,
-  same,
-  stalledMs,
-} from './result.js';
-import { proven } from './seal.js';
+import { milestones, schedule } from '../definitions.js';
+import { UNVERIFIED, dated, displayed, key, record, same, stalledMs } from './result.js';
 
-/** @import {Read, State} from './result.js' */
-/** @typedef {{name: string, statement: string, link: string}} Profile */
+/** @import {Fields, Read, State} from './result.js' */
 
 const STREAM_MODULE = 6;
 export const INVITATION_MODULE = 9;
@@ -48,12 +30,24 @@ const invitationRecord = struct({ funder: address, key: bytes, expiry: u64 });
 const heldBy = async (module, id, state) =>
   state.amount(`020000${toHex(await numberedAccount(module, id))}${key(0)}`);
 
+/** @type {(schedule: Fields, timeMs: number) => bigint} */
+export function vestedAt({ tranches, amount, startMs, cliffMs, endMs }, timeMs) {
+  if (tranches)
+    return [...tranches].reduce(
+      (sum, each) => sum + BigInt(each.timeMs <= timeMs ? each.amount : 0),
+      0n,
+    );
+  if (timeMs >= endMs) return BigInt(amount);
+  if (timeMs < cliffMs) return 0n;
+  return (BigInt(amount) * BigInt(timeMs - startMs)) / BigInt(endMs - startMs);
+}
+
 /** @type {Read} */
 export async function checkStream(response, state, { time }) {
   const id = Number(response.id);
   const stored = await state.bytes(`050041${key(id)}`);
   same(`stream ${id} exists:`, true, Boolean(stored));
-  const reader = new Reader(stored, chain.prefix);
+  const reader = new Reader(stored, state.chain.prefix);
   const stream = streamRecord.read(reader);
   const terms = reader.rest ? streamTerms.read(reader) : {};
   reader.end();
@@ -64,15 +58,15 @@ export async function checkStream(response, state, { time }) {
   return {
     ...stream,
     id,
-    account: addressFrom(toHex(await numberedAccount(STREAM_MODULE, id))),
-    schedule: displayed(stream.schedule),
+    account: state.address(toHex(await numberedAccount(STREAM_MODULE, id))),
+    schedule: displayed(stream.schedule, state),
     total: BigInt(stream.total),
     claimed: BigInt(stream.claimed),
     claimable: terms.manager ? 0n : payable,
     managed: terms.manager && {
       manager: terms.manager,
       available: due,
-      milestones: displayed(terms.milestones),
+      milestones: displayed(terms.milestones, state),
       ...dated('expires', terms.expiry + (await stalledMs(state))),
     },
     vesting: terms.type === 'vesting' ? { staked: BigInt(terms.staked), stakeable } : undefined,
@@ -93,30 +87,4 @@ export async function checkInvitation(response, state) {
     ...dated('expires', stored.expiry + (await stalledMs(state))),
     feePayer: UNVERIFIED,
   };
-}
-
-/**
- * @param {string} owner the treasury, for the community's profile
- * @returns {Promise<Profile>}
- */
-export const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
-
-/** @param {string | number} id */
-export const provenStream = (id) =>
-  proven(`streams/${id}`, {}, numbered('stream', id, checkStream));
-
-/**
- * Lists streams, motions or invitations. Each must belong to the account in the request, if any.
- * @type {(path: string, query: {recipient?: string | null}, limit: number, read: Read) =>
- *   Promise<any[]>}
- */
-export function provenList(path, query, limit, read) {
-  const owner = (query.recipient ?? path.split('/')[1])?.toLowerCase();
-  const readPage = pageOf(async (...input) => {
-    const item = await read(...input);
-    const parties = [item.recipient, item.managed?.manager, item.funder];
-    refuseUnless(!owner || parties.includes(owner), 'The list is another account’s.');
-    return item;
-  });
-  return list(path, query, limit, (_, pageQuery) => proven(path, pageQuery, readPage));
 }

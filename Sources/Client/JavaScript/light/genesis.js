@@ -3,7 +3,7 @@
 import { addressOfKey } from '../address.js';
 import { Reader, fromHex, toHex } from '../bytes.js';
 import { address, both, bytes as hash, list, oneOf, struct, text, u64 } from '../codec.js';
-import { module } from '../transactions/actions.js';
+import { module } from '../definitions.js';
 import { decode, hashOf } from './blocks.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);

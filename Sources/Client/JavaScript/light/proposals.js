@@ -15,17 +15,16 @@ import {
   u64,
   u8,
 } from '../codec.js';
-import { countVote, hasPart, petitionThreshold } from '../governance/governance.js';
+import { documents as documentList, optionList } from '../definitions.js';
+import { byAnswer, countVote, hasPart, petitionThreshold } from '../governance/counting.js';
 import { countRanked, slatesIn } from '../governance/ranking.js';
-import { byAnswer } from '../governance/tally.js';
-import { chain } from '../session.js';
 import * as encoding from '../transactions/actions.js';
+import { fieldsOf } from '../wire.js';
 import { checkProfile } from './answers.js';
 import { refuseUnless } from './blocks.js';
 import { readValue } from './genesis.js';
 import {
   UNVERIFIED,
-  addressFrom,
   dated,
   digits,
   displayed,
@@ -195,15 +194,13 @@ export function readProposal(reader) {
 }
 
 /** @param {Reader} reader */
-const readAddress = (reader) => addressFrom(bytes.read(reader));
-/** @param {Reader} reader */
 const readAmounts = (reader) => ({
   asset: u64.read(reader),
   oldAmount: reader.u64(),
   newAmount: reader.u64(),
 });
 const statusName = choice(...statuses);
-const plan = optional(struct(encoding.upgradePlan));
+const plan = optional(struct(fieldsOf('upgrade')));
 /** @type {(...parts: ((reader: Reader) => unknown)[]) => (reader: Reader) => void} */
 const skipping =
   (...parts) =>
@@ -215,7 +212,7 @@ const skipping =
 const CHANGES = Object.entries({
   parameter: skipping(text.read, readValue, readValue),
   balance: (/** @type {Reader} */ reader) => ({
-    account: readAddress(reader),
+    account: address.read(reader),
     ...readAmounts(reader),
   }),
   supply: readAmounts,
@@ -237,7 +234,7 @@ function readDryRun(reader) {
   const [height, time] = [u64.read(reader), u64.read(reader), reader.u64()];
   const reason = () => ({ code: readStoredCode(reader), ...unverified('message hint facts') });
   const [error, falseGuard] = [reader.optional(reason), reader.optional(reason)];
-  const unknownRecipients = reader.list(readAddress);
+  const unknownRecipients = reader.list(address.read);
   reader.raw(32);
   const changes = reader.list(readChange);
   reader.raw(reader.rest);
@@ -263,13 +260,13 @@ const readBallot = (reader) => ({
 const NO_CONTENT = { title: '', body: '', actions: [], conditions: [] };
 const candidateList = list(struct({ account: address, deposit: u64, seated: flag }));
 
-/** @type {(bytes: any, attachments?: Uint8Array | null) => Fields} */
-function readContent(bytes, attachments) {
+/** @type {(state: State, bytes: any, attachments?: Uint8Array | null) => Fields} */
+function readContent({ chain }, bytes, attachments) {
   const reader = new Reader(bytes, chain.prefix);
-  const documents = attachments && encoding.documents.read(new Reader(attachments));
+  const documents = attachments && documentList.read(new Reader(attachments));
   return {
     ...encoding.writeContent.read(reader),
-    options: reader.rest ? encoding.optionList.read(reader) : undefined,
+    options: reader.rest ? optionList.read(reader) : undefined,
     documents: documents?.length ? documents : undefined,
   };
 }
@@ -283,10 +280,12 @@ async function contentOf(response, { id, status, vote, outcome, contentHash }, s
   refuseUnless(!outcome || body != null, 'The proof omits an archived proposal.');
   const content = outcome
     ? readContent(
+        state,
         encoding.contentBytes({ ...response, body }),
         encoding.documentBytes(response.documents ?? []),
       )
     : readContent(
+        state,
         await state.bytes(`050002${key(id)}`),
         response.documents && (await state.bytes(`050060${key(id)}`)),
       );
@@ -420,7 +419,7 @@ async function electionOf(
     threshold,
     term,
     candidates,
-    committee: name && (await electedAddress(name, chain.prefix)),
+    committee: name && (await electedAddress(name, state.chain.prefix)),
     candidatesHash: await encoding.candidatesHash(candidates),
     restructures: await restructures(id, state),
     ...unverified('leaders winners tied mandate minimumDeposit minimumVotes'),
@@ -444,13 +443,13 @@ async function derive(response, state, bodies) {
   return {
     id,
     status,
-    proposer: addressFrom(stored.proposer),
+    proposer: state.address(stored.proposer),
     contentHash: stored.contentHash,
     isReceipt: Boolean(outcome),
     title: content.title,
     body: bodies ? undefined : content.body,
-    actions: displayed(content.actions),
-    conditions: displayed(content.conditions),
+    actions: displayed(content.actions, state),
+    conditions: displayed(content.conditions, state),
     options: content.options,
     documents: content.documents,
     deposit: {
@@ -485,7 +484,7 @@ export const proposal = (response, state) => derive(response, state);
 /** @type {Read} */
 export function proposals(page, state, header) {
   const archived = [...(page.proof?.archived ?? [])].map((hex) =>
-    readContent(new Reader(fromHex(hex)).blob()),
+    readContent(state, new Reader(fromHex(hex)).blob()),
   );
   const bodies = new Map(archived.map(({ id, body }) => [id, body]));
   return pageOf((item) => derive(item, state, bodies))(page, state, header);
@@ -499,7 +498,7 @@ export const votes = (id) =>
     const candidates = shares && (await candidatesOf(id, state));
     return {
       ...ballot,
-      voter: addressFrom(voter),
+      voter: state.address(voter),
       power: ballot.own + ballot.received,
       ranks: shares ? undefined : ranks,
       allocation:

@@ -2,30 +2,19 @@
 // signed again under another sequence only if a proof shows that it had no effect and never will.
 
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
-import { encoded, list, struct, u16, u64 } from '../codec.js';
-import { Problem, get } from '../node.js';
-import { ancestorWith, chain } from '../session.js';
+import { list, struct, u16, u64 } from '../codec.js';
+import { Problem } from '../connection.js';
+import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
-import { ProvenState, hashOf, refuseUnless } from './blocks.js';
+import { hashOf, refuseUnless } from './blocks.js';
+import { isTrusted } from './chain.js';
 import { digits, record } from './result.js';
-import { blockOf, finalBlock } from './seal.js';
 
 /** @typedef {Record<string, any>} Fields */
-/**
- * @typedef {object} Receipt
- * @property {Fields} transaction
- * @property {boolean} isOK
- * @property {number} height
- * @property {string} [fee] of a successful transaction
- * @property {string} hex its canonical encoding, which includes its events
- */
-/**
- * `hash` and `receipt` are those of the transaction, of a copy, or of its replacement.
- * @typedef {object} ProvenOutcome
- * @property {'succeeded' | 'failed' | 'replaced' | 'expired'} state
- * @property {string | null} hash
- * @property {Receipt} [receipt]
- */
+/** @import {Client} from '../client.js' */
+/** @import {ProvenState} from './blocks.js' */
+/** @import {FinalState, Head, Proof, Receipt, Result, Transaction} from '../types.js' */
+/** @typedef {{state: FinalState, hash: string | null, receipt?: Receipt}} ProvenOutcome */
 
 const NODE = 'alt.rcroot.v1';
 /** The tags of events, in hexadecimal. Each continues with an ID. */
@@ -53,9 +42,6 @@ export async function receiptsRoot({ receipt, index, leafCount, siblings }) {
   return hashOf(NODE, count, hash);
 }
 
-/** @param {Fields} known the light client's state */
-export const isTrusted = ({ kind, isForgeable }) => kind === 'dev' || !isForgeable;
-
 /** @param {Fields} block */
 function trustedHeader({ header, known }) {
   refuseUnless(isTrusted(known), 'The trusting period has expired.');
@@ -68,14 +54,14 @@ function trustedHeader({ header, known }) {
  * @type {(error: unknown) => undefined}
  */
 function unproven(error) {
-  const { status } = Object(error);
-  if (error instanceof Problem && (!status || status === 429 || status >= 500)) throw error;
+  if (error instanceof Problem && error.isTransient) throw error;
 }
 
-/** @type {(hash: string) => Promise<Receipt>} */
-async function provenReceipt(hash) {
-  const response = await get(`txs/${encodeURIComponent(hash)}/proof`);
-  const header = trustedHeader(await finalBlock(response.proof));
+/** @type {(client: Client, hash: string) => Promise<Receipt>} */
+async function provenReceipt({ chain, light, node }, hash) {
+  /** @type {Fields} */
+  const response = await node.get(`txs/${encodeURIComponent(hash)}/proof`);
+  const header = trustedHeader(await light.finalBlock(response.proof));
   const [signed, receipt] = [fromHex(response.transaction), new Reader(fromHex(response.receipt))];
   refuseUnless(
     (await hashOf('alt.txid.v1', signed)) === hash &&
@@ -87,31 +73,32 @@ async function provenReceipt(hash) {
   const hex = toHex(fromHex(response.receipt));
   const isOK = receipt.u8() === 0;
   const fee = isOK ? String(receiptCosts.read(receipt).fee) : undefined;
-  return { transaction, isOK, height: header.height, fee, hex };
+  const motion = await motionOpenedBy(transaction, hex);
+  return { transaction, isOK, height: header.height, fee, motion, hex };
 }
 
 /** @type {(one: Fields, other: Fields) => boolean} */
-const isCopy = (one, other) =>
-  isEqual(encoded(wire.transaction, one), encoded(wire.transaction, other));
+const isCopy = (one, other) => isEqual(wire.bytesOf(one), wire.bytesOf(other));
 
 /** @type {(one: Fields, other: Fields) => boolean} */
 const sharesSlot = (one, other) =>
   ['sender', 'lane', 'sequence'].every((name) => `${one[name]}` === `${other[name]}`);
 
 /** @type {(receipt: Receipt, own: Fields) => boolean} */
-export function rulesOut({ transaction: other, isOK, height }, own) {
-  if (isCopy(other, own)) return !isOK;
+function rulesOut({ transaction: other, height }, own) {
   if (!sharesSlot(other, own)) return false;
   // Other lanes restart at 0, so `own` could execute before or after a restart.
   const lastHeight = BigInt(own.validUntil);
   return own.lane === 0 || (height <= lastHeight && lastHeight <= BigInt(other.validUntil));
 }
 
-/** @type {(sender: string, at?: number | string) => Promise<Fields>} */
-async function provenAccount(sender, at) {
-  const { proof } = await get(`accounts/${sender}`, { proof: 1, at });
-  const header = trustedHeader(await (at === undefined ? blockOf : finalBlock)(proof));
-  return { ...header, state: new ProvenState(header.stateRoot, proof.records) };
+/** @type {(client: Client, sender: string, at?: number) => Promise<Head & {state: ProvenState}>} */
+async function provenAccount({ light, node }, sender, at) {
+  /** @type {{proof: Proof}} */
+  const { proof } = await node.get(`accounts/${sender}`, { proof: 1, at });
+  const block = at === undefined ? light.blockOf(proof) : light.finalBlock(proof);
+  const { height, time, stateRoot } = trustedHeader(await block);
+  return { height, timeMs: time, state: light.stateOf(stateRoot, proof.records) };
 }
 
 /**
@@ -129,79 +116,104 @@ async function nextSequence(state, { sender, lane }, height) {
   return BigInt(lanes.find((each) => each.lane === lane && each.validUntil >= height)?.next ?? 0);
 }
 
-/** @param {Fields} transaction */
-async function hasExpiredUnused({ sender, lane, sequence, validUntil, expiresAtMs }) {
-  const head = await provenAccount(sender);
-  // A lane other than 0 remembers a transaction only until its `validUntil`.
-  const { state, height, time } =
-    lane && head.height > validUntil ? await provenAccount(sender, validUntil) : head;
-  if (height < validUntil && time < (expiresAtMs ?? Infinity)) return false;
-  const next = await nextSequence(state, { sender, lane }, validUntil);
-  return (!lane || height <= validUntil) && next <= BigInt(sequence);
+/**
+ * The next sequence of a transaction's lane. A lane other than 0 remembers a transaction only until
+ * its `validUntil`, so a later state says nothing.
+ * @type {(client: Client, transaction: Transaction) => Promise<Head & {next: bigint}>}
+ */
+async function provenSlot(client, transaction) {
+  const { sender, lane, validUntil } = transaction;
+  let head = await provenAccount(client, sender);
+  if (lane && head.height > validUntil) head = await provenAccount(client, sender, validUntil);
+  return { ...head, next: await nextSequence(head.state, transaction, validUntil) };
+}
+
+/**
+ * Whether a proof shows that a transaction is still valid. Another lane can restart at 0, which
+ * makes a replaced transaction valid again.
+ * @type {(client: Client, transaction: Transaction) => Promise<boolean>}
+ */
+export async function canExecute(client, transaction) {
+  const slot = await provenSlot(client, transaction).catch(unproven);
+  if (!slot || isExpired(transaction, slot)) return false;
+  return transaction.lane !== 0 || slot.next <= BigInt(transaction.sequence);
 }
 
 /**
  * Proves whether the blocks that a restart kept have used a transaction's sequence. If they have
  * not, the transaction had no effect, and its signatures are no longer valid.
+ * @param {Client} client
  * @param {string | undefined} genesisHash of the ancestor that it was signed for
  * @param {Fields} slot its sender, lane, sequence and `validUntil`
  * @returns {Promise<'used' | 'unused' | undefined>} undefined without a proof
  * @throws only if the node is unreachable or busy
  */
-export async function sequenceAtRestart(genesisHash, slot) {
+export async function sequenceAtRestart(client, genesisHash, slot) {
   const { sender, lane, sequence, validUntil } = slot;
-  const ancestor = genesisHash && sender && ancestorWith(genesisHash);
+  const ancestor = genesisHash && sender && client.ancestorWith(genesisHash);
   // An expired lane forgets its transactions.
   if (!ancestor || (lane && validUntil < ancestor.height)) return undefined;
-  const next = await get(`restarts/${genesisHash}/accounts/${sender}`)
-    .then(({ records }) =>
-      nextSequence(new ProvenState(ancestor.stateRoot, records), slot, validUntil),
+  const next = await client.node
+    .get(`restarts/${genesisHash}/accounts/${sender}`)
+    .then((response) =>
+      nextSequence(
+        client.light.stateOf(ancestor.stateRoot, Object(response).records),
+        slot,
+        validUntil,
+      ),
     )
     .catch(unproven);
   if (next !== undefined) return next > BigInt(sequence) ? 'used' : 'unused';
   if (lane) return undefined;
   // The sequence of lane 0 never decreases, so the current one is an upper bound.
-  const bound = await provenAccount(sender)
+  const bound = await provenAccount(client, sender)
     .then(({ state, height }) => nextSequence(state, slot, height))
     .catch(unproven);
   return bound !== undefined && bound <= BigInt(sequence) ? 'unused' : undefined;
 }
 
 /**
- * @param {Fields} transaction
+ * Decides as `ProvenOutcome.swift` does.
+ * @type {(own: Transaction, receipt?: Receipt, slot?: Head & {next: bigint}) => FinalState | null}
+ */
+export function decideOutcome(own, receipt, slot) {
+  if (receipt && isCopy(receipt.transaction, own)) return receipt.isOK ? 'succeeded' : 'failed';
+  const isUnused =
+    slot && slot.next <= BigInt(own.sequence) && (!own.lane || slot.height <= own.validUntil);
+  if (!(receipt && rulesOut(receipt, own)) && !(isUnused && isExpired(own, slot))) return null;
+  return receipt && sharesSlot(receipt.transaction, own) ? 'replaced' : 'expired';
+}
+
+/**
+ * @param {Client} client
+ * @param {Transaction} own
  * @param {string | null} [hash] of the transaction that used its sequence, according to the node
  * @returns {Promise<ProvenOutcome | null>} null without a proof
  * @throws only if the node is unreachable or busy
  */
-export async function provenOutcome(transaction, hash = null) {
-  const receipt = hash ? await provenReceipt(hash).catch(unproven) : undefined;
-  if (receipt && isCopy(receipt.transaction, transaction))
-    return { state: receipt.isOK ? 'succeeded' : 'failed', hash, receipt };
-  const isRuledOut =
-    (receipt && rulesOut(receipt, transaction)) ||
-    (await hasExpiredUnused(transaction).catch(unproven));
-  if (!isRuledOut) return null;
-  return receipt && sharesSlot(receipt.transaction, transaction)
-    ? { state: 'replaced', hash, receipt }
-    : { state: 'expired', hash: null };
+export async function provenOutcome(client, own, hash = null) {
+  const receipt = hash ? await provenReceipt(client, hash).catch(unproven) : undefined;
+  const state =
+    decideOutcome(own, receipt) ??
+    decideOutcome(own, receipt, await provenSlot(client, own).catch(unproven));
+  return state && (state === 'expired' ? { state, hash: null } : { state, hash, receipt });
 }
 
 /**
  * The ID in a receipt's event that continues with `fields`. A contract could emit the same bytes,
  * so callers first check that the transaction's actions cannot call one.
- * @type {(receipt: Receipt, tag: string, fields: string) => number | undefined}
+ * @type {(hex: string, tag: string, fields: string) => number | undefined}
  */
-function eventID({ hex }, tag, fields) {
+function eventID(hex, tag, fields) {
   const id = hex.match(`^(?:..)*?${tag}(.{16})${fields}`)?.[1];
   return id === undefined ? undefined : Number(new Reader(fromHex(id)).u64());
 }
 
 /**
  * The motion that a successful transaction opened with its only action.
- * @param {Receipt} receipt
+ * @type {(transaction: Fields, receipt: string) => Promise<number | undefined>}
  */
-export async function motionOpenedBy(receipt) {
-  const { sender, actions } = receipt.transaction;
+async function motionOpenedBy({ sender, actions }, receipt) {
   const [action] = actions;
   if (actions.length !== 1 || action.type !== 'openMotion') return undefined;
   const fields = digits(action.committee) + digits(sender) + (await wire.motionHash(action));
@@ -210,37 +222,38 @@ export async function motionOpenedBy(receipt) {
 
 /**
  * Whether a transaction whose only action is a proposal or a motion created the one with `id`.
- * @type {(receipt: Receipt, id: number) => Promise<boolean>}
+ * @type {(client: Client, receipt: Receipt, id: number) => boolean}
  */
-export async function hasCreated(receipt, id) {
+export function hasCreated(_, receipt, id) {
   const { sender, actions } = receipt.transaction;
-  if (actions[0].type === 'openMotion') return id === (await motionOpenedBy(receipt));
+  if (actions[0].type === 'openMotion') return id === receipt.motion;
   return receipt.hex.includes(PROPOSAL_SUBMITTED + toHex(integer(id, 8)) + digits(sender));
 }
 
 /**
  * Replaces a node's result with what its receipt proves. The events stay unverified, as do the
  * reason and fee of a failure. Never throws: an error would invite a second payment.
- * @type {(transaction: Fields, result: Fields) => Promise<any>}
+ * @type {(client: Client, transaction: Transaction, result: Result) => Promise<Result>}
  */
-export async function provenResult(transaction, result) {
-  const receipt = await provenReceipt(result.hash).catch(() => undefined);
+export async function provenResult(client, transaction, result) {
+  const receipt = await provenReceipt(client, result.hash).catch(() => undefined);
   if (!receipt || !isCopy(receipt.transaction, transaction))
-    return { ...result, isVerified: false, provenMotion: undefined };
+    return { ...result, receipt: undefined };
   const { isOK, height, fee = result.fee } = receipt;
-  const provenMotion = await motionOpenedBy(receipt);
-  return { ...result, status: isOK ? 'ok' : 'failed', height, fee, isVerified: true, provenMotion };
+  const failure = result.code === 'ok' && { code: 'tx.failed', error: 'The transaction failed.' };
+  const verdict = isOK ? { status: 'ok', code: 'ok' } : { status: 'failed', ...failure };
+  return { ...result, ...verdict, height, fee, receipt };
 }
 
 /**
  * Whether a receipt proves that the transaction `hash` cancelled an invitation. An expiry belongs
  * to no transaction, so nodes serve no proof of it.
- * @type {(hash: string, funder: string, key: string) => Promise<boolean>}
+ * @type {(client: Client, hash: string, funder: string, key: string) => Promise<boolean>}
  */
-export async function isCancelledBy(hash, funder, key) {
-  const receipt = await provenReceipt(hash).catch(unproven);
+export async function isCancelledBy(client, hash, funder, key) {
+  const receipt = await provenReceipt(client, hash).catch(unproven);
   /** @type {Fields[]} */
   const actions = receipt?.transaction.actions ?? [];
   if (!receipt?.isOK || actions.some(({ type }) => type !== 'cancelInvitation')) return false;
-  return eventID(receipt, INVITATION_RETURNED, digits(funder) + key) !== undefined;
+  return eventID(receipt.hex, INVITATION_RETURNED, digits(funder) + key) !== undefined;
 }

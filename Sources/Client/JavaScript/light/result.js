@@ -4,12 +4,12 @@
 // only identifiers from the response, such as the IDs of a list's items. A field of the response
 // reaches the result only if the reader names it as unverified, so a forgotten field is absent.
 
-import { addressBytes, addressText } from '../address.js';
-import { digest, fromHex, toHex, utf8 } from '../bytes.js';
+import { addressBytes } from '../address.js';
+import { digest, toHex, utf8 } from '../bytes.js';
 import { bytes as hash, decoded, list, struct, u64 } from '../codec.js';
-import { chain } from '../session.js';
-import { decimal } from '../text/format.js';
+import { decimal } from '../text/numbers.js';
 import { parameterUnit } from '../transactions/actions.js';
+import { traitsOf } from '../wire.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('./blocks.js').ProvenState} State */
@@ -97,9 +97,10 @@ export const dated = (name, milliseconds) => ({
 
 /**
  * A decoded value with the API's display fields, whose wording may vary between releases.
- * @type {(value: unknown) => (said: unknown, path: string) => unknown}
+ * @type {(value: unknown, state: State) => (said: unknown, path: string) => unknown}
  */
-export const displayed = (value) => (said, path) => apiForm(resolve(value, said, path));
+export const displayed = (value, state) => (said, path) =>
+  apiForm(resolve(value, said, path), state.chain);
 
 /** @type {(items: Iterable<any>, read: (item: any, index: number) => any) => Promise<any[]>} */
 export const readAll = (items, read) => Promise.all(Array.from(items, read));
@@ -144,13 +145,10 @@ export const digits = (address) => toHex(addressBytes(address));
  */
 export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
 
-/** @param {string} hex */
-export const addressFrom = (hex) => addressText(fromHex(hex), chain.prefix);
-
 /** @type {(state: State, recordKey: string, type: Function) => Promise<any>} */
 export async function record(state, recordKey, type) {
   const bytes = await state.bytes(recordKey);
-  return bytes && decoded(type, toHex(bytes), chain.prefix);
+  return bytes && decoded(type, toHex(bytes), state.chain.prefix);
 }
 
 /**
@@ -173,15 +171,6 @@ export async function recordsTenures(state) {
 
 // MARK: Display fields, as a node computes them
 
-/**
- * The encoder's names for some of the API's fields.
- * @type {Record<string, Record<string, string>>}
- */
-export const RENAMED = {
-  createToken: { amount: 'supply' },
-  mintToken: { recipient: 'to' },
-  createValidator: { selfBond: 'amount' },
-};
 /** The API shows these as decimal strings. */
 const AMOUNTS = ['amount', 'deposit', 'depositMax', 'paidBefore', 'selfBond'];
 const DURATION_UNITS = { d: 86_400_000n, h: 3_600_000n, m: 60_000n, s: 1_000n, ms: 1n };
@@ -202,8 +191,8 @@ function durationText(milliseconds) {
   return text || '0s';
 }
 
-/** @type {(name: string, value: any) => [unknown, string | null]} */
-export function parameterWithText(name, value) {
+/** @type {(name: string, value: any, chain: Fields) => [unknown, string | null]} */
+export function parameterWithText(name, value, chain) {
   if (value === null) return [null, null];
   if (typeof value === 'object') {
     const { numerator, denominator } = value;
@@ -215,11 +204,11 @@ export function parameterWithText(name, value) {
   return [`${value}`, `${decimal(value, chain.asset.decimals)} ${chain.asset.symbol}`];
 }
 
-/** @type {(fields: Fields) => Fields} */
-function displayFields(fields) {
+/** @type {(fields: Fields, chain: Fields) => Fields} */
+function displayFields(fields, chain) {
   if (fields.type === 'setParameter') {
-    const [value, text] = parameterWithText(fields.name, fields.value);
-    const [expected, expectedText] = parameterWithText(fields.name, fields.expected);
+    const [value, text] = parameterWithText(fields.name, fields.value, chain);
+    const [expected, expectedText] = parameterWithText(fields.name, fields.expected, chain);
     return { value, text, expected, expectedText };
   }
   if (fields.kind === 'linear') {
@@ -233,14 +222,14 @@ function displayFields(fields) {
   return 'timeMs' in fields ? { time: timeText(fields.timeMs) } : {};
 }
 
-/** @type {(decoded: any) => any} */
-export function apiForm(decoded) {
-  if (Array.isArray(decoded)) return decoded.map((item) => apiForm(item));
+/** @type {(decoded: any, chain: Fields) => any} */
+export function apiForm(decoded, chain) {
+  if (Array.isArray(decoded)) return decoded.map((item) => apiForm(item, chain));
   if (decoded === null || typeof decoded !== 'object') return decoded;
-  const renamed = Object.entries(RENAMED[decoded.type] ?? {});
+  const renamed = Object.entries(traitsOf(decoded).renamed ?? {});
   const fields = Object.entries(decoded).map(([own, value]) => {
     const name = renamed.find(([, encoder]) => encoder === own)?.[0] ?? own;
-    return [name, AMOUNTS.includes(name) && value !== null ? `${value}` : apiForm(value)];
+    return [name, AMOUNTS.includes(name) && value !== null ? `${value}` : apiForm(value, chain)];
   });
-  return { ...Object.fromEntries(fields), ...displayFields(decoded) };
+  return { ...Object.fromEntries(fields), ...displayFields(decoded, chain) };
 }

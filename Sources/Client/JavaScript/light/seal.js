@@ -1,18 +1,11 @@
 // Requests proofs from the node, and records which responses are verified.
 
-import { hasCrypto } from '../bytes.js';
-import { date } from '../text/format.js';
-import { Problem, get, getBytes, pageProblem, sleep } from '../node.js';
-import { ancestorWith, chain } from '../session.js';
-import { asset } from './answers.js';
-import { ProvenState, Refusal, refuseUnless } from './blocks.js';
-import { EPOCHS_PER_REQUEST, check, follow, followBack, fromCheckpoint, fromGenesis, hasLapsed,
-  isAhead, isDevnet, persistable, unbondingOf } from './chain.js';
-import { readIdentity, readParameters } from './genesis.js';
-import { Lie, resultOf } from './result.js';
+import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
+  numbered, pageOf, refuseUnless, resultOf, sleep } from '../index.js';
+import { inUnits } from '../text/format.js';
+import { client, get, list, pageProblem } from '../node.js';
+import { chain, whoText } from '../session.js';
 
-/** What is known of the chain. */
-export let known;
 /**
  * The first value that contradicted its proof. It stays until the tab reloads.
  * @type {any}
@@ -36,150 +29,6 @@ export function beginSeal(change) {
   tell = change;
 }
 
-/** Validators are asked for again: of what is kept, the hash of their set suffices. */
-function keep(state, epoch) {
-  known = state;
-  localStorage.setItem('chain', JSON.stringify(persistable(state, epoch)));
-}
-
-/**
- * Checkpoints and state stored by release 0.2 have no kind, so they get every check. If the node
- * claims a devnet, this pins the kind of the trusted genesis.
- * @param {{kind?: string, genesisHash: string}} state
- */
-async function withKind(state) {
-  if (state.kind || chain.kind !== 'dev') return state;
-  const { kind, genesisHash } = await readIdentity(await getBytes('genesis'));
-  refuseUnless(genesisHash === state.genesisHash, 'The genesis does not match its hash.');
-  return { ...state, kind };
-}
-
-const keptState = () => JSON.parse(localStorage.getItem('chain') ?? 'null');
-
-/** @returns {any} this browser's trusted state, if the node serves a restart of that chain */
-export function trustedAncestor() {
-  const kept = chain.lineage.length > 0 && keptState();
-  return kept && ancestorWith(kept.genesisHash) ? kept : null;
-}
-
-/** @param {any} kept */
-const refuseOtherChain = (kept) =>
-  refuseUnless(!kept || (isDevnet(kept) && chain.kind === 'dev'),
-    'This node’s chain differs from the one that this browser trusts.');
-
-async function genesisState() {
-  const state = await fromGenesis(await getBytes('genesis'));
-  refuseUnless(state.genesisHash === chain.genesisHash, 'The genesis does not match its hash.');
-  return state;
-}
-
-async function open() {
-  const kept = keptState();
-  if (kept?.genesisHash === chain.genesisHash) return kept;
-  refuseUnless(!trustedAncestor(), 'The chain was restarted. Reload to review the restart.');
-  refuseOtherChain(kept);
-  return genesisState();
-}
-
-/** Whether the user has entered this chain's genesis hash. Trust on first use does not count. */
-export const isRestartConfirmed = () => localStorage.getItem('restart') === chain.genesisHash;
-
-/**
- * Follows a restart. Anyone can derive one, so only the user can say which is the community's.
- * @param {string} typed the new genesis hash, from an independent source
- */
-export async function confirmRestart(typed) {
-  refuseUnless(typed.replace(/\s/g, '').toLowerCase() === chain.genesisHash,
-    'This is not the hash of this node’s genesis. Check it, or use another node.');
-  const kept = keptState();
-  if (kept?.genesisHash !== chain.genesisHash) {
-    if (!trustedAncestor()) refuseOtherChain(kept);
-    startFrom(await genesisState());
-  }
-  localStorage.setItem('restart', chain.genesisHash);
-}
-
-const trustedState = async () => withKind(known ?? await open());
-
-/** Begins anew with what somebody vouches for whom the reader trusts. */
-export async function trust(checkpoint) {
-  const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
-  startFrom(await withKind(await fromCheckpoint(checkpoint, proof, chain.chainID)));
-}
-
-/** @param {object} state a root of trust, from `fromGenesis` or `fromCheckpoint` */
-export function startFrom(state) {
-  blocks.clear();
-  keep(state);
-}
-
-/**
- * Starts from an invitation's checkpoint, unless this browser still trusts its own view of the
- * chain, or trusts another chain.
- * @param {string} checkpoint
- */
-export async function adoptCheckpoint(checkpoint) {
-  const proof = await getBytes(`epochs/${checkpoint.split(':')[0]}/proof`, { limit: 1 });
-  const state = await fromCheckpoint(checkpoint, proof, chain.chainID).catch(() => null);
-  if (state?.genesisHash !== chain.genesisHash) {
-    throw pageProblem('checkpoint', 'This node’s history does not match the invitation.',
-      'Do not continue. Tell the person who invited you.');
-  }
-  await last;
-  const kept = keptState();
-  if (kept && !(kept.genesisHash === state.genesisHash && hasLapsed(kept, Date.now()))) return;
-  startFrom(state);
-}
-
-/**
- * Verifies that the block of a proof is final, however old it is. Stores nothing.
- * @param {object} proof
- * @param {object} [state] the trusted state
- */
-export async function finalBlock(proof, state) {
-  state ??= await trustedState();
-  const load = (first, limit) => getBytes(`epochs/${first}/proof`, { limit });
-  for (let hasMore = true; hasMore && isAhead(state, proof);) {
-    const epochs = await load(state.next.epoch, EPOCHS_PER_REQUEST);
-    ({ known: state, hasMore } = await follow(state, epochs));
-  }
-  // The time of a development chain moves as one likes.
-  const now = state.kind === 'dev' ? Infinity : Date.now();
-  const block = await check(await followBack(state, proof, load, now, chain.firstEpoch), proof, now);
-  // Resuming from an earlier epoch would forget the checkpoint.
-  return { ...block, known: { ...block.known, epochs: state.epochs } };
-}
-
-async function confirm(proof) {
-  const state = await trustedState();
-  const block = await finalBlock(proof, state);
-  refuseUnless(block.header.time > state.time - 60_000,
-    `The node returned stale data from ${date(block.header.time)}.`);
-  const records = new ProvenState(block.header.stateRoot, proof.records);
-  // Holders may have changed how long stake answers for votes.
-  const parameters = records.keys('030000').length && await records.read('030000', readParameters);
-  keep(parameters ? { ...block.known, unbonding: unbondingOf(parameters) } : block.known,
-    block.header.epoch);
-  return block;
-}
-
-/** Answers of one moment share a block, whose signatures are checked once. */
-const blocks = new Map();
-let last = Promise.resolve();
-
-/** Verifies that the block of a proof is final. */
-export function blockOf(proof) {
-  const name = `${proof.header} ${proof.finalization}`;
-  if (!blocks.has(name)) {
-    if (blocks.size > 8) blocks.clear();
-    const block = last.then(() => confirm(proof));
-    // A network error must not make the block unverifiable.
-    last = block.catch(() => { blocks.delete(name); });
-    blocks.set(name, block);
-  }
-  return blocks.get(name);
-}
-
 const mark = (answer, verdict) =>
   [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
 
@@ -194,21 +43,25 @@ function replace(answer, received, result) {
   Object.assign(answer, result, result.items && { items: items ?? [] });
 }
 
+/** A forged balance is shown with the account's name and the reader's digit groups. */
+const inOwnWords = ({ address, sums, balance }) => sums && { what: `${whoText(address)} has`,
+  said: inUnits(sums[0], balance), signed: inUnits(sums[1], balance) };
+
 async function judge(answer, compare, page) {
   try {
     const items = [...answer.items ?? []];
     const received = { ...structuredClone({ ...answer, proof: null }), proof: answer.proof };
     refuseUnless(answer.proof, 'The node sent no proof.');
-    const { header, signed } = await blockOf(answer.proof);
+    const { header, signed } = await client.light.blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
-    const state = new ProvenState(header.stateRoot, answer.proof.records);
+    const state = client.light.stateOf(header.stateRoot, answer.proof.records);
     const result = await resultOf(compare, received, state, header);
     replace(answer, received, result);
     result.items?.forEach((item, index) => replace(items[index], received.items[index], item));
     completed.add(answer);
     mark(answer, 'passed');
   } catch (error) {
-    if (error instanceof Lie) lie ??= { ...error, ...page.block };
+    if (error instanceof Lie) lie ??= { ...error, ...inOwnWords(error), ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
       : 'The proof has an unsupported format.';
     mark(answer, 'failed');
@@ -296,3 +149,46 @@ export const isProven = (answer) => completed.has(answer);
 export function reportLie(error) {
   lie ??= { ...error, ...found.block };
 }
+
+// MARK: Reads that several screens share
+
+/** @import {Fields, Read} from '../index.js' */
+/** @typedef {{name: string, statement: string, link: string}} Profile */
+
+/**
+ * @param {string} owner the treasury, for the community's profile
+ * @returns {Promise<Profile>}
+ */
+export const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
+
+/** @param {string | number} id */
+export const provenStream = (id) =>
+  proven(`streams/${id}`, {}, numbered('stream', id, checkStream));
+
+/**
+ * Lists streams, motions or invitations. Each must belong to the account in the request, if any.
+ * @type {(path: string, query: {recipient?: string | null}, limit: number, read: Read) =>
+ *   Promise<any[]>}
+ */
+export function provenList(path, query, limit, read) {
+  const owner = (query.recipient ?? path.split('/')[1])?.toLowerCase();
+  const readPage = pageOf(async (...input) => {
+    const item = await read(...input);
+    const parties = [item.recipient, item.managed?.manager, item.funder];
+    refuseUnless(!owner || parties.includes(owner), 'The list is another account’s.');
+    return item;
+  });
+  return list(path, query, limit, (_, pageQuery) => proven(path, pageQuery, readPage));
+}
+
+/** @type {(account: string) => Promise<Fields>} */
+export const committeeOf = (account) =>
+  proven(`committees/${account}`, {}, about(account, committees.checkCommittee), {
+    awaitsVerdict: true,
+  });
+
+/** @type {(id: string | number) => Promise<Fields>} */
+export const motionOf = (id) =>
+  proven(`motions/${id}`, {}, numbered('motion', id, committees.motionWithActions), {
+    awaitsVerdict: true,
+  });

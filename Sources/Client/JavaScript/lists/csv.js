@@ -1,7 +1,7 @@
 // CSV (RFC 4180) with any separator and line ending. The modules in this directory follow the same
 // rules as the CLI's Sources/CLI/Terminal/Lists.
 
-import { toHex } from '../bytes.js';
+import { toHex } from '../index.js';
 
 /** @typedef {{line: number, cells: string[], multiline: string[]}} Row */
 

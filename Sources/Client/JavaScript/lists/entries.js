@@ -1,6 +1,6 @@
 // Reads a list as payments, or as people to invite.
 
-import { addressBytes } from '../address.js';
+import { addressBytes } from '../index.js';
 import { book, chain } from '../session.js';
 import { inUnits } from '../text/format.js';
 import { isAddress, isEmail } from './cells.js';

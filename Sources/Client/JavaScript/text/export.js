@@ -1,8 +1,8 @@
 // What the CSV exports share with each other and with the CLI: cells, framing and names.
 
+import { decimal } from '../index.js';
 import { quoted } from '../lists/csv.js';
 import { pageProblem } from '../node.js';
-import { decimal } from './format.js';
 import { labelOf, loadLabels } from './labels.js';
 
 /** @param {string} [text] */

@@ -1,19 +1,10 @@
 // Numbers and dates as people read them. What one has is rounded down, what is missing is rounded
 // up, and what one signs is not rounded.
 
+import { browserLocales, decimal, padded, usesDecimalComma } from '../index.js';
 import { chainNow } from '../clock.js';
 
 export const capital = (text) => text[0].toUpperCase() + text.slice(1);
-
-/** A single separator that could start either a fraction or a group of thousands. */
-export const AMBIGUOUS = /^([1-9]\d{0,2})([.,])(\d{3})$/;
-
-/** @param {string} number ungrouped; `1.125` becomes `1.1250`, which nobody reads as thousands */
-export const padded = (number) => (AMBIGUOUS.test(number) ? `${number}0` : number);
-
-/** Whether any of the browser's languages writes a decimal comma. */
-export const usesDecimalComma = () =>
-  browserLocales().some((locale) => (0.5).toLocaleString(locale).includes(','));
 
 let separator = ',';
 
@@ -42,17 +33,6 @@ export const localized = (text) => withAmounts(text, readable);
  */
 export const localeNeutral = (text) => text.replace(/(“.*”)|[^“]+/gs, (part, quotation) => quotation
   ?? (separator === ',' ? withAmounts(part, padded) : part.replace(/(?<=\d)\u202f(?=\d)/g, '')));
-
-/**
- * The machine format, without grouping.
- * @type {(amount: bigint | number | string, decimals: number) => string}
- */
-export function decimal(amount, decimals) {
-  const digits = String(amount).padStart(Number(decimals) + 1, '0');
-  const cut = digits.length - decimals;
-  const rest = digits.slice(cut).replace(/0+$/, '');
-  return digits.slice(0, cut) + (rest && `.${rest}`);
-}
 
 export const exact = (amount, decimals) => readable(decimal(amount, decimals));
 
@@ -93,15 +73,6 @@ export const ratioPercent = ({ numerator, denominator }) =>
   `${Math.round((1000 * numerator) / denominator) / 10}%`;
 
 export const part = (value, whole) => (Number(whole) ? Number(value) / Number(whole) : 0);
-
-/** The browser's languages, without invalid tags such as `en-US@posix`. */
-export const browserLocales = () => (globalThis.navigator?.languages ?? []).flatMap((language) => {
-  try {
-    return Intl.getCanonicalLocales(language);
-  } catch {
-    return [];
-  }
-});
 
 function writer(more) {
   // Without its leading zero, 03:58 could be read as the afternoon.
@@ -154,13 +125,6 @@ export function exactDuration(milliseconds) {
 }
 
 export const left = (time) => (time > chainNow() ? `${duration(away(time))} left` : 'ends now');
-
-/** The time from one block to the next, in the middle of the last ones. */
-export function pace(blocks) {
-  const gaps = blocks.slice(1).map(({ timeMs }, index) => blocks[index].timeMs - timeMs)
-    .sort((one, other) => one - other);
-  return gaps[Math.floor(gaps.length / 2)];
-}
 
 /**
  * A duration as forms and the CLI accept it.

@@ -3,8 +3,14 @@
 // Labels have no proofs. Anybody can declare any name, so a proof would not make a name more
 // trustworthy. A purpose is trusted more, so it must match the address that it labels.
 
-import { addressBytes, electedAddress, numberedAccount } from '../address.js';
-import { digest, hasCrypto, integer } from '../bytes.js';
+import {
+  addressBytes,
+  digest,
+  electedAddress,
+  hasCrypto,
+  integer,
+  numberedAccount,
+} from '../index.js';
 import { get } from '../node.js';
 import { capital } from './format.js';
 

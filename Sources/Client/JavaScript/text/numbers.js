@@ -1,8 +1,6 @@
 // Parses every number that a user types or a link supplies. Both `.` and `,` are decimal
 // separators somewhere, so input with two plausible meanings is rejected, never guessed.
 
-import { AMBIGUOUS, decimal, padded, usesDecimalComma } from './format.js';
-
 /** @typedef {{symbol: string, decimals: number}} Unit */
 
 /** Invalid numeric input. The message is written for the user. */
@@ -10,6 +8,37 @@ export class NumberError extends Error {}
 
 const U32_MAX = 2n ** 32n - 1n;
 const U64_MAX = 2n ** 64n - 1n;
+
+/** A single separator that could start either a fraction or a group of thousands. */
+const AMBIGUOUS = /^([1-9]\d{0,2})([.,])(\d{3})$/;
+
+/** @param {string} number ungrouped; `1.125` becomes `1.1250`, which nobody reads as thousands */
+export const padded = (number) => (AMBIGUOUS.test(number) ? `${number}0` : number);
+
+/** Whether any of the browser's languages writes a decimal comma. */
+export const usesDecimalComma = () =>
+  browserLocales().some((locale) => (0.5).toLocaleString(locale).includes(','));
+
+/** The browser's languages, without invalid tags such as `en-US@posix`. */
+export const browserLocales = () =>
+  (globalThis.navigator?.languages ?? []).flatMap((language) => {
+    try {
+      return Intl.getCanonicalLocales(language);
+    } catch {
+      return [];
+    }
+  });
+
+/**
+ * The machine format, without grouping.
+ * @type {(amount: bigint | number | string, decimals: number) => string}
+ */
+export function decimal(amount, decimals) {
+  const digits = String(amount).padStart(Number(decimals) + 1, '0');
+  const cut = digits.length - Number(decimals);
+  const rest = digits.slice(cut).replace(/0+$/, '');
+  return digits.slice(0, cut) + (rest && `.${rest}`);
+}
 
 const UNGROUPED = /^(?=.*\d)(?<whole>\d*)(?:[.,](?<fraction>\d*))?$/;
 /** One group separator throughout, which differs from the decimal separator. */

@@ -1,14 +1,9 @@
-// The bytes of all that a proposal may decide, in the form that the node's API shows it in.
+// The bytes of a proposal's content, its documents, and the arguments of contracts.
 
 import { Reader, digest, fromHex, integer, toHex, utf8 } from '../bytes.js';
-import { address, blob, both, bytes, choice, encoded, joined, list, oneOf, optional, struct, text,
-  u32, u64, u8 } from '../codec.js';
-
-const ratio = struct({ numerator: u32, denominator: u32 });
-const parameterValue = both(
-  (writer, value) => (typeof value === 'object' ? ratio(writer.u8(1), value)
-    : writer.u8(0).u64(value)),
-  (reader) => (reader.u8() ? ratio : u64).read(reader));
+import { address, both, bytes, choice, encoded, joined, struct, u64, u8 } from '../codec.js';
+import { documents, optionList } from '../definitions.js';
+import { fieldsOf } from '../wire.js';
 
 const PARAMETER_UNITS = Object.entries({
   ms: [/^consensus\.\w+(Interval|TimeoutExtra)$/, /^staking\.(unbonding|warmUp)$/,
@@ -25,70 +20,11 @@ const PARAMETER_UNITS = Object.entries({
 export const parameterUnit = (name) =>
   PARAMETER_UNITS.find(([, patterns]) => patterns.some((pattern) => pattern.test(name)))?.[0];
 
-export const schedule = oneOf({
-  linear: [[0], { amount: u64, startMs: u64, cliffMs: u64, endMs: u64 }],
-  tranches: [[1], { tranches: list(struct({ timeMs: u64, amount: u64 })) }],
-  relativeLinear: [[2, 0], { amount: u64, startAfterMs: u64, cliffAfterMs: u64, endAfterMs: u64 }],
-  relativeTranches: [[2, 1], { tranches: list(struct({ afterMs: u64, amount: u64 })) }],
-}, 'kind');
+/** @type {string[]} */
+export const topicNames = fieldsOf('setRepresentatives').topic.names;
 
-export const topicNames = ['default', 'treasury', 'protocol', 'people'];
-export const module = choice('transfers', 'staking', 'assets', 'streams', 'contracts');
-
-export const sum = { asset: u64, amount: u64 };
-
-const condition = oneOf({
-  treasuryAtLeast: [[0], sum],
-  heightAtMost: [[1], { height: u64 }],
-  executed: [[2], { proposal: u64 }],
-});
-
-export const keeper = optional(address);
-const terms = { arguments: blob, payments: list(struct(sum)), depositMax: u64 };
-
-/** Accounts and the treasury deal with contracts in the same bytes, behind different tags. */
-export const contracts = (tag) => ({
-  createContract: [[tag, 1], { code: bytes, keeper, ...terms }],
-  callContract: [[tag, 2], { contract: address, code: optional(bytes), method: text, ...terms }],
-  migrateContract: [[tag, 3], { contract: address, code: bytes, arguments: blob, depositMax: u64 }],
-  setKeeper: [[tag, 4], { contract: address, keeper }],
-});
-
-export const upgradePlan = { name: text, version: bytes, firstEpoch: u64, lastEpoch: u64 };
-
-export const publicProfile = { name: text, statement: text, link: text };
-export const milestones = list(struct({ label: text, ...sum, after: u64 }));
-export const roster = { members: list(address), threshold: u8 };
-
-const decision = oneOf({
-  setParameter: [[32], { name: text, value: parameterValue, expected: optional(parameterValue) }],
-  spend: [[33], { payments: list(struct({ recipient: address, ...sum })) }],
-  stream: [[34], { recipient: address, asset: u64, schedule }],
-  recallStream: [[35], { stream: u64 }],
-  createAsset: [[36], {
-    name: text, symbol: text, decimals: u8, mintAuthority: choice('none', 'governance'),
-    supply: list(struct({ recipient: address, amount: u64 })),
-  }],
-  mint: [[37], { ...sum, recipient: address }],
-  returnStake: [[38], { escrow: u64 }],
-  pause: [[40], { module, duration: u64 }],
-  resume: [[41], { module }],
-  cancelQueued: [[42], { proposal: u64 }],
-  upgrade: [[43], upgradePlan],
-  cancelUpgrade: [[44], { version: bytes }],
-  ...contracts(45),
-  pauseContract: [[46], { contract: address, duration: u64 }],
-  resumeContract: [[47], { contract: address }],
-  budget: [[48, 0], { manager: address, ...sum, over: u64, expires: u64 }],
-  grant: [[48, 1], { recipient: address, reviewer: address, milestones, expires: u64 }],
-  vesting: [[48, 2], { recipient: address, amount: u64, cliff: u64, over: u64 }],
-  describe: [[48, 3], publicProfile],
-  appointCommittee: [[49, 0], { name: text, ...roster, term: u64 }],
-  electCommittee: [[49, 1], { name: text, seats: u8, threshold: u8, term: u64 }],
-});
-
-export const content =
-  { title: text, body: text, actions: list(decision), conditions: list(condition) };
+const { deposit: _, ...content } = fieldsOf('submitProposal');
+export { content };
 
 /**
  * Replaces control and format characters, as the node does in a contract's `text` values.
@@ -118,12 +54,10 @@ export function argumentsIn(hex, fields, prefix) {
 }
 
 export const writeContent = struct({ id: u64, proposer: address, ...content });
-export const optionList = list(struct({ label: text, actionCount: u8 }));
 const rankedContent = joined(writeContent, struct({ options: optionList }));
 export const contentBytes = (proposal) =>
   encoded(proposal.options?.length ? rankedContent : writeContent, proposal);
 
-export const documents = list(struct({ name: text, length: u32, root: bytes }));
 export const documentBytes = (all) => encoded(documents, all);
 
 /** What a ballot names. */

@@ -1,17 +1,23 @@
 // This browser's journal of signed transactions, so that a reload, a crash or a second tab does not
 // repeat one unnoticed. An error never removes an entry: the node may have relayed it anyway.
 
-import { fileText, readJournalFile, withSignatures } from '../accounts/signers.js';
-import { concat, fromHex, isEqual, sha256, toHex, utf8 } from '../bytes.js';
-import { encoded } from '../codec.js';
-import { provenOutcome, sequenceAtRestart } from '../light/receipts.js';
-import { get, pageProblem } from '../node.js';
-import { FILE_LIFETIME_MS } from '../protocol.js';
+import {
+  FILE_LIFETIME_MS,
+  concat,
+  encoded,
+  fileText,
+  fromHex,
+  isEqual,
+  readJournalFile,
+  sha256,
+  toHex,
+  utf8,
+  wire,
+} from '../index.js';
+import { client, pageProblem } from '../node.js';
 import { chain, journalKeys } from '../session.js';
 import { loadRecords, readRecord, updateRecord } from '../storage.js';
-import * as wire from '../wire.js';
-import { outcomeOfFile } from './outcome.js';
-import { bytesOf, send } from './transaction.js';
+import { resend } from './transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**
@@ -31,8 +37,8 @@ import { bytesOf, send } from './transaction.js';
  * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
  */
 /**
- * `state` is that of an outcome, or `unsent` if the node has not seen the transaction. One that was
- * signed before a chain restart is `kept`, `undone` or `unsettled`.
+ * `state` is that of an outcome. A transaction that was signed before a chain restart is
+ * `kept`, `undone` or `unsettled`.
  * @typedef {{attempt: Attempt, state: string, hash?: string | null, isVerified?: boolean,
  *   previous?: Status[]}} Status
  */
@@ -56,10 +62,7 @@ const storageKey = () => ({ ...journalKeys('payments'), merge });
  * disk or a stuck transaction cannot keep a user from voting or from stopping a thief.
  * @param {Intent} intent
  */
-export const isRepeatable = ({ actions }) =>
-  actions.every(({ type }) =>
-    /^(cast|claim|set|stop|revoke|recover|sign|approve|reject|execute|withdraw|close)/.test(type),
-  );
+export const isRepeatable = ({ actions }) => actions.every(wire.hasTrait('isRepeatable'));
 
 /** @param {Intent} intent */
 async function idOf({ sender, actions, memo = '' }) {
@@ -112,16 +115,14 @@ export async function attemptStatus(id) {
 /** @type {(attempt: Attempt) => Promise<Status>} */
 async function statusOf(attempt) {
   const { genesisHash, transaction } = readJournalFile(attempt.file, chain);
-  if (genesisHash !== chain.genesisHash) {
-    const sequence = await sequenceAtRestart(genesisHash, transaction);
-    if (sequence === 'unused') return { attempt, state: 'undone' };
-    return { attempt, state: sequence && attempt.isProven ? 'kept' : 'unsettled' };
-  }
-  const paid = { state: 'succeeded', hash: attempt.paidBy };
-  if (attempt.isProven) return { attempt, ...paid, isVerified: true };
-  const outcome = attempt.paidBy ? paid : await outcomeOfFile(transaction, await get('status'));
-  const proven = outcome && (await provenOutcome(transaction, outcome.hash).catch(() => null));
-  return { attempt, state: 'unsent', ...(proven ?? outcome), isVerified: Boolean(proven) };
+  const isCurrent = genesisHash === chain.genesisHash;
+  const paid = { state: /** @type {const} */ ('succeeded'), hash: attempt.paidBy };
+  if (isCurrent && attempt.isProven) return { attempt, ...paid, isVerified: true };
+  const subject = { transaction, genesisHash };
+  const outcome = await client.transactions.outcomeOf(subject, attempt.paidBy ? paid : undefined);
+  if (isCurrent) return { attempt, ...outcome };
+  if (outcome.isVerified) return { attempt, state: 'undone' };
+  return { attempt, state: outcome.isKept && attempt.isProven ? 'kept' : 'unsettled' };
 }
 
 /** @type {(intent: Intent) => (error: unknown) => undefined} */
@@ -152,16 +153,17 @@ export async function rethrowAsRepetition(problem, intent, reviewed) {
 /**
  * Commits a signed transaction, which may then be sent or shared.
  * @param {Intent} intent
- * @param {{transaction: Fields, signatures: Fields[], isWhole: boolean, labels?: Fields}} signed
+ * @param {{transaction: Fields, signatures: Fields[], bytes: Uint8Array, isWhole: boolean,
+ *   labels?: Fields}} signed
  * @param {Attempt} [reviewed] the earlier attempt that the user's review accounted for
  * @returns {Promise<Attempt>}
  */
 export async function recordAttempt(intent, signed, reviewed) {
-  const { transaction, signatures, isWhole, labels } = signed;
+  const { transaction, signatures, bytes, isWhole, labels } = signed;
   const attempt = {
     id: await idOf(intent),
-    file: fileText(chain.genesisHash, bytesOf(transaction), signatures),
-    signed: toHex(withSignatures(bytesOf(transaction), signatures)),
+    file: fileText(chain.genesisHash, wire.bytesOf(transaction), signatures),
+    signed: toHex(bytes),
     atMs: Date.now(),
     isShared: !isWhole,
     labels,
@@ -180,12 +182,14 @@ export async function recordAttempt(intent, signed, reviewed) {
   throw repeatedProblem();
 }
 
-/**
- * Sends a recorded attempt, and records its success.
- * @type {(attempt: Attempt, onSilence?: () => void) => Promise<Fields>}
- */
-export async function sendAttempt({ signed }, onSilence) {
-  const result = await send(fromHex(signed), onSilence);
+/** @type {(attempt: Attempt, onRetry?: () => void) => Promise<Fields>} */
+export async function resendAttempt(attempt, onRetry) {
+  const { transaction } = readJournalFile(attempt.file, chain);
+  return recordResult(attempt, await resend(transaction, fromHex(attempt.signed), onRetry));
+}
+
+/** @type {(attempt: Attempt, result: Fields) => Promise<Fields>} */
+export async function recordResult({ signed }, result) {
   if (result.status !== 'ok') return result;
   const paid = { paidBy: result.hash, isProven: result.isVerified };
   // If this write fails, the next review asks the node instead.

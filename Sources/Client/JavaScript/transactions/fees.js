@@ -1,10 +1,7 @@
-// Transaction fees and storage costs.
-
-import { withoutStreamTransfers } from '../treasury/streams.js';
+// Transaction fees.
 
 /** @typedef {bigint | number | string} Integer */
 /** @typedef {{numerator: Integer, denominator: Integer}} GasPrice */
-/** @typedef {{type: string, from?: string, to?: string, amount?: string}} ChainEvent */
 
 /** The highest price that the automatic fee outbids, as a multiple of the price floor. */
 const FLOOR_MULTIPLE_MAX = 100n;
@@ -51,31 +48,6 @@ export function automaticFee(gas, floor, { admission, congestion }) {
 /**
  * The fee that a review shows and the user approves. Other transactions can add gas before the user
  * signs, so it is half above the estimate. The signed fee is only what is needed then.
- * @param {{maxFee: bigint}} transaction
+ * @param {{maxFee: Integer}} transaction
  */
 export const feeCeiling = ({ maxFee }) => (3n * BigInt(maxFee)) / 2n;
-
-/**
- * Separates the sender's storage costs from a dry run's other events, so that a review shows each
- * payment once.
- * @param {ChainEvent[]} events
- * @param {{sender: string, actions: {type: string}[]}} transaction
- * @param {{depositAccount: string | null, treasury: string}} chain
- */
-export function splitStorageCosts(events, { sender, actions }, { depositAccount, treasury }) {
-  // With any other action, a transfer to the treasury could be an ordinary payment.
-  const onlySetsKeys = actions.every(({ type }) =>
-    ['stopChange', 'setAuthority', 'createAccount'].includes(type),
-  );
-  const costs = { deposit: 0n, fee: 0n, events: /** @type {ChainEvent[]} */ ([]) };
-  for (const event of withoutStreamTransfers(events)) {
-    const { type, from, to, amount = 0 } = event;
-    const isPayment = type === 'transferred' && from === sender;
-    // A candidate's deposit shares the account of storage deposits, but has its own event.
-    if (isPayment && events[events.indexOf(event) + 1]?.type === 'nominated') continue;
-    if (isPayment && to === depositAccount) costs.deposit += BigInt(amount);
-    else if (isPayment && to === treasury && onlySetsKeys) costs.fee += BigInt(amount);
-    else costs.events.push(event);
-  }
-  return costs;
-}

@@ -1,54 +1,53 @@
-// Lanes for transaction files. Nodes do not know about a file until it is submitted, so this
-// browser remembers the files that it has created or signed.
+// Lanes for transaction files. Nodes do not know about a file until it is submitted, so a
+// client remembers the files that it has created or signed.
 
-import { list, pageProblem } from '../node.js';
-import { chain } from '../session.js';
-import { readRecord, updateRecord } from '../storage.js';
+import { clientProblem } from '../connection.js';
+import { isExpired } from '../protocol.js';
 
-/** @typedef {number | string} Sequence */
+/** @import {Client} from '../client.js' */
+/** @import {Head, Integer as Sequence} from '../types.js' */
 /** @typedef {{lane: number, sequence: Sequence, validUntil: number, expiresAtMs?: number}} Slot */
 /** @typedef {Slot & {pendingSequence: Sequence}} LiveLane */
 /** @typedef {{address: string, sequence: Sequence, sessions?: {lane: number}[]}} Account */
-/** @typedef {{height: number, timeMs: number}} Head */
 
 /** Matches `Limits.lanesPerAccountMax`. The lanes of session keys do not count. */
 const LANES_MAX = 64;
 /** A lane that resets sooner leaves no time to collect signatures. */
 const REUSE_BLOCKS_MIN = 1_000;
 
-/** @param {string} address */
-const storageKey = (address) => `files.${chain.genesisHash}.${address}`;
+/** @type {(client: Client, address: string) => string} */
+const storageKey = ({ chain }, address) => `files.${chain.genesisHash}.${address}`;
 
-/** @type {(address: string) => Slot[]} */
-const savedFiles = (address) => readRecord(storageKey(address)) ?? [];
+/** @type {(client: Client, address: string) => Slot[]} */
+const savedFiles = (client, address) =>
+  /** @type {Slot[]} */ (client.storage.readRecord(storageKey(client, address)) ?? []);
 
-/** @type {(file: Slot, head: Head) => boolean} */
-export const isExpired = ({ validUntil, expiresAtMs }, { height, timeMs }) =>
-  validUntil <= height || (expiresAtMs != null && expiresAtMs < timeMs);
-
-/** @type {(account: {address: string}) => Promise<LiveLane[]>} */
-export const lanesOf = ({ address }) => list(`accounts/${address}/lanes`);
+/** @type {(client: Client, account: {address: string}) => Promise<LiveLane[]>} */
+export const lanesOf = ({ node }, { address }) => node.list(`accounts/${address}/lanes`);
 
 /**
  * The record stays until the file expires: a replaced file is valid again if its lane resets.
  * Choose the lane and reserve it under one storage lock, or another tab may choose it too.
+ * @param {Client} client
  * @param {Slot & {sender: string}} transaction
  * @param {Head} head
  */
-export const reserveLane = ({ sender, lane, sequence, validUntil, expiresAtMs }, head) =>
-  updateRecord(storageKey(sender), (/** @type {Slot[]} */ files = []) => [
+export const reserveLane = (client, { sender, lane, sequence, validUntil, expiresAtMs }, head) =>
+  client.storage.updateRecord(storageKey(client, sender), (/** @type {Slot[]} */ files = []) => [
     ...files.filter((file) => !isExpired(file, head)),
     { lane, sequence, validUntil, expiresAtMs },
   ]);
 
 /**
- * Random, because other devices create files that this browser does not know about.
+ * Random, because other devices create files that this client does not know about.
+ * @param {Client} client
  * @param {Account} account
- * @param {LiveLane[]} live
+ * @param {LiveLane[]} [known] its live lanes
  */
-export function unusedLane({ address, sessions }, live) {
+export async function unusedLane(client, { address, sessions }, known) {
+  const live = known ?? (await lanesOf(client, { address }));
   const taken = new Set(
-    [...live, ...(sessions ?? []), ...savedFiles(address)].map(({ lane }) => lane),
+    [...live, ...(sessions ?? []), ...savedFiles(client, address)].map(({ lane }) => lane),
   );
   for (;;) {
     const lane = 1 + Math.floor(Math.random() * 65_535);
@@ -58,13 +57,14 @@ export function unusedLane({ address, sessions }, live) {
 
 /**
  * The lanes of files that can still be submitted.
+ * @param {Client} client
  * @param {Account} account
  * @param {LiveLane[]} live
  * @param {Head} head
  */
-function reservedLanes(account, live, head) {
+function reservedLanes(client, account, live, head) {
   const next = new Map(live.map(({ lane, sequence }) => [lane, sequence])).set(0, account.sequence);
-  const outstanding = savedFiles(account.address).filter(
+  const outstanding = savedFiles(client, account.address).filter(
     (file) => !isExpired(file, head) && BigInt(file.sequence) >= BigInt(next.get(file.lane) ?? 0),
   );
   return new Set(outstanding.map(({ lane }) => lane));
@@ -72,14 +72,15 @@ function reservedLanes(account, live, head) {
 
 /**
  * Chooses the lane and sequence of a new file, without reserving them.
+ * @param {Client} client
  * @param {Account} account
  * @param {Head} head
  * @param {{validUntil: number, sessionLane?: number, isUrgent?: boolean}} wanted
  * @returns {Promise<Slot>}
  */
-export async function slotForFile(account, head, { validUntil, sessionLane, isUrgent }) {
-  const live = await lanesOf(account);
-  const reserved = reservedLanes(account, live, head);
+export async function slotForFile(client, account, head, { validUntil, sessionLane, isUrgent }) {
+  const live = await lanesOf(client, account);
+  const reserved = reservedLanes(client, account, live, head);
   /** @param {number} lane */
   const slotIn = (lane) => {
     const used = live.find((each) => each.lane === lane);
@@ -93,7 +94,7 @@ export async function slotForFile(account, head, { validUntil, sessionLane, isUr
   };
   if (sessionLane) {
     if (!reserved.has(sessionLane)) return slotIn(sessionLane);
-    throw pageProblem(
+    throw clientProblem(
       'no_lane',
       'This session key already has an unsubmitted transaction file.',
       'Submit that file first, or wait until it expires.',
@@ -102,14 +103,14 @@ export async function slotForFile(account, head, { validUntil, sessionLane, isUr
   /** @param {number} lane */
   const counts = (lane) => lane !== 0 && !account.sessions?.some((each) => each.lane === lane);
   const occupied = new Set([...live.map(({ lane }) => lane), ...reserved].filter(counts));
-  if (occupied.size < LANES_MAX) return slotIn(unusedLane(account, live));
+  if (occupied.size < LANES_MAX) return slotIn(await unusedLane(client, account, live));
   const [longest] = live
     .filter(({ lane }) => counts(lane) && !reserved.has(lane))
     .sort((one, other) => other.validUntil - one.validUntil);
   if (longest?.validUntil >= head.height + REUSE_BLOCKS_MIN) return slotIn(longest.lane);
   // Unsubmitted payments must not keep a multisig from removing a stolen key.
   if (isUrgent && !reserved.has(0)) return { lane: 0, sequence: account.sequence, validUntil };
-  throw pageProblem(
+  throw clientProblem(
     'no_lane',
     `Cannot create another transaction file: all ${LANES_MAX} lanes of this account are in use.`,
     'Each unsubmitted file needs its own lane. Submit an earlier file, or wait until one expires.',

@@ -1,94 +1,54 @@
-// The status of a transaction. It is reported as not executed only if the node's data rules
-// execution out, because a user who reads that will pay again.
+// The status of a transaction, according to the node. It is reported as not executed only if
+// the node's data rules execution out, because a user who reads that will pay again.
 
 import { concat } from '../bytes.js';
-import { encoded } from '../codec.js';
-import { get, post } from '../node.js';
-import * as wire from '../wire.js';
-import { isExpired, lanesOf } from './lanes.js';
+import { isExpired } from '../protocol.js';
+import { bytesOf } from '../wire.js';
+import { lanesOf } from './lanes.js';
 
-/** @typedef {(typeof STATES)[number]} State */
-/** @typedef {{state: State, hash?: string | null, detail?: string, isVerified?: boolean}} Outcome */
-/** @typedef {import('./lanes.js').Slot & {sender: string}} Transaction */
+/** @import {Client} from '../client.js' */
+/** @import {Account, Head, Outcome, Transaction} from '../types.js' */
 
-const STATES = /** @type {const} */ ([
-  'queued',
-  'pending',
-  'succeeded',
-  'failed',
-  'expired',
-  'replaced',
-  'unknown',
-]);
+const STATES = ['pending', 'succeeded', 'failed', 'expired', 'replaced'];
 
 /** @type {Outcome} */
 const UNKNOWN = { state: 'unknown' };
 
-/**
- * @param {{status: State, hash: string | null, detail: string}} response
- * @returns {Outcome}
- */
-const fromResponse = ({ status, hash, detail }) =>
-  STATES.includes(status) ? { state: status, hash, detail } : UNKNOWN;
-
-/**
- * @param {string} hash
- * @returns {Promise<Outcome>}
- */
-export const outcomeOfHash = (hash) => get(`txs/${hash}/status`).then(fromResponse, () => UNKNOWN);
-
-/**
- * @param {string} code the error that a submission returned
- * @param {boolean} isRetry whether an earlier attempt may have reached the node
- * @param {Uint8Array} bytes the signed transaction
- * @returns {Promise<Outcome | null>} null if the node never accepted the transaction
- */
-export async function outcomeOfError(code, isRetry, bytes) {
-  // These only left this node's mempool. Other nodes may still have them.
-  if (code === 'tx.replaced' || code === 'tx.dropped') return { state: 'pending' };
-  // A copy with other signatures also supersedes a transaction, so only the node can tell.
-  if (isRetry || code === 'tx.superseded') {
-    const response = await post('txs/status', bytes).catch(() => null);
-    return response && !response.unused ? fromResponse(response) : UNKNOWN;
-  }
-  return code === 'tx.expired' ? { state: 'expired' } : null;
+/** @type {(response: unknown) => Outcome} */
+function fromResponse(response) {
+  const { status, hash, detail, unused, queued } = Object(response);
+  if (unused) return { state: queued ? 'queued' : 'unsent' };
+  return { state: STATES.includes(status) ? status : 'unknown', hash, detail };
 }
+
+/** @type {(client: Client, hash: string) => Promise<Outcome>} */
+export const outcomeOfHash = ({ node }, hash) =>
+  node.get(`txs/${hash}/status`).then(fromResponse, () => UNKNOWN);
 
 /**
  * For nodes without the status route.
- * @param {Transaction} transaction
- * @param {import('./lanes.js').Head} head
- * @returns {Promise<Outcome | null>}
+ * @type {(client: Client, transaction: Transaction) => Promise<Outcome>}
  */
-async function outcomeBySequence(transaction, head) {
+async function outcomeBySequence(client, transaction) {
   const { sender, lane, sequence, validUntil } = transaction;
+  /** @type {Head} */
+  const head = await client.node.get('status');
   // The lane may have been used and then reset.
   if (lane && validUntil <= head.height) return UNKNOWN;
   const next = lane
-    ? (await lanesOf({ address: sender })).find((each) => each.lane === lane)
-    : await get(`accounts/${sender}`);
+    ? (await lanesOf(client, { address: sender })).find((each) => each.lane === lane)
+    : /** @type {Account} */ (await client.node.get(`accounts/${sender}`));
   if (BigInt(next?.sequence ?? 0) > BigInt(sequence)) return UNKNOWN;
   if (isExpired(transaction, head)) return { state: 'expired' };
-  return BigInt(next?.pendingSequence ?? 0) > BigInt(sequence) ? { state: 'pending' } : null;
+  return { state: BigInt(next?.pendingSequence ?? 0) > BigInt(sequence) ? 'pending' : 'unsent' };
 }
 
 /**
- * @param {Transaction} transaction from a shared file
- * @param {import('./lanes.js').Head} head the node's status
- * @returns {Promise<Outcome | null>} null while the transaction can be submitted now
+ * Covers copies with other signatures, too.
+ * @type {(client: Client, transaction: Transaction, signed?: Uint8Array) => Promise<Outcome>}
  */
-export const outcomeOfFile = (transaction, head) =>
-  post('txs/status', concat(encoded(wire.transaction, transaction), [0])).then(
-    (response) => {
-      if (!response.unused) return fromResponse(response);
-      return response.queued ? { state: 'queued' } : null;
-    },
-    (problem) => {
-      if (problem.status !== 404 && problem.status !== 405) throw problem;
-      return outcomeBySequence(transaction, head);
-    },
-  );
-
-/** @param {{events?: Record<string, any>[], provenMotion?: number}} result */
-export const openedMotion = ({ events, provenMotion }) =>
-  provenMotion ?? events?.find(({ type }) => type === 'motionOpened')?.motion;
+export const claimedOutcome = (client, transaction, signed = concat(bytesOf(transaction), [0])) =>
+  client.node.post('txs/status', signed).then(fromResponse, (problem) => {
+    if (problem.status !== 404 && problem.status !== 405) throw problem;
+    return outcomeBySequence(client, transaction);
+  });

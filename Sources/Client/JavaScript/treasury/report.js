@@ -1,6 +1,7 @@
 // Reads the treasury report, and checks that it adds up. No proof covers it.
 
-import { get, limitPages, pageProblem } from '../node.js';
+import { limitPages } from '../index.js';
+import { get, pageProblem } from '../node.js';
 import { isInCategory, utcDay } from './statements.js';
 
 /** @typedef {Record<string, any>} Fields */

@@ -1,6 +1,7 @@
 // Reads account statements, and checks that they add up. No proof covers them.
 
-import { get, limitPages, pageProblem } from '../node.js';
+import { limitPages } from '../index.js';
+import { get, pageProblem } from '../node.js';
 
 /** @typedef {Record<string, any>} Fields */
 

@@ -1,5 +1,6 @@
 // Schedules and milestones of treasury streams.
 
+import { wire } from '../index.js';
 import { date, inUnits } from '../text/format.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -16,14 +17,6 @@ export function streamKind({ managed, vesting }) {
 
 /** @param {Fields[]} items */
 export const totalAmount = (items) => items.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
-
-/** @type {(schedule: Schedule, timeMs: number) => bigint} */
-export function vestedAt({ tranches, amount, startMs, cliffMs, endMs }, timeMs) {
-  if (tranches) return totalAmount(tranches.filter((each) => each.timeMs <= timeMs));
-  if (timeMs >= endMs) return BigInt(amount);
-  if (timeMs < cliffMs) return 0n;
-  return (BigInt(amount) * BigInt(timeMs - startMs)) / BigInt(endMs - startMs);
-}
 
 /**
  * When a linear schedule has vested `wanted`, which must not exceed its amount.
@@ -103,7 +96,7 @@ export function fundingOf({ type, asset, amount, schedule, milestones }) {
 export function streamFundings({ changes, changesOmitted }, actions) {
   const found = new Map();
   // A contract can pay any amount to accounts that no action names.
-  if (changesOmitted || actions.some(({ type }) => type.endsWith('Contract'))) return found;
+  if (changesOmitted || actions.some(({ type }) => wire.fieldsOf(type)?.depositMax)) return found;
   const payees = actions
     .flatMap((action) => (fundingOf(action) ? [] : (action.payments ?? action.supply ?? action)))
     .map(({ recipient }) => recipient);

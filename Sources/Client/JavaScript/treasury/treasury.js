@@ -1,6 +1,6 @@
 // The treasury's cash flow, commitments and remaining outflow limits.
 
-import { isRanked, optionsOf } from '../governance/ranking.js';
+import { isRanked, optionsOf } from '../index.js';
 import { DAY_MS, utcDay } from './statements.js';
 import { fundingOf, totalAmount } from './streams.js';
 
@@ -54,7 +54,7 @@ function actionOutflows(action) {
   if (funding) return [funding];
   return [
     ...(['spend', 'createContract', 'callContract'].includes(type) ? payments : []),
-    { asset: 0, amount: /^(create|call|migrate)Contract$/.test(type) ? depositMax : 0 },
+    { asset: 0, amount: depositMax },
   ];
 }
 

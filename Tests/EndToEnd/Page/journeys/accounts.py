@@ -37,10 +37,11 @@ const [to, count, done] = arguments;
   const plan = await tools.plan(me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
   const hashes = [];
   for (let index = 1; index <= count; index += 1) {
-    const bytes = await tools.signed(plan);
+    const { bytes } = await api.client.transactions.sign(plan.transaction, plan.signers);
     plan.transaction.sequence = Number(plan.transaction.sequence) + 1;
     // A pool takes 64 of a lane.
-    hashes.push((await (index % 50 ? api.post('txs', bytes) : tools.send(bytes))).hash);
+    hashes.push((await (index % 50 ? api.post('txs', bytes)
+      : api.client.transactions.broadcast(bytes))).hash);
   }
   return hashes;
 })().then(done, (error) => done(error.message));
@@ -53,9 +54,10 @@ const [sender, done] = arguments;
     ['node', 'transactions/lanes'].map((name) => import(`./js/client/${name}.js`)));
   const [account, head] = [await api.get(`accounts/${sender}`), await api.get('status')];
   for (let count = 0; count < 63; count += 1) {
-    const slot = await lanes.slotForFile(account, head, { validUntil: head.height + 100_000 });
-    await lanes.reserveLane({ ...slot, sender }, head);
-    await api.sleep(30);
+    const slot = await lanes.slotForFile(api.client, account, head,
+      { validUntil: head.height + 100_000 });
+    await lanes.reserveLane(api.client, { ...slot, sender }, head);
+    await new Promise((resume) => setTimeout(resume, 30));
   }
 })().then(done, (error) => done(error.message));
 """

@@ -25,7 +25,7 @@ return [document.querySelector('div.terminal code').textContent,
 SEND_WITH_SESSION_KEY = """
 const [sender, actions, done] = arguments;
 import('./js/client/transactions/transaction.js')
-  .then(async ({ plan, send, signed }) => send(await signed(await plan(sender, actions))))
+  .then(async ({ submit }) => (await submit(sender, actions)).result)
   .then(({ status }) => done(status), ({ message }) => done(message));
 """
 

@@ -6,24 +6,11 @@ import assert from 'node:assert/strict';
 import { Agent, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer, json } from 'node:stream/consumers';
-import { withSignatures } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
-import {
-  addressOfKey,
-  addressText,
-} from '../../../../Sources/Client/JavaScript/address.js';
-import {
-  Reader,
-  concat,
-  fromHex,
-  toHex,
-} from '../../../../Sources/Client/JavaScript/bytes.js';
-import { keyFrom } from '../../../../Sources/Client/JavaScript/keys.js';
-import {
-  get,
-  list,
-  sleep,
-  useNode,
-} from '../../../../Sources/Client/JavaScript/node.js';
+import { addressOfKey, addressText } from '../../../../Sources/Client/JavaScript/address.js';
+import { Reader, concat, fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
+import { keyFrom } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
+import { client as app, get, list } from '../../../../Sources/Client/JavaScript/node.js';
+import { Connection, sleep } from '../../../../Sources/Client/JavaScript/connection.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
@@ -31,13 +18,7 @@ import {
   ballotCacheMs,
 } from '../../../../Sources/Client/JavaScript/refresh.js';
 import { chain, useChain } from '../../../../Sources/Client/JavaScript/session.js';
-import {
-  bytesOf,
-  plan,
-  send,
-  signWith,
-  signed,
-} from '../../../../Sources/Client/JavaScript/transactions/transaction.js';
+import { signerOf } from '../../../../Sources/Client/JavaScript/transactions/transaction.js';
 import * as wire from '../../../../Sources/Client/JavaScript/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */
@@ -93,14 +74,14 @@ async function accountOf(seed) {
   const { publicKey, privateKey } = await keyFrom(seed);
   return {
     address: addressText(await addressOfKey(publicKey), chain.prefix),
-    key: { kind: 'ed25519', publicKey: toHex(publicKey), privateKey },
+    key: signerOf({ kind: 'ed25519', publicKey: toHex(publicKey), privateKey }),
   };
 }
 
 /** @type {(account: Account, actions: object[]) => Promise<void>} */
 async function submit({ address, key }, actions) {
-  const receipt = await send(await signed(await plan(address, actions, { keys: [key] }), [key]));
-  assert.equal(receipt.code, 'ok');
+  const { result } = await app.transactions.submit({ sender: address, actions }, { keys: [key] });
+  assert.equal(result.code, 'ok');
 }
 
 /** @type {(accounts: Account[], funderSeed: string) => Promise<void>} */
@@ -133,7 +114,7 @@ class Member {
   /**
    * @param {Account} account
    * @param {Recording} recording
-   * @param {object} client this member's own instance of client/node.js
+   * @param {Connection} client this member's own
    */
   constructor(account, recording, client) {
     Object.assign(this, account, { recording, client });
@@ -183,10 +164,12 @@ class Member {
     const recorded = wire.transaction.read(new Reader(fromHex(body), chain.prefix));
     // The member's delegation had sequence 0.
     const transaction = { ...recorded, sender: this.address, sequence: 1 };
-    const bytes = bytesOf(transaction);
+    const bytes = wire.bytesOf(transaction);
     const result =
       route === 'txs'
-        ? await send(withSignatures(bytes, await signWith([this.key], transaction)))
+        ? await app.transactions.broadcast(
+            (await app.transactions.sign(transaction, [this.key])).bytes,
+          )
         : await this.client.post(route, concat(bytes, [0]));
     assert.equal(result.code, 'ok', result.error);
     if (route === 'txs') this.onVote();
@@ -239,14 +222,7 @@ async function chargedUnits() {
 
 /** @type {(accounts: Account[], recording: Recording) => Promise<void>} */
 async function replay(accounts, recording) {
-  const members = [];
-  for (const account of accounts) {
-    const client = await import(
-      `../../../../Sources/Client/JavaScript/node.js?${account.address}`
-    );
-    client.useNode(node);
-    members.push(new Member(account, recording, client));
-  }
+  const members = accounts.map((each) => new Member(each, recording, new Connection(`${node}/`)));
   globalThis.fetch = roomFetch;
   const [unitsBefore, start] = [await chargedUnits(), Date.now()];
   // Everyone arrives at once, and reads each screen for one to five seconds.
@@ -287,7 +263,7 @@ async function replay(accounts, recording) {
   if (seconds > DEADLINE_SECONDS) console.log('SKIPPED: the deadline; this machine is too slow');
 }
 
-useNode(node);
+app.node.url = `${node}/`;
 useChain({ ...(await get('chain')), prefix: 'alth' });
 const accounts = await Promise.all(
   Array.from({ length: MEMBERS }, (_, index) => accountOf(new Uint8Array(32).fill(index + 1))),

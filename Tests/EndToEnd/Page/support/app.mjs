@@ -1,5 +1,6 @@
 // Loads the web app's modules without a browser, against canned API responses.
 
+import { createHash } from 'node:crypto';
 import { disk } from './indexeddb.mjs';
 
 /** Responses, or functions of the query and body, by path below `/v1/`. Other paths return 404. */
@@ -41,15 +42,19 @@ Object.defineProperty(globalThis, 'navigator', {
   configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/JavaScript/node.js')).useNode(
-  'http://node.test/',
-);
+(await import('../../../../Sources/Client/JavaScript/node.js')).client.node.url =
+  'http://node.test/';
 globalThis.fetch = async ({ pathname, searchParams }, options) => {
   const entry = responses[pathname.slice('/v1/'.length)];
   const body =
     typeof entry === 'function'
       ? await entry(Object.fromEntries(searchParams), options?.body)
       : entry;
+  if (body && pathname === '/v1/txs') {
+    const id = createHash('sha256').update('alt.txid.v1'.padEnd(16, '\0')).update(options.body);
+    const code = body.status === 'ok' ? 'ok' : 'test.failed';
+    return Response.json({ hash: id.digest('hex'), code, ...body });
+  }
   return Response.json(body ?? { code: 'not_found' }, { status: body ? 200 : 404 });
 };
 
@@ -61,6 +66,12 @@ storage.set('genesis', JSON.stringify({ ...responses.chain, lineage: [] }));
 await (await module('client/session')).begin();
 const { loadRecords } = await module('client/storage');
 const { printable } = await module('components/dom');
+
+/** The light client of a new tab, which shares only the storage. */
+export async function newLightClient() {
+  const { client } = await module('client/node');
+  return new (await module('client/light/light-client')).LightClient(client);
+}
 
 /** Empties the browser's storage. */
 export function clearSiteData() {

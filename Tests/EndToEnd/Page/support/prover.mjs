@@ -4,10 +4,10 @@ import { module, responses } from './app.mjs';
 
 const { invitationKey } = await module('client/accounts/invitations');
 const { concat, fromHex, integer, toHex, utf8 } = await module('client/bytes');
-const { sign } = await module('client/keys');
+const { signWithKey: sign } = await module('client/accounts/signers');
 const { hashOf } = await module('client/light/blocks');
 const { receiptsRoot } = await module('client/light/receipts');
-const { startFrom } = await module('client/light/seal');
+const { client } = await module('client/node');
 
 const ZERO = '00'.repeat(32);
 const key = await invitationKey('02'.repeat(32));
@@ -16,7 +16,7 @@ const validators = [{ key: fromHex(key.publicKey), power: 1n }];
 
 /** @param {string} [kind] any other than `dev` is past its trusting period */
 export const trustChain = (kind = 'dev') =>
-  startFrom({
+  client.light.startFrom({
     kind,
     genesisHash: ZERO,
     height: 0,

@@ -6,6 +6,7 @@ import { module } from './app.mjs';
 const check = await module('client/light/proposals');
 const { resultOf } = await module('client/light/result');
 const { ProvenState } = await module('client/light/blocks');
+const { chain } = await module('client/session');
 const read = (name) =>
   JSON.parse(readFileSync(new URL(`../vectors/${name}-vectors.json`, import.meta.url)));
 const vectors = { ...read('debate'), ...read('archive'), ...read('election') };
@@ -23,7 +24,7 @@ export function recorded(name, changes = {}) {
 /** Derives a result from a response's records. light.test.mjs covers their Merkle proofs. */
 export function verify(response, compare = response.items ? check.votes(2) : check.proposal) {
   const records = Object.entries(response.records).map(([key, value]) => ({ key, value }));
-  const state = new ProvenState('', records);
+  const state = new ProvenState('', records, chain);
   for (const record of state.records.values()) record.isRight = true;
   return resultOf(compare, response, state);
 }

@@ -5,25 +5,24 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, mainText, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
+import { signed } from '../support/signing.mjs';
 import { finalize } from '../support/prover.mjs';
 
-const { earlierAttempt, recordAttempt, rethrowAsRepetition, sendAttempt } = await module(
+const { earlierAttempt, recordAttempt, rethrowAsRepetition, resendAttempt } = await module(
   'client/transactions/attempts',
 );
-const { plan, signWith } = await module('client/transactions/transaction');
+const { plan } = await module('client/transactions/transaction');
+const { hashOf } = await module('client/light/blocks');
 const { readRecord, updateRecord } = await module('client/storage');
 const { prepareReview, signingControls } = await module('screens/review');
 const { attemptNotice, receipt } = await module('components/outcome');
 const sent = await module('screens/sent');
-const { keyring } = await module('client/session');
 
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
 
 async function record(reviewed, intent = payment) {
   account.pendingSequence += 1;
-  const planned = await plan(sender, intent.actions);
-  const signatures = await signWith(keyring, planned.transaction);
-  return recordAttempt(intent, { ...planned, signatures }, reviewed);
+  return recordAttempt(intent, await signed(await plan(sender, intent.actions)), reviewed);
 }
 
 globalThis.sessionStorage = { getItem: () => null };
@@ -70,11 +69,14 @@ for (const [status, proof, expected] of [
     const bytes = Buffer.from((proof === 'another payment' ? other : attempt).signed, 'hex');
     const hash = proof === 'nothing' ? 'aa' : await finalize(bytes, { isOK: proof !== 'failure' });
     const claim = { status, hash, height: 9, fee: '9', isVerified: true };
-    Object.assign(responses, { txs: claim, [`txs/${hash}`]: claim });
+    const own = await hashOf('alt.txid.v1', Buffer.from(attempt.signed, 'hex'));
+    Object.assign(responses, { txs: { ...claim, hash: own }, [`txs/${hash}`]: claim });
+    responses[`txs/${own}`] ??= { ...claim, hash: own };
+    responses[`txs/${own}/proof`] = responses[`txs/${hash}/proof`];
     responses['txs/status'] = { status: status === 'ok' ? 'succeeded' : status, hash };
     const shown = (result) =>
       mainText(receipt(result, { done: 'Transfer complete', next: ['', ''] })).trim();
-    assert.match(shown(await sendAttempt(attempt)), expected);
+    assert.match(shown(await resendAttempt(attempt)), expected);
     const { result, earlier } = await sent.load(attempt);
     assert.match(shown(result), expected);
     assert.equal(/unverified/.test(mainText(attemptNotice(earlier))), !result.isVerified);
@@ -82,9 +84,9 @@ for (const [status, proof, expected] of [
 }
 
 test('a confirmed payment is remembered for a day', async (context) => {
-  responses.txs = { status: 'ok', hash: 'aa' };
-  await sendAttempt(await record());
-  assert.equal((await earlierAttempt(payment)).hash, 'aa');
+  responses.txs = { status: 'ok' };
+  const { hash } = await resendAttempt(await record());
+  assert.deepEqual([(await earlierAttempt(payment)).hash, hash.length], [hash, 64]);
   const tomorrow = Date.now() + 86_400_000;
   context.mock.method(Date, 'now', () => tomorrow);
   assert.equal(await earlierAttempt(payment), undefined);
@@ -92,11 +94,12 @@ test('a confirmed payment is remembered for a day', async (context) => {
 
 for (const [name, response] of [
   ['rejection', null],
-  ['failure', { status: 'failed', hash: 'aa' }],
+  ['failure', { status: 'failed' }],
 ]) {
   test(`a ${name} that the node reports does not clear the way for another signature`, async () => {
     responses.txs = response;
-    await sendAttempt(await record()).catch(() => {});
+    responses['txs/status'] = { status: 'unknown', unused: true };
+    await resendAttempt(await record()).catch(() => {});
     await assert.rejects(record(), { code: 'page.repeated' });
   });
 }
@@ -123,10 +126,9 @@ const controls = async (deed) => mainText(signingControls({ data: await review(d
 /** Signs a review, with changes that are no part of its attempt's ID. */
 async function signReview(deed, change) {
   responses['txs/status'] = { status: 'unknown', unused: true };
-  const { intent, transaction, earlier } = await review(deed);
-  const signed = { transaction: { ...transaction, ...change }, isWhole: true };
-  signed.signatures = await signWith(keyring, signed.transaction);
-  await recordAttempt(intent, signed, earlier?.attempt);
+  const { intent, earlier, ...planned } = await review(deed);
+  const transaction = { ...planned.transaction, ...change };
+  await recordAttempt(intent, await signed({ ...planned, transaction }), earlier?.attempt);
 }
 
 test('a review resends only the actions and the fee payer that it shows', async () => {
@@ -170,9 +172,9 @@ test('a session grant is a duplicate although its lane and expiry differ', async
 });
 
 test('a repetition that fails does not hide the payment before it', async () => {
-  responses.txs = { status: 'ok', hash: 'aa' };
+  responses.txs = { status: 'ok' };
   const first = await record();
-  await sendAttempt(first);
+  await resendAttempt(first);
   await record(first);
   responses['txs/status'] = { status: 'failed' };
   assert.match(await controls(payment), /Failed.*already made this payment/);

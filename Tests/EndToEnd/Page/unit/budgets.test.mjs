@@ -8,7 +8,8 @@ const { addressText, numberedAccount } = await module('client/address');
 const { newRun } = await module('client/bulk/journal');
 const { AccountList } = await module('client/lists/account-list');
 const { listNames, listSummary } = await module('client/lists/entries');
-const { chain, short } = await module('client/session');
+const { chain } = await module('client/session');
+const { short } = await module('client/address');
 const { largestPayments } = await module('components/list-review');
 const { loadOne, viewOne } = await module('screens/streams');
 

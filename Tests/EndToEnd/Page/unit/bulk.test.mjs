@@ -121,7 +121,7 @@ test('a success counts only with its own receipt, from a trusted block', async (
 test('a batch that the node only claims to have executed can be resent', async () => {
   await clearSiteData();
   const id = await open();
-  responses.txs = { status: 'ok', hash: 'aa' };
+  responses.txs = { status: 'ok' };
   await sendBatch(id, 0, await planBatch(savedRun(id), savedRun(id).batches[0]));
   responses['txs/status'] = { status: 'unknown', unused: true };
   assert.deepEqual(await stagesOf(id), ['signed', 'unsigned']);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import { module, storage } from '../support/app.mjs';
+import { module, newLightClient, storage } from '../support/app.mjs';
 
 const { Reader, fromHex, toHex } = await module('client/bytes');
 const { readFinalization, readHeader, readSet } = await module('client/light/blocks');
@@ -23,7 +23,6 @@ const oldDevnet = { ...devnet, genesisHash: '00', unbonding: 120_000 };
 /** @param {object} state returned as release 0.2 stored it */
 const legacy = (state) => ({ ...state, kind: undefined });
 const stored = () => JSON.parse(storage.get('chain'));
-let visits = 0;
 
 /**
  * Verifies a block in a new tab, against a node that claims to serve a devnet.
@@ -38,10 +37,7 @@ async function visit(trusted, { genesis = devGenesis, checkpoint } = {}) {
     '/v1/epochs/0/proof': fromHex(vectors.epochs),
   };
   globalThis.fetch = async ({ pathname }) => new Response(bodies[pathname]);
-  visits += 1;
-  const seal = await import(
-    `../../../../Sources/Client/JavaScript/light/seal.js?${visits}`
-  );
+  const seal = await newLightClient();
   await (checkpoint ? seal.trust(checkpoint) : seal.blockOf(vectors.valid[0]));
   return seal;
 }
@@ -91,15 +87,13 @@ test('a checkpoint that is still the newest block is verified, also after a relo
   const proof = { header, finalization, descendants: [], records: [] };
 
   const seal = await visit(null, { checkpoint: vectors.checkpoint });
-  const reloaded = await import(
-    '../../../../Sources/Client/JavaScript/light/seal.js?reloaded'
-  );
+  const reloaded = await newLightClient();
   for (const tab of [reloaded, seal]) assert.equal((await tab.blockOf(proof)).header.epoch, 0);
   assert.equal(`0:${stored().next.base}`, vectors.checkpoint);
 });
 
 test('the node’s clock is signed only for a genesis of kind dev', async (context) => {
-  const { signingTime } = await module('client/transactions/transaction');
+  const { signingTime } = (await module('client/node')).client.transactions;
   const { readIdentity } = await module('client/light/genesis');
   context.mock.method(Date, 'now', () => 2_000);
   const timeOn = async (signedFor, served) => {

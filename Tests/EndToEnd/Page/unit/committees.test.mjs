@@ -7,7 +7,7 @@ import { clearSiteData, mainText, markup, module, responses } from '../support/a
 import { address, sender } from '../support/payer.mjs';
 import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 
-const { addressText, createdAccount, electedAddress } = await module('client/address');
+const { addressText, electedAddress, short } = await module('client/address');
 const { openInvitations } = await module('client/bulk/guests');
 const { attemptOf, savedRun, saveRuns } = await module('client/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
@@ -16,11 +16,16 @@ const { Reader, concat, digest, toHex } = await module('client/bytes');
 const { address: addressType, blob, encoded, text, u64 } = await module('client/codec');
 const { loadLabels } = await module('client/text/labels');
 const { ProvenState } = await module('client/light/blocks');
-const { checkCommittee, motionWithActions, motionsOf } = await module('client/light/committees');
+const { checkCommittee, motionWithActions, checkMotions } = await module('client/light/committees');
 const { Lie, resultOf } = await module('client/light/result');
 const session = await module('client/session');
-const { executeAtOnce, plan, send, signed } = await module('client/transactions/transaction');
-const { motionContent, motionHash, transaction: transactionType } = await module('client/wire');
+const { executeAtOnce, plan, submit } = await module('client/transactions/transaction');
+const {
+  createdAccounts,
+  motionContent,
+  motionHash,
+  transaction: transactionType,
+} = await module('client/wire');
 const { motionsIn, reviewMotion } = await module('components/motions');
 const { receipt } = await module('components/outcome');
 const { terms } = await module('components/parts');
@@ -31,7 +36,7 @@ const [crew, impostor, other] = [201, 202, 203].map(address);
 const board = await electedAddress('board', 'alth');
 const pay = (to, amount = 1e6) => ({ type: 'transfer', to: address(to), asset: 0, amount });
 const dryRun = { code: 'ok', events: [], proposals: [], deposit: '5' };
-const opened = { status: 'ok', hash: 'aa', events: [{ type: 'motionOpened', motion: 7 }] };
+const opened = { status: 'ok', events: [{ type: 'motionOpened', motion: 7 }] };
 const members = [{ account: sender, active: true }];
 
 session.accounts.push({ id: 'own', address: sender });
@@ -68,7 +73,7 @@ test('a label must match an elected committee’s address, and a namesake is fla
   responses.labels = { items: kinds.map(([address, kind]) => ({ address, kind, name: 'board' })) };
   await loadLabels([board, other, impostor]);
   assert.equal(session.whoText(board), 'Committee: board');
-  assert.equal(session.whoText(other), session.short(other));
+  assert.equal(session.whoText(other), short(other));
   assert.match(session.whoText(impostor), /^“board” alth1.*Not the elected committee/);
 });
 
@@ -179,6 +184,7 @@ function stateWith(records) {
   const state = new ProvenState(
     '',
     Object.entries(records).map(([key, value]) => ({ key, value })),
+    session.chain,
   );
   for (const record of state.records.values()) record.isRight = true;
   return state;
@@ -229,7 +235,8 @@ test('an archived motion must match the hashes in the state', async (context) =>
   await assert.rejects(read([]), Lie);
 
   const page = { items: [response], proof: { motions: [archived(record)] } };
-  const listOf = (committee) => resultOf(motionsOf(committee), page, stateOf(hash), { time: 0 });
+  const listOf = (committee) =>
+    resultOf((...input) => checkMotions(committee, ...input), page, stateOf(hash), { time: 0 });
   assert.equal((await listOf(crew)).items[0].status, 'executed');
   await assert.rejects(listOf(other), /another account/);
 });
@@ -262,7 +269,7 @@ async function interruptedList(id) {
   responses.txs = async (_, bytes) => {
     const hash = id ? await finalizeMotion(bytes, id) : 'aa';
     responses['txs/status'] = { status: 'succeeded', hash };
-    responses[`txs/${hash}`] = opened;
+    responses[`txs/${hash}`] = { ...opened, hash };
   };
   await assert.rejects(sendBatch(...batch));
   return batch[0];
@@ -275,12 +282,12 @@ for (const id of [8, undefined]) {
     responses.txs = async (_, bytes) => {
       const [{ motion }] = transactionType.read(new Reader(bytes, 'alth')).actions;
       if (motion) executed.push(motion);
-      const hash = id && !motion ? await finalizeMotion(bytes, id) : 'aa';
-      return { ...opened, hash, provenMotion: 7 };
+      if (id && !motion) await finalizeMotion(bytes, id);
+      return { ...opened, provenMotion: 7, receipt: { motion: 7 } };
     };
     await sendBatch(...(await reviewedList()));
     assert.deepEqual(executed, id ? [id] : []);
-    const result = await send(await signed(await plan(crew, [pay(1)])));
+    const result = (await submit(crew, [pay(1)])).result;
     assert.equal(result.provenMotion, id);
     assert.match(
       markup(receipt({ ...result, height: 1, fee: 0 }, {})),
@@ -366,7 +373,7 @@ test('a discarded motion that release 0.4 recorded is opened again only by choic
 for (const type of ['createCommittee', 'createAccount'])
   test(`the receipt of ${type} links to the address that was signed for`, async () => {
     const actions = [pay(1), { type }];
-    const created = await createdAccount({ sender, lane: 2, sequence: 3, actions }, 'alth');
+    const [created] = await createdAccounts({ sender, lane: 2, sequence: 3, actions }, 'alth');
     const hash = createHash('sha256')
       .update('alt.address.v1\0\0')
       .update(`${'c8'.repeat(32)}020003000000000000000100`, 'hex');

@@ -11,7 +11,8 @@ const { invitationURL, parseInvitation } = await module('client/accounts/invitat
 const { Lie, resultOf } = await module('client/light/result');
 const { checkProfile } = await module('client/light/answers');
 const { checkInvitation, checkStream } = await module('client/light/community');
-const { chain, short } = await module('client/session');
+const { chain } = await module('client/session');
+const { short } = await module('client/address');
 const { validatorsWithCapacity } = await module('client/accounts/staking');
 const { milestonesOf } = await module('client/treasury/streams');
 const { profileCard } = await module('components/profile');
@@ -104,7 +105,10 @@ const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
 
 /** Accepts `honest` against a record, a balance of 30 and a stall of 4 ms, and refuses each lie. */
 async function assertVerifies(check, record, honest, lies) {
-  const state = { bytes: () => record, amount: (key) => (key === '000003' ? 4n : 30n) };
+  const state = Object.assign((await module('client/node')).client.light.stateOf('', []), {
+    bytes: () => record,
+    amount: (key) => (key === '000003' ? 4n : 30n),
+  });
   await resultOf(check, honest, state, { time: 5 });
   for (const lie of lies)
     await assert.rejects(resultOf(check, { ...honest, ...lie }, state, { time: 5 }), Lie);

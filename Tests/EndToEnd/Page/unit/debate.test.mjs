@@ -11,7 +11,7 @@ const { commentCharge, defaultAllowance, depositTopUp } = await module(
 );
 const { textDiff } = await module('client/text/diff');
 const { Lie } = await module('client/light/result');
-const { loadArchive } = await module('client/light/archive');
+const { loadArchive } = await module('client/governance/thread');
 const { readProposal } = await module('client/light/proposals');
 const { chain } = await module('client/session');
 const { Thread, interleaved } = await module('client/governance/thread');

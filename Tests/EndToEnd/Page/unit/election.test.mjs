@@ -7,13 +7,13 @@ import { recorded, verify } from '../support/recorded.mjs';
 
 const { addressText } = await module('client/address');
 const { digest, toHex, utf8 } = await module('client/bytes');
-const { allocationProblem, minimumDeposit, sharesFrom, withBallot } = await module(
-  'client/governance/election',
-);
-const { splitStorageCosts } = await module('client/transactions/fees');
-const { candidateRefund, countElection, hasVacancyFilledBy, isRestructuredBy } = await module(
+const { allocationProblem, sharesFrom } = await module('client/governance/counting');
+const { minimumDeposit, withBallot } = await module('client/governance/election');
+const { splitStorageCosts } = await module('components/costs');
+const { candidateRefund, hasVacancyFilledBy, isRestructuredBy } = await module(
   'client/governance/governance',
 );
+const { countElection } = await module('client/governance/counting');
 const check = await module('client/light/proposals');
 const { Lie } = await module('client/light/result');
 const { accounts, chain, learnCommittees } = await module('client/session');

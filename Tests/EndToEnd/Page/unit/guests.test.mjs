@@ -11,7 +11,8 @@ const { rowsOf, savedRun } = await module('client/bulk/journal');
 const { planBatch, sendBatch } = await module('client/bulk/sender');
 const { invitationKey } = await module('client/accounts/invitations');
 const { digits } = await module('client/light/result');
-const { bytesOf, plan } = await module('client/transactions/transaction');
+const { bytesOf } = await module('client/wire');
+const { plan } = await module('client/transactions/transaction');
 
 const guest = (name, person = `${name.toLowerCase()}@a.test`) => ({
   cells: [name],

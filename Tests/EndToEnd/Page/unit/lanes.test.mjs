@@ -3,11 +3,13 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 
-const { reserveLane, slotForFile, unusedLane } = await module('client/transactions/lanes');
+const { client } = await module('client/node');
+const { slotForFile } = await module('client/transactions/lanes');
+const { reserveLane, unusedLane } = client.transactions;
 const { chain } = await module('client/session');
 
 const account = { address: 'club', sequence: '3', sessions: [{ lane: 9 }] };
-const noLane = { code: 'page.no_lane' };
+const noLane = { code: 'client.no_lane' };
 let head;
 let live;
 
@@ -19,7 +21,7 @@ beforeEach(async () => {
 });
 
 async function save(wanted) {
-  const slot = await slotForFile(account, head, { validUntil: 9_000, ...wanted });
+  const slot = await slotForFile(client, account, head, { validUntil: 9_000, ...wanted });
   await reserveLane({ ...slot, sender: 'club', expiresAtMs: 500 }, head);
   return slot;
 }
@@ -69,7 +71,7 @@ for (const later of [{ height: 9_000 }, { timeMs: 501 }]) {
 test('reservations belong to one account on one chain', async () => {
   await saveMany(64);
   responses['accounts/other/lanes'] = { items: [] };
-  await slotForFile({ ...account, address: 'other' }, head, { validUntil: 9_000 });
+  await slotForFile(client, { ...account, address: 'other' }, head, { validUntil: 9_000 });
   chain.genesisHash = '01';
   await save();
 });
@@ -79,7 +81,7 @@ test('a random lane avoids live, reserved and session lanes', async (context) =>
   await reserveLane({ sender: 'club', lane: 2, sequence: 0, validUntil: 99 }, head);
   const draws = [1, 2, 9, 4];
   context.mock.method(Math, 'random', () => (draws.shift() - 0.5) / 65_535);
-  assert.equal(unusedLane(account, live), 4);
+  assert.equal(await unusedLane(account), 4);
 });
 
 test('a reservation that was not stored fails and takes no lane', async () => {

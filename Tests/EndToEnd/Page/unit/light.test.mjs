@@ -39,7 +39,7 @@ async function followed() {
 /** All that a page does with a proof. */
 async function prove(known, proof) {
   const found = await check(known, proof, vectors.nowMs);
-  const state = new ProvenState(found.header.stateRoot, proof.records);
+  const state = new ProvenState(found.header.stateRoot, proof.records, { prefix: 'alth' });
   for (const { key } of proof.records) await state.bytes(key);
   return found;
 }

@@ -8,8 +8,9 @@ const { addressText, numberedAccount } = await module('client/address');
 const { digest, integer } = await module('client/bytes');
 const { beginScreen, labelOf, loadLabels, loadShown } = await module('client/text/labels');
 const { contact } = await module('client/node');
-const { addressNamed, callIt, community, learnValidators, short, whoText } =
+const { addressNamed, callIt, community, learnValidators, whoText } =
   await module('client/session');
+const { short } = await module('client/address');
 const { prerender } = await module('components/dom');
 const { identicon, inFull, who } = await module('components/parts');
 const { delegateOption } = await module('components/profile');

@@ -27,9 +27,8 @@ Object.defineProperty(globalThis, 'localStorage', {
   },
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/JavaScript/node.js')).useNode(
-  'http://node.test/',
-);
+(await import('../../../../Sources/Client/JavaScript/node.js')).client.node.url =
+  'http://node.test/';
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
 const { begin } = await import('../../../../Sources/Client/JavaScript/session.js');
@@ -188,9 +187,7 @@ test('dates follow the browser’s first valid locale', async () => {
     he: /^\u200f8 .*03:00\u200e$/,
   })) {
     navigator.languages = ['en-US@posix', locale];
-    const { date } = await import(
-      `../../../../Sources/Client/JavaScript/text/format.js?${locale}`
-    );
+    const { date } = await import(`../../../../Sources/Client/JavaScript/text/format.js?${locale}`);
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });
@@ -205,7 +202,7 @@ test('a German reader sees amounts that parse back, and machine formats stay', a
   const shown = () => amounts.map((each) => format.inUnits(each, alt));
   const machine = () => [
     shown().map(format.localeNeutral),
-    parameterWithText('gov.depositBase', 1_250_000_000),
+    parameterWithText('gov.depositBase', 1_250_000_000, { asset: alt }),
     amounts.map((each) => [format.asTyped(each, alt), amountCell(each, 6, '.')]),
   ];
   const [english, before] = [shown(), machine()];

@@ -3,9 +3,9 @@ import test from 'node:test';
 import { module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { outcomeOfError, outcomeOfFile, outcomeOfHash } = await module(
-  'client/transactions/outcome',
-);
+const { client } = await module('client/node');
+const { bytesOf } = await module('client/wire');
+const { broadcast, claimedOutcome, outcomeOfHash } = client.transactions;
 
 const sender = addressText(new Uint8Array(32), 'alth');
 const transfer = { type: 'transfer', to: sender, asset: 0, amount: 5 };
@@ -19,54 +19,75 @@ const file = {
   gasLimit: 1,
   actions: [transfer],
 };
-const head = { height: 50, timeMs: 10 };
+responses.status = { height: 50, timeMs: 10 };
+
+/** The outcome that a rejection carries, or the result that replaces it. */
+async function afterRejection(context, code, isFirst) {
+  const { fetch } = globalThis;
+  const rejecting = context.mock.method(globalThis, 'fetch', (url, options) =>
+    url.pathname === '/v1/txs' ? Response.json({ code }, { status: 409 }) : fetch(url, options),
+  );
+  const outcome = await broadcast(bytesOf(file), { isFirst }).catch((problem) => problem.outcome);
+  rejecting.mock.restore();
+  return outcome;
+}
 
 for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown']) {
-  test(`the node reports ${state}`, async () => {
+  test(`the node reports ${state}`, async (context) => {
     responses['txs/status'] = { status: state, hash: 'aa', unused: false, detail: 'Why.' };
     responses['txs/bb/status'] = responses['txs/status'];
     const expected = { state, hash: 'aa', detail: 'Why.' };
-    assert.deepEqual(await outcomeOfFile(file, head), expected);
+    assert.deepEqual(await claimedOutcome(file), expected);
     assert.deepEqual(await outcomeOfHash('bb'), expected);
-    assert.deepEqual(await outcomeOfError('tx.sequence_too_low', true), expected);
-    assert.deepEqual(await outcomeOfError('tx.superseded', false), expected);
+    responses['txs/aa'] = { hash: 'aa', code: state };
+    const isFinal = state === 'succeeded' || state === 'failed';
+    const shown = isFinal ? { ...responses['txs/aa'], receipt: undefined } : expected;
+    assert.deepEqual(await afterRejection(context, 'tx.sequence_too_low', false), shown);
+    assert.deepEqual(await afterRejection(context, 'tx.superseded', true), shown);
   });
 }
 
-test('only an unused file is open for signing', async () => {
+test('only an unused file is open for signing', async (context) => {
   responses['txs/status'] = { status: 'unknown', unused: true };
-  assert.equal(await outcomeOfFile(file, head), null);
+  assert.equal((await claimedOutcome(file)).state, 'unsent');
   // Another node may still hold the first attempt.
-  assert.equal((await outcomeOfError('fee.cannot_pay', true)).state, 'unknown');
+  assert.equal((await afterRejection(context, 'fee.cannot_pay', false)).state, 'unsent');
   responses['txs/status'] = { status: 'from a newer node' };
-  assert.equal((await outcomeOfFile(file, head)).state, 'unknown');
+  assert.equal((await claimedOutcome(file)).state, 'unknown');
 });
 
 for (const [name, expected, change, lane] of [
-  ['unsent', undefined, {}],
+  ['unsent', 'unsent', {}],
   ['in the mempool', 'pending', {}, { sequence: '0', pendingSequence: '1' }],
   ['used', 'unknown', {}, { sequence: '1', pendingSequence: '1' }],
   ['past its expiry time', 'expired', { expiresAtMs: 5 }],
   ['past its last block in lane 0', 'expired', { lane: 0, validUntil: 50 }],
   ['in a lane that may have reset', 'unknown', { validUntil: 50 }],
 ]) {
-  test(`on an older node, a file that is ${name}: ${expected ?? 'open'}`, async () => {
+  test(`on an older node, a file that is ${name}: ${expected}`, async () => {
     delete responses['txs/status'];
     responses[`accounts/${sender}`] = { sequence: '0', pendingSequence: '0' };
     responses[`accounts/${sender}/lanes`] = { items: lane ? [{ lane: 7, ...lane }] : [] };
-    assert.equal((await outcomeOfFile({ ...file, ...change }, head))?.state, expected);
+    assert.equal((await claimedOutcome({ ...file, ...change })).state, expected);
   });
 }
 
-test('a rejected retry does not prove that the first attempt was not executed', async () => {
+test('a rejected retry does not prove that the first attempt was not executed', async (context) => {
   delete responses['txs/status'];
-  assert.equal(await outcomeOfError('tx.sequence_too_low', false), null);
-  assert.equal((await outcomeOfError('tx.sequence_too_low', true)).state, 'unknown');
-  assert.equal((await outcomeOfError('tx.expired', true)).state, 'unknown');
-  assert.equal((await outcomeOfError('tx.dropped', false)).state, 'pending');
+  responses[`accounts/${sender}/lanes`] = { items: [{ lane: 7, sequence: '1' }] };
+  assert.equal(await afterRejection(context, 'tx.sequence_too_low', true), undefined);
+  for (const code of ['tx.sequence_too_low', 'tx.expired'])
+    assert.equal((await afterRejection(context, code, false)).state, 'unknown');
+  responses[`accounts/${sender}/lanes`] = { items: [] };
+  assert.equal((await afterRejection(context, 'tx.dropped', true)).state, 'pending');
+});
+
+test('the result of another transaction confirms nothing', async () => {
+  responses.txs = { status: 'ok', hash: 'aa' };
+  await assert.rejects(broadcast(bytesOf(file), { timeoutMs: 1 }), { code: 'client.unconfirmed' });
 });
 
 test('an unused file that follows an unsubmitted one is queued', async () => {
   responses['txs/status'] = { status: 'unknown', unused: true, queued: true };
-  assert.deepEqual(await outcomeOfFile(file, head), { state: 'queued' });
+  assert.deepEqual(await claimedOutcome(file), { state: 'queued' });
 });

@@ -12,7 +12,7 @@ const { particulars } = await module('components/say');
 const deeds = await module('screens/deeds');
 const { stakeVotes } = await module('client/governance/governance');
 const { safety } = await module('components/rights');
-const { blockTime } = await module('client/transactions/transaction');
+const { blockTime } = (await module('client/node')).client.transactions;
 
 const DAY = 86_400_000;
 const NOW = Date.UTC(2027, 0, 1);

@@ -15,6 +15,8 @@ const { effects, eventText } = await module('components/say');
 const { content, contentBytes, contentHash } = await module('client/transactions/actions');
 const { decoded, encoded } = await module('client/codec');
 const fees = await module('client/transactions/fees');
+const { splitStorageCosts } = await module('components/costs');
+const { proposalFields } = await module('components/proposal-types');
 const { proposal } = await module('client/light/proposals');
 const { Lie, resultOf } = await module('client/light/result');
 const { ProvenState } = await module('client/light/blocks');
@@ -81,11 +83,12 @@ test('a relative schedule has a prefix, and is described without rounding', () =
   );
 });
 
-test('only version 3 binds changes of rights to a version', () => {
+test('an old node’s parameters tell its version and rules', () => {
   assert.deepEqual([chainWith({}), versionTwo, chain].map(protocol.protocolVersion), [1, 2, 3]);
-  assert.ok(protocol.needsRightsVersion(chain, [{ type: 'grantSession' }]));
-  assert.ok(!protocol.needsRightsVersion(chain, [{ type: 'revokeSession' }]));
-  assert.ok(!protocol.needsRightsVersion(versionTwo, [{ type: 'setAuthority' }]));
+  assert.ok(protocol.hasRule(chain, 'checksPreconditions'));
+  assert.ok(!protocol.hasRule(versionTwo, 'checksPreconditions'));
+  assert.ok(protocol.hasAction(versionTwo, 'createToken'));
+  assert.ok(!protocol.hasAction(versionTwo, 'comment'));
 });
 
 test('a file expires after seven days, within the lifetime of a lane', () => {
@@ -101,7 +104,7 @@ test('upgrades default to a timed window, which never shows epoch 0', () => {
     type: 'integer',
     required: true,
   }));
-  const parse = (chain) => read(protocol.proposalFields(chain, fields), new Map(), '0', []);
+  const parse = (chain) => read(proposalFields(chain, fields), new Map(), '0', []);
   assert.deepEqual(parse(chain), { firstEpoch: 0, lastEpoch: 0 });
   assert.throws(() => parse(versionTwo), /required/);
   const event = { type: 'upgradePostponed', proposal: 1, firstEpoch: 7, lastEpoch: 0 };
@@ -119,7 +122,7 @@ test('storage costs are labelled and listed once', async () => {
   const transfer = (from, to) => ({ type: 'transferred', from, to, asset: 0, amount: '4' });
   const events = [transfer(account, deposits), transfer(account, chain.treasury)];
   const split = (type) =>
-    fees.splitStorageCosts(events, { sender: account, actions: [{ type }] }, chain);
+    splitStorageCosts(events, { sender: account, actions: [{ type }] }, chain);
   assert.deepEqual(split('transfer'), { deposit: 4n, fee: 0n, events: [events[1]] });
   assert.deepEqual(split('setAuthority'), { deposit: 4n, fee: 4n, events: [] });
   assert.match(text(eventText(events[0])), /paid a deposit of/);
@@ -194,7 +197,7 @@ async function verify(alter, flags = 6) {
     key: `${kind}0000000000000001`,
     value: toHex(bytes),
   }));
-  const state = new ProvenState('', records);
+  const state = new ProvenState('', records, chain);
   for (const record of state.records.values()) record.isRight = true;
   const response = { ...queued(), contentHash: hash };
   alter(response);

@@ -4,16 +4,17 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { module } from '../support/app.mjs';
 import { sender } from '../support/payer.mjs';
+import { signed } from '../support/signing.mjs';
 
-const { contact, get, post } = await module('client/node');
+const { client, contact, get, post } = await module('client/node');
 const { REFRESH_INTERVAL_MS, RefreshSchedule } = await module('client/refresh');
-const { plan, send, signed } = await module('client/transactions/transaction');
+const { plan } = await module('client/transactions/transaction');
 
 /**
  * Refuses requests as a proxy does, and collects the client's waits.
  * @type {(context: import('node:test').TestContext, count: number, after?: string) => number[]}
  */
-function refuse({ mock }, count, after) {
+function refuse({ mock }, count, after, hash) {
   const waits = [];
   const headers = after ? { 'Retry-After': after } : {};
   mock.method(Date, 'now', () => 0);
@@ -22,7 +23,7 @@ function refuse({ mock }, count, after) {
   mock.method(globalThis, 'fetch', async () =>
     waits.length < count
       ? new Response('<html>', { status: 429, headers })
-      : Response.json({ code: 'ok' }),
+      : Response.json({ code: 'ok', hash }),
   );
   return waits;
 }
@@ -58,10 +59,11 @@ test('only read-only POST requests are repeated', async (context) => {
 });
 
 test('a submission honours Retry-After and tells its caller each time', async (context) => {
-  const bytes = await signed(await plan(sender, [{ type: 'claimStake' }]));
-  const waits = refuse(context, 2, '4');
+  const { bytes } = await signed(await plan(sender, [{ type: 'claimStake' }]));
+  const { hashOf } = await module('client/light/blocks');
+  const waits = refuse(context, 2, '4', await hashOf('alt.txid.v1', bytes));
   const onSilence = context.mock.fn();
-  await send(bytes, onSilence);
+  await client.transactions.broadcast(bytes, { onRetry: onSilence });
   assert.deepEqual([waits, onSilence.mock.callCount()], [[6_000, 6_000], 2]);
 });
 

@@ -1,36 +1,19 @@
-// The rule for signing again. The SDK's payment tests cover a real node's proofs.
+// The proofs of an outcome. scenarios.test.mjs covers the rule for signing again, and the SDK's
+// payment tests a real node's proofs.
 
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import test from 'node:test';
 import { module, responses } from '../support/app.mjs';
-import { address, sender } from '../support/payer.mjs';
+import { sender } from '../support/payer.mjs';
 import { blockProof, finalize } from '../support/prover.mjs';
 
 const { concat, integer } = await module('client/bytes');
 const { ProvenState } = await module('client/light/blocks');
-const { provenOutcome, receiptsRoot, rulesOut } = await module('client/light/receipts');
-const { bytesOf, plan } = await module('client/transactions/transaction');
-
-test('only a failure, or other content at the same sequence, rules a transaction out', async () => {
-  const { transaction } = await plan(sender, [{ type: 'claimStake' }]);
-  const memo = '01';
-  for (const [expected, lane, change, result] of [
-    [false, 0, {}],
-    [true, 0, {}, { isOK: false }],
-    [true, 0, { memo }, { height: 101 }],
-    [false, 0, { sequence: 1 }, { isOK: false }],
-    [false, 0, { sender: address(1) }],
-    [false, 0, { lane: 1 }],
-    [true, 1, { memo }],
-    [false, 1, { memo }, { height: 101 }],
-    [false, 1, { validUntil: 99 }],
-  ]) {
-    const own = { ...transaction, lane, validUntil: 100 };
-    const receipt = { transaction: { ...own, ...change }, isOK: true, height: 100, ...result };
-    assert.equal(rulesOut(receipt, own), expected, JSON.stringify([lane, change, result]));
-  }
-});
+const { receiptsRoot } = await module('client/light/receipts');
+const { provenOutcome } = (await module('client/node')).client.transactions;
+const { bytesOf } = await module('client/wire');
+const { plan } = await module('client/transactions/transaction');
 
 test('another lane expires by its state at the last valid height', async (context) => {
   const { transaction } = await plan(sender, [{ type: 'claimStake' }]);

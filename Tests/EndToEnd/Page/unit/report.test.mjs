@@ -128,5 +128,5 @@ test('a node cannot keep a report, a statement or a list paging forever', async 
     () => new Statement(CONSOLIDATED, 0, {}).read(Infinity),
     () => list('streams'),
   ])
-    await assert.rejects(start, { code: 'page.too_long' });
+    await assert.rejects(start, { code: 'client.too_long' });
 });

@@ -2,10 +2,18 @@
 
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
-import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
+import {
+  clearSiteData,
+  mainText,
+  module,
+  newLightClient,
+  responses,
+  storage,
+} from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 import { blockProof, finalize, trustChain } from '../support/prover.mjs';
+import { signed as sign } from '../support/signing.mjs';
 
 const { Writer, digest, fromHex, toHex } = await module('client/bytes');
 const { parseInvitation } = await module('client/accounts/invitations');
@@ -17,11 +25,13 @@ const { settleAllRuns } = await module('client/bulk/status');
 const { ProvenState, hashOf } = await module('client/light/blocks');
 const { fromGenesis } = await module('client/light/chain');
 const { describeRestart, readAncestry } = await module('client/light/genesis');
-const { sequenceAtRestart } = await module('client/light/receipts');
+const { sequenceAtRestart } = (await module('client/node')).client.transactions;
 const { digits } = await module('client/light/result');
 const { chain } = await module('client/session');
 const { loadRecords, updateRecord } = await module('client/storage');
-const { earlierAttempt, recordAttempt, sendAttempt } = await module('client/transactions/attempts');
+const { earlierAttempt, recordAttempt, resendAttempt } = await module(
+  'client/transactions/attempts',
+);
 const { plan } = await module('client/transactions/transaction');
 const { attemptNotice, resumeButton } = await module('components/outcome');
 const { eventText } = await module('components/say');
@@ -59,8 +69,6 @@ function genesis(format = 2) {
   return writer.count(1).raw(fromHex(A)).u64(100).raw(fromHex(C)).bytes;
 }
 
-let tabs = 0;
-
 /** A new tab on a devnet's node, which is the only kind whose chain a browser may replace. */
 async function visit(trusted, bytes = genesis()) {
   const genesisHash = await hashOf('alt.genesis.v1', bytes);
@@ -68,8 +76,7 @@ async function visit(trusted, bytes = genesis()) {
   storage.set('chain', JSON.stringify(trusted));
   globalThis.fetch = async () => new Response(bytes);
   globalThis.sessionStorage = { getItem: () => null };
-  tabs += 1;
-  return import(`../../../../Sources/Client/JavaScript/light/seal.js?${tabs}`);
+  return newLightClient();
 }
 const pinned = () => JSON.parse(storage.get('chain')).genesisHash;
 
@@ -321,7 +328,7 @@ test('an undone batch that release 0.4 paid again is unknown after the next rest
 
 test('a payment that release 0.4 signed again does not hide the first', async () => {
   const intent = { sender, actions: [rows[0].action] };
-  const signed = { ...(await plan(sender, intent.actions)), signatures: [] };
+  const signed = await sign(await plan(sender, intent.actions));
   const first = await recordAttempt(intent, signed);
   await restart(B, { sequence: 1 });
   const second = { ...first, file: first.file.replace(A, B), signed: '00' };
@@ -375,10 +382,10 @@ for (const [isConfirmed, sequence, state, text] of [
 ]) {
   test(`a single payment with sequence ${sequence} at the restart is ${state}`, async () => {
     const intent = { sender, actions: [rows[0].action] };
-    const signed = { ...(await plan(sender, intent.actions)), signatures: [] };
+    const signed = await sign(await plan(sender, intent.actions));
     const attempt = await recordAttempt(intent, signed);
     responses.txs = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
-    if (isConfirmed) await sendAttempt(attempt);
+    if (isConfirmed) await resendAttempt(attempt);
     await restart(B, { sequence });
     const earlier = await earlierAttempt(intent);
     assert.equal(earlier.state, state);

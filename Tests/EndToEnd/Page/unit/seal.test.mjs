@@ -33,7 +33,8 @@ const kept = new Map();
 Object.defineProperty(globalThis, 'localStorage', { value: {
   getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
 } });
-(await import('../../../../Sources/Client/JavaScript/node.js')).useNode('http://node.test/');
+const { client } = await import('../../../../Sources/Client/JavaScript/node.js');
+client.node.url = 'http://node.test/';
 globalThis.fetch = async ({ pathname }) => {
   const answer = node[pathname.slice(1)];
   return new Response(answer instanceof Uint8Array ? answer : JSON.stringify(answer));
@@ -62,7 +63,7 @@ test('a number that the validators have signed has no mark', { timeout: 60_000 }
   await until(() => seal.isProven(answer));
   assert.equal(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
-  assert.equal(seal.known.height, 11);
+  assert.equal(client.light.known.height, 11);
 });
 
 test('a verified result has the proven types, and no field that its reader omits', async () => {
@@ -109,8 +110,7 @@ test('a token passes only with its number and its decimals', async () => {
 });
 
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
-  const { provenStream } =
-    await import('../../../../Sources/Client/JavaScript/light/community.js');
+  const { provenStream } = await import('../../../../Sources/Client/JavaScript/light/seal.js');
   node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
   const stream = await provenStream(1);
   await until(() => seal.verdictOf(stream) !== 'pending');

@@ -58,7 +58,7 @@ test('a key form has the proven keys, however slow the check', async (context) =
 test('an expired batch is signed again only if its sequence is proven unused', async (context) => {
   const { statusOf } = await module('client/bulk/status');
   const { fileText } = await module('client/accounts/signers');
-  const { bytesOf } = await module('client/transactions/transaction');
+  const { bytesOf } = await module('client/wire');
   const fields = { chainID: 'test', sender: address, maxFee: 1, gasLimit: 1, memo: '' };
   const own = {
     ...fields,

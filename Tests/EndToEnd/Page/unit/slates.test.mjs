@@ -36,7 +36,7 @@ test('a committee is compared by its members and threshold', async () => {
       [`050080${owner}`]: threshold && fromHex(`0161010001${member}01${threshold}00000000`),
     };
     const bytes = async (key) => (records[key] === undefined ? assert.fail(key) : records[key]);
-    return hasSlateChanged(owner, fromHex(recorded), { bytes });
+    return hasSlateChanged(owner, fromHex(recorded), { bytes, chain: { prefix: 'alth' } });
   };
   const recorded = hash('alt.signers.v1', `01${member}01`);
   assert.equal(await changed(recorded, '01'), false);

@@ -1,15 +1,15 @@
 // The frame around all pages: which one is shown, when it asks the node again, and what the page
 // says about itself.
 
+import { Problem, hasCommittees, hasCommunity, short, sleep } from './client/index.js';
 import { chainNow, syncClock } from './client/clock.js';
 import { date, duration, useReaderLocale } from './client/text/format.js';
 import { beginScreen, loadShown } from './client/text/labels.js';
-import { beginSeal, isRestartConfirmed, lie, trustedAncestor } from './client/light/seal.js';
-import { Problem, contact, follow, get, pageProblem, sleep } from './client/node.js';
-import { hasCommittees, hasCommunity } from './client/protocol.js';
+import { beginSeal, lie } from './client/light/seal.js';
+import { client, contact, follow, get, pageProblem } from './client/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
-import { accounts, actAs, ancestorWith, begin, chain, community, me, nameOf,
-  offeredMemberships, refreshActiveAccount, refreshParameters, short } from './client/session.js';
+import { accounts, actAs, begin, chain, community, me, nameOf, offeredMemberships,
+  refreshActiveAccount, refreshParameters } from './client/session.js';
 import { migrateRecords } from './client/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
@@ -107,8 +107,9 @@ async function preloadNames(own) {
 /** An unconfirmed restart of the trusted chain, or of an invitation's, replaces every screen. */
 function showsRestart() {
   try {
-    return visit.section === 'restart' || Boolean(trustedAncestor())
-      || (ancestorWith(sessionStorage.getItem('ancestor')) && !isRestartConfirmed());
+    return visit.section === 'restart' || Boolean(client.light.trustedAncestor())
+      || (client.ancestorWith(sessionStorage.getItem('ancestor'))
+        && !client.light.isRestartConfirmed());
   } catch {
     // The chain has not loaded yet, or storage is disabled and so trusts nothing.
     return false;
@@ -163,7 +164,8 @@ const siteName = () => (!showsRestart() && printable(community.name)) || 'Althin
 
 /** @param {Error} error */
 const mayBeTemporary = (error) => !(error instanceof Problem) || error.status === 429
-  || error.status >= 500 || ['node.unreachable', 'page.load_failed'].includes(error.code);
+  || error.status >= 500 || ['node.unreachable', 'page.load_failed', 'client.load_failed']
+    .includes(error.code);
 
 function show(own) {
   if (!own.isOpen() || own.isPreloading) return;

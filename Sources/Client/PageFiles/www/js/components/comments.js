@@ -1,10 +1,9 @@
 // A proposal's comment threads, interleaved with ballot reasons, and the comment form. The tab
 // keeps each proposal's unsent text until it is posted.
 
-import { utf8 } from '../client/bytes.js';
+import { hasCommunity, utf8 } from '../client/index.js';
 import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/governance.js';
 import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
-import { hasCommunity } from '../client/protocol.js';
 import { chain, isMine, me } from '../client/session.js';
 import { grouped } from '../client/text/format.js';
 import { costNotice } from './costs.js';

@@ -1,6 +1,6 @@
 // A committee's standing, and the form for its members.
 
-import { protocolVersion } from '../client/protocol.js';
+import { hasRule } from '../client/index.js';
 import { chain } from '../client/session.js';
 import { date } from '../client/text/format.js';
 import { Mistake, inputs, read, reading } from './forms.js';
@@ -82,7 +82,7 @@ export function termText({ termEnded, termEndMs }) {
  */
 export function resignationRisk({ members, threshold, elected }) {
   // The ledger refuses to freeze a self-governed committee, and the dry run says so.
-  if (!elected && protocolVersion(chain) >= 5) return false;
+  if (!elected && hasRule(chain, 'protectsCommitteeFunds')) return false;
   const consequence = elected
     ? 'It can execute nothing until a proposal seats it again.'
     : 'Its funds are then lost permanently. Lower the threshold or move the funds by motion first.';

@@ -2,20 +2,21 @@
 //
 // A removed entry stays as null, so that the others keep their input names and typed text.
 
-import { toHex } from '../client/bytes.js';
-import { decoded, encoded } from '../client/codec.js';
-import { isDraftable } from '../client/governance/governance.js';
 import {
   OPTIONS_MAX,
   OPTIONS_MIN,
+  decoded,
+  encoded,
   isRanked,
   labelProblem,
   optionsOf,
-} from '../client/governance/ranking.js';
+  toHex,
+  writeContent,
+} from '../client/index.js';
+import { isDraftable } from '../client/governance/governance.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { capital } from '../client/text/format.js';
-import { writeContent } from '../client/transactions/actions.js';
 import { html } from './dom.js';
 import { Mistake, inputs, read } from './forms.js';
 import { button, field, select, small } from './parts.js';

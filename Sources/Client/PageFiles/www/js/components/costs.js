@@ -1,12 +1,12 @@
 // States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
 
+import { atPrice, hasRule } from '../client/index.js';
 import { get } from '../client/node.js';
-import { protocolVersion } from '../client/protocol.js';
 import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
 import { duration } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
-import { atPrice } from '../client/transactions/fees.js';
 import { bold, caution, paragraph, small } from './parts.js';
+import { withoutStreamTransfers } from '../client/treasury/streams.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**
@@ -24,7 +24,8 @@ const MINIMUM_BALANCE_GAS = 4_000_000;
 /** @param {number} gas */
 const priceOf = (gas) => atPrice(gas, chain.parameter('fees.priceFloor'));
 
-const minimumBalance = () => (protocolVersion(chain) >= 2 ? priceOf(MINIMUM_BALANCE_GAS) : 0n);
+const minimumBalance = () =>
+  hasRule(chain, 'chargesBalanceDeposits') ? priceOf(MINIMUM_BALANCE_GAS) : 0n;
 
 /** @type {(byteCount: number) => Cost} */
 export function storageCost(byteCount) {
@@ -37,7 +38,7 @@ export function storageCost(byteCount) {
  * @type {(multiple: bigint, purpose: string) => Cost}
  */
 export const recordCost = (multiple, purpose) =>
-  protocolVersion(chain) >= 3
+  hasRule(chain, 'chargesAccountRecords')
     ? { text: `up to ${chain.exact(multiple * minimumBalance())} ${purpose}` }
     : {};
 
@@ -109,4 +110,31 @@ export function explainShortfall(problem, payers, remedy = '') {
     message: `${whoText(account.value)} is about ${chain.lacks(missing)} short.`,
     hint: `${reason} ${reserve} ${fundingAdvice()} ${remedy}`,
   };
+}
+
+/** @typedef {{type: string, from?: string, to?: string, amount?: string}} ChainEvent */
+
+/**
+ * Separates the sender's storage costs from a dry run's other events, so that a review shows each
+ * payment once.
+ * @param {ChainEvent[]} events
+ * @param {{sender: string, actions: {type: string}[]}} transaction
+ * @param {{depositAccount: string | null, treasury: string}} chain
+ */
+export function splitStorageCosts(events, { sender, actions }, { depositAccount, treasury }) {
+  // With any other action, a transfer to the treasury could be an ordinary payment.
+  const onlySetsKeys = actions.every(({ type }) =>
+    ['stopChange', 'setAuthority', 'createAccount'].includes(type),
+  );
+  const costs = { deposit: 0n, fee: 0n, events: /** @type {ChainEvent[]} */ ([]) };
+  for (const event of withoutStreamTransfers(events)) {
+    const { type, from, to, amount = 0 } = event;
+    const isPayment = type === 'transferred' && from === sender;
+    // A candidate's deposit shares the account of storage deposits, but has its own event.
+    if (isPayment && events[events.indexOf(event) + 1]?.type === 'nominated') continue;
+    if (isPayment && to === depositAccount) costs.deposit += BigInt(amount);
+    else if (isPayment && to === treasury && onlySetsKeys) costs.fee += BigInt(amount);
+    else costs.events.push(event);
+  }
+  return costs;
 }

@@ -1,11 +1,16 @@
 // Every field that is signed or voted on. The list is derived from the encoding, so it cannot omit
 // a field that a summary leaves out.
 
-import { Reader } from '../client/bytes.js';
-import { encoded, struct } from '../client/codec.js';
-import { hasPart } from '../client/governance/governance.js';
+import {
+  Reader,
+  content,
+  documents,
+  encoded,
+  hasPart,
+  optionList,
+  struct,
+} from '../client/index.js';
 import { chain } from '../client/session.js';
-import { content, documents, optionList } from '../client/transactions/actions.js';
 import { html } from './dom.js';
 import { caution, folded, mono, small } from './parts.js';
 

@@ -1,8 +1,7 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
-import { rootOf } from '../client/transactions/actions.js';
+import { hasCrypto, rootOf } from '../client/index.js';
 import { held, uploadMatching } from '../client/governance/attachments.js';
-import { hasCrypto } from '../client/bytes.js';
 import { getBytes, pageProblem } from '../client/node.js';
 import { html } from './dom.js';
 import { bdi, button, listed, save, section, trouble } from './parts.js';

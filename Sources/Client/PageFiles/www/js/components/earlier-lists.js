@@ -1,6 +1,6 @@
 // Points from a new list to the earlier ones that it overlaps.
 
-import { Problem } from '../client/node.js';
+import { Problem } from '../client/index.js';
 import { html } from './dom.js';
 import { bdi, caution, folded, link, paragraph, small, withoutCommands } from './parts.js';
 

@@ -2,22 +2,26 @@
 // lists candidates in the order of nomination, so that incoming votes never move a checkbox.
 
 import {
-  CANDIDATES_MAX,
   allocationProblem,
+  checkProfile,
+  countElection,
+  hasPart,
+  inputText,
+  sharesFrom,
+} from '../client/index.js';
+import {
+  CANDIDATES_MAX,
   areCandidatesLocked,
   candidateIdentity,
   minimumDeposit,
-  sharesFrom,
   spreadWarning,
   withBallot,
 } from '../client/governance/election.js';
-import { candidacyOf, countElection, hasPart, isLive } from '../client/governance/governance.js';
+import { candidacyOf, isLive } from '../client/governance/governance.js';
 import { verdict } from '../client/governance/tally.js';
-import { checkProfile } from '../client/light/answers.js';
 import { proven, verified } from '../client/light/seal.js';
 import { chain, me } from '../client/session.js';
 import { date, part, percent } from '../client/text/format.js';
-import { inputText } from '../client/text/numbers.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, inputs, read, reading } from './forms.js';
@@ -351,7 +355,7 @@ export function nominationPanel(page) {
     ${standForm(page)}`;
 }
 
-/** @typedef {import('../client/governance/election.js').Share} Share */
+/** @typedef {import('../client/index.js').Share} Share */
 /** @typedef {{points: Record<string, string>, isUneven?: boolean}} Selection */
 
 const POINTS_PROBLEM = 'Give each chosen candidate 1 to 100 points.';

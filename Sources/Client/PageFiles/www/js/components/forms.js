@@ -1,12 +1,10 @@
 // Forms made of what the node says about each kind of action: its fields with types and bounds. The
 // path of a field, such as `0.payments.1.amount`, is the name of its input.
 
-import { addressBytes } from '../client/address.js';
-import { utf8 } from '../client/bytes.js';
+import { NumberError, addressBytes, inputText, parseAmount, parseInteger, parsePeriod, parseRatio,
+  utf8 } from '../client/index.js';
 import { capital, localized } from '../client/text/format.js';
 import { pageProblem } from '../client/node.js';
-import { NumberError, inputText, parseAmount, parseInteger, parsePeriod, parseRatio }
-  from '../client/text/numbers.js';
 import { addressNamed, chain } from '../client/session.js';
 import { html } from './dom.js';
 import { button, field as line, select } from './parts.js';

@@ -1,12 +1,10 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { contentHash } from '../client/transactions/actions.js';
-import { toBase64, utf8 } from '../client/bytes.js';
+import { compacted, contentHash, fileText, isRanked, isSameSet, rankingProblem, toBase64, utf8 }
+  from '../client/index.js';
 import { exactDuration, inUnits } from '../client/text/format.js';
 import { get, list } from '../client/node.js';
-import { compacted, isRanked, rankingProblem } from '../client/governance/ranking.js';
 import { accounts, book, chain, resembles } from '../client/session.js';
-import { fileText, isSameSet } from '../client/accounts/signers.js';
 import { answerText } from '../client/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';

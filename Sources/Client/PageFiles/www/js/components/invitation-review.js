@@ -1,9 +1,10 @@
 // The terms that a new member reads before accepting an invitation.
 
+import { feeCeiling } from '../client/index.js';
 import { eligibleVotes } from '../client/governance/governance.js';
 import { chain } from '../client/session.js';
 import { duration } from '../client/text/format.js';
-import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
+import { splitStorageCosts } from './costs.js';
 import { bold, inFull, terms, untranslated, userText } from './parts.js';
 import { sure } from './verification.js';
 

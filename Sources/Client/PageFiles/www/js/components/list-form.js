@@ -1,12 +1,12 @@
 // The form fields and errors of a CSV list.
 
+import { Problem } from '../client/index.js';
 import { actionsOf, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
 import { AccountList } from '../client/lists/account-list.js';
 import { assignColumns } from '../client/lists/columns.js';
 import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
 import { refuseAliases } from '../client/lists/entries.js';
 import { findTable } from '../client/lists/layout.js';
-import { Problem } from '../client/node.js';
 import { membershipIn } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
 import { capital } from '../client/text/format.js';

@@ -1,14 +1,13 @@
 // The review of a motion's actions, wherever a member approves or executes them.
 
-import { committeeOf, motionOf } from '../client/light/committees.js';
-import { isProven, learnCode, learnUnit } from '../client/light/seal.js';
-import { Problem, get, pageProblem } from '../client/node.js';
+import { Problem, motionContent, motionHash } from '../client/index.js';
+import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../client/light/seal.js';
+import { get, pageProblem } from '../client/node.js';
 import { date } from '../client/text/format.js';
 import { simulateMotion } from '../client/transactions/transaction.js';
 import { chain } from '../client/session.js';
-import { splitStorageCosts } from '../client/transactions/fees.js';
+import { splitStorageCosts } from './costs.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
-import { motionContent, motionHash } from '../client/wire.js';
 import { allFields } from './details.js';
 import { intents, labelledRanking, likenesses, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';

@@ -1,6 +1,6 @@
 // The options of a ranked proposal, wherever it is read, signed or voted on.
 
-import { isRanked, optionsOf, rankGroups, winnerOf } from '../client/governance/ranking.js';
+import { isRanked, optionsOf, rankGroups, winnerOf } from '../client/index.js';
 import {
   bold,
   caution,
@@ -16,7 +16,7 @@ import { effects, particulars, series } from './say.js';
 
 /** @typedef {Record<string, any>} Fields */
 
-/** @typedef {import('../client/governance/ranking.js').Option} Option */
+/** @typedef {import('../client/index.js').Option} Option */
 
 /** @param {Fields[]} actions */
 export const actionSentences = (actions) =>

@@ -1,7 +1,6 @@
 // Shows a transaction's status or receipt, with advice on what to do next.
 
-import { readJournalFile } from '../client/accounts/signers.js';
-import { toBase64, utf8 } from '../client/bytes.js';
+import { readJournalFile, toBase64, utf8 } from '../client/index.js';
 import { lie } from '../client/light/seal.js';
 import { chain } from '../client/session.js';
 import { localized } from '../client/text/format.js';
@@ -25,7 +24,7 @@ import {
 const UNVERIFIED =
   'This status is unverified. If in doubt, check on another node before you retry.';
 
-/** The tone, icon, label and advice of each state. */
+/** The tone, icon, label and advice of each state. @type {Record<string, string[]>} */
 export const states = {
   queued: [
     'care',
@@ -75,7 +74,7 @@ export const states = {
   ],
 };
 
-/** @param {import('../client/transactions/outcome.js').Outcome} outcome */
+/** @param {Fields} outcome */
 export function outcomeNotice({ state, hash, detail, isVerified }) {
   const [tone, icon, label, advice] = states[state];
   // The node may add that the transaction was dropped, or can become valid again.

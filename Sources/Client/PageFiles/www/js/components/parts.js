@@ -1,11 +1,9 @@
 // Parts that pages have in common.
 
+import { rankGroups, short, sleep } from '../client/index.js';
 import { date, localized, moment } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
-import { sleep } from '../client/node.js';
-import { rankGroups } from '../client/governance/ranking.js';
-import { accounts, identityOf, isMine, lookalikes, me, membershipIn, short }
-  from '../client/session.js';
+import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/governance/tally.js';
 import { html, live } from './dom.js';
 

@@ -1,9 +1,9 @@
 // Finds people and committees by name, for search and the address picker. Matching is local, so
 // the node learns neither the address book nor what the user types into a form.
 
+import { hasCommittees, hasCommunity } from '../client/index.js';
 import { DELEGATES_MAX, listDelegates } from '../client/governance/delegates.js';
 import { list } from '../client/node.js';
-import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import {
   accounts,
   book,

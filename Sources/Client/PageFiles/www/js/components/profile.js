@@ -1,12 +1,13 @@
 // Self-declared profiles. A name never appears without its address.
 
-import { declaredIdentity, identityOf, short } from '../client/session.js';
+import { short } from '../client/index.js';
+import { declaredIdentity, identityOf } from '../client/session.js';
 import { rememberProfileName } from '../client/text/labels.js';
 import { html } from './dom.js';
 import { accountTag } from './parts.js';
 import { sure } from './verification.js';
 
-/** @typedef {import('../client/light/community.js').Profile} Profile */
+/** @typedef {import('../client/light/seal.js').Profile} Profile */
 /** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
 
 /**

@@ -1,10 +1,10 @@
 // Groups and labels the proposal types. The node defines their fields, but describes them for API
 // users. A type or field that is not listed here keeps the node's description.
 
-import { hasCommunity, proposalFields } from '../client/protocol.js';
+import { hasCommunity, hasRule } from '../client/index.js';
 import { chain } from '../client/session.js';
 
-/** @typedef {import('../client/protocol.js').Field} Field */
+/** @typedef {{name: string, fields?: Field[]} & Record<string, unknown>} Field */
 /** @typedef {{kind: string, action?: string, summary?: string, fields: Field[]}} Kind */
 
 const GROUPS = {
@@ -177,3 +177,88 @@ export const conditionType = ({ kind, action = '', summary, fields }) => ({
   summary: CONDITIONS[action] ?? summary,
   fields: labelled(fields, kind),
 });
+
+const SCHEDULE_LABELS = {
+  relativeLinear: 'Linear, starting at execution',
+  relativeTranches: 'Tranches, counted from execution',
+  linear: 'Linear, between fixed dates',
+  tranches: 'Tranches, on fixed dates',
+};
+const AMOUNT = { name: 'amount', type: 'amount', required: true };
+const RELATIVE_FIELDS = [
+  { ...AMOUNT, onlyFor: 'relativeLinear', description: 'total amount' },
+  {
+    name: 'endAfterMs',
+    type: 'duration',
+    isLongTerm: true,
+    onlyFor: 'relativeLinear',
+    required: true,
+    description: 'duration',
+    hint: 'For example, 12 months. Nothing vests before the proposal executes.',
+  },
+  {
+    name: 'cliffAfterMs',
+    type: 'duration',
+    isLongTerm: true,
+    onlyFor: 'relativeLinear',
+    fallback: 0,
+    description: 'cliff',
+    hint: 'Optional. Nothing can be claimed for this long after execution.',
+  },
+  {
+    name: 'tranches',
+    type: 'list',
+    onlyFor: 'relativeTranches',
+    min: '1',
+    max: '16',
+    description: 'tranches, earliest first',
+    fields: [
+      {
+        name: 'afterMs',
+        type: 'duration',
+        isLongTerm: true,
+        required: true,
+        description: 'time after execution',
+      },
+      AMOUNT,
+    ],
+  },
+];
+
+/**
+ * The form fields for a kind of proposal. From version 3, streams and upgrade windows count from
+ * execution by default, which `/v1/gov/kinds` does not describe.
+ * @param {Parameters<typeof hasRule>[0]} chain
+ * @param {Field[]} fields as the node lists them
+ * @returns {Field[]}
+ */
+export function proposalFields(chain, fields) {
+  const countsFromExecution = hasRule(chain, 'countsFromExecution');
+  return fields.map((field) => {
+    if (field.name === 'schedule') {
+      return { ...field, fields: scheduleFields(field.fields ?? [], countsFromExecution) };
+    }
+    if (!countsFromExecution || !['firstEpoch', 'lastEpoch'].includes(field.name)) return field;
+    return {
+      ...field,
+      required: false,
+      fallback: 0,
+      description: field.name.replace('Epoch', ' epoch'),
+      hint: 'Leave both epochs empty to open the activation window at execution.',
+    };
+  });
+}
+
+/**
+ * @param {Field[]} fields
+ * @param {boolean} allowsRelative
+ * @returns {Field[]}
+ */
+function scheduleFields([kind, ...dated], allowsRelative) {
+  const choices = allowsRelative ? Object.keys(SCHEDULE_LABELS) : kind.choices;
+  return [
+    { ...kind, description: 'schedule', choices, labels: SCHEDULE_LABELS },
+    ...RELATIVE_FIELDS,
+    ...dated.map((field) => ({ ...field, onlyFor: field.type === 'list' ? 'tranches' : 'linear' })),
+  ];
+}

@@ -1,14 +1,13 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
+import { hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
 import { chainNow } from '../client/clock.js';
 import { capital, date, duration, exact, grouped, left, ratioPercent }
   from '../client/text/format.js';
-import { canCastBallot, expectsSecondCall, hasPart, hasVacancyFilledBy, isLive, isSeating,
-  outflowWaitEnd, seatsOf } from '../client/governance/governance.js';
+import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isSeating, outflowWaitEnd,
+  seatsOf } from '../client/governance/governance.js';
 import { units } from '../client/light/seal.js';
 import { get, list } from '../client/node.js';
-import { protocolVersion } from '../client/protocol.js';
-import { isRanked, winnerOf } from '../client/governance/ranking.js';
 import { accounts, chain, me } from '../client/session.js';
 import { streamFundings } from '../client/treasury/streams.js';
 import { answerText, verdict } from '../client/governance/tally.js';
@@ -76,12 +75,11 @@ const concernsTreasury = ({ type, name }) =>
 
 /** Nodes of release 0.3 and earlier lack the route, and their versions never extend the delay. */
 async function computedDelay() {
-  const version = protocolVersion(chain);
-  if (version < 2) return null;
+  if (!hasRule(chain, 'delaysEarlySpends')) return null;
   const { endTime } = await get('epochs/0');
   const startMs = endTime ? Date.parse(endTime) : chainNow();
   return { end: { atMs: startMs + 2 * Number(chain.parameter('staking.warmUp')) },
-    tracks: version >= 3 ? ['people', 'constitution'] : [] };
+    tracks: hasRule(chain, 'delaysEarlyRuleChanges') ? ['people', 'constitution'] : [] };
 }
 
 /**
@@ -156,7 +154,7 @@ export async function seatingNotices(proposal) {
   }
   const heading = (action) => seatings.length > 1 && small(['With ',
     series(action.members.map(who)), ` on ${action.name}:`]);
-  const vacancy = (action) => protocolVersion(chain) >= 5
+  const vacancy = (action) => hasRule(chain, 'protectsCommitteeSeats')
     && hasVacancyFilledBy(sittingFor(action), action)
     && paragraph([sure(null, 'This appointment fills a vacancy.'),
       ' The committee stays elected, and any election under way continues.']);

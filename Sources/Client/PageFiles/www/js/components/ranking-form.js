@@ -1,7 +1,7 @@
 // The ballot of a ranked proposal. It uses native menus rather than dragging, because menus allow
 // ties and work with a keyboard, a screen reader and touch.
 
-import { rankedResult, rankingProblem, rejectingRest } from '../client/governance/ranking.js';
+import { rankedResult, rankingProblem, rejectingRest } from '../client/index.js';
 import { html } from './dom.js';
 import { Mistake, reading } from './forms.js';
 import { rankingRows } from './options.js';

@@ -1,7 +1,6 @@
 // A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
 
-import { hasPart } from '../client/governance/governance.js';
-import { rankedResult, rankedTie, winnerOf } from '../client/governance/ranking.js';
+import { hasPart, rankedResult, rankedTie, winnerOf } from '../client/index.js';
 import { verdict } from '../client/governance/tally.js';
 import { chain } from '../client/session.js';
 import { capital, grouped, part, percent } from '../client/text/format.js';

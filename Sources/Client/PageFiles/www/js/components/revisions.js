@@ -1,7 +1,6 @@
 // A draft's revision history, with a comparison of any two revisions.
 
-import { hasPart } from '../client/governance/governance.js';
-import { isRanked, optionsOf } from '../client/governance/ranking.js';
+import { hasPart, isRanked, optionsOf } from '../client/index.js';
 import { diff, textDiff } from '../client/text/diff.js';
 import { date, grouped } from '../client/text/format.js';
 import { proposalDetails } from './details.js';

@@ -1,12 +1,12 @@
 // Who may sign for an account, and what is about to change that.
 
+import { among, keyText, signersOf } from '../client/index.js';
 import { originalAccount } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, exactDuration } from '../client/text/format.js';
 import { lookUp } from '../client/text/labels.js';
 import { isProven } from '../client/light/seal.js';
 import { chain, isMine, keyring, nameOf, whoText } from '../client/session.js';
-import { among, keyText, signersOf } from '../client/accounts/signers.js';
 import { html, live } from './dom.js';
 import { handOver } from './forms.js';
 import { bdi, bold, button, caution, inFull, link, mono, paragraph, paragraphs, small, who }

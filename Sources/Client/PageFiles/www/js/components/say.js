@@ -1,15 +1,12 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { argumentsIn, contractText, parameterUnit } from '../client/transactions/actions.js';
-import { addressBytes } from '../client/address.js';
+import { addressBytes, argumentsIn, contractText, hasPart, hasRule, isRanked, parameterUnit, short,
+  winnerOf } from '../client/index.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../client/text/format.js';
-import { hasPart } from '../client/governance/governance.js';
 import { labelOf, loadLabels, lookUp } from '../client/text/labels.js';
 import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
-import { protocolVersion } from '../client/protocol.js';
-import { isRanked, winnerOf } from '../client/governance/ranking.js';
-import { chain, short } from '../client/session.js';
+import { chain } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html, live } from './dom.js';
 import { bdi, folded, inFull, link, mono, numbered, paragraph, paragraphs, quiet, shell, small,
@@ -32,9 +29,9 @@ export const trackName = (track) => TRACK_NAMES[track] ?? track;
 export const refund = `Deposits are refundable after the vote. You lose a fifth if the quorum is not
   met, and everything if the proposal is heavily opposed.`;
 export const whileUnbonding = () => `Unbonding stake earns no rewards. It still counts in votes with
-  an earlier stake snapshot${protocolVersion(chain) >= 4
+  an earlier stake snapshot${hasRule(chain, 'capsVotesByLockedStake')
     ? ', but not in any vote or petition that ends after the stake becomes available' : ''}.`;
-export const afterRebonding = () => protocolVersion(chain) >= 4
+export const afterRebonding = () => hasRule(chain, 'countsStakePerPosition')
   && 'Like new stake, it must activate again before it adds to the validator’s power.';
 export const becomesFree =
   { terms: [['Paid to', 'Your available balance']], done: 'Claimed' };
@@ -281,13 +278,15 @@ export function particulars(proposal) {
  * @param {{type: string}[]} actions
  */
 function sideEffects(actions) {
-  const version = protocolVersion(chain);
+  const stopsAll = hasRule(chain, 'stopsContractClock')
+    && !hasRule(chain, 'isolatesContractPauses');
   const count = (wanted) => actions.filter(({ type }) => type === wanted).length;
   return [
-    count('pauseContract') > 0 && paragraph(version === 3
+    count('pauseContract') > 0 && paragraph(stopsAll
       ? 'Deadlines and interest stop in all contracts during the pause.'
       : 'The contract’s deadlines and interest keep running while nobody can call it.', 'care'),
-    count('cancelQueued') > 1 && soft(version >= 4 ? 'Proposals that have ended are skipped.'
+    count('cancelQueued') > 1 && soft(hasRule(chain, 'skipsEndedTargets')
+      ? 'Proposals that have ended are skipped.'
       : 'If one of these proposals ends first, none is cancelled.'),
   ];
 }

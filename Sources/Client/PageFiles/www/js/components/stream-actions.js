@@ -1,11 +1,11 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
+import { parsePositiveAmount } from '../client/index.js';
 import { chainNow } from '../client/clock.js';
 import { findPending, pendingMilestone } from '../client/governance/roles.js';
 import { canActAs, chain, me } from '../client/session.js';
 import { asTyped, date, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
-import { parsePositiveAmount } from '../client/text/numbers.js';
 import { budgetShortfall, milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { costNotice } from './costs.js';
 import { Mistake, handOver, parseField, readScalar, reading } from './forms.js';

@@ -1,20 +1,18 @@
 // The home page's to-do list, for all accounts in this browser and their committees.
 
+import { check, hasCommittees, toHex } from '../client/index.js';
 import {
   isKeyReplaced,
   recoveryProgress,
   requestedRecovery,
   rightsOf,
 } from '../client/accounts/authority.js';
-import { toHex } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
 import { markRead, unreadReplies } from '../client/governance/replies.js';
 import { motionsFor, pendingActions, pendingMilestone } from '../client/governance/roles.js';
-import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
-import { hasCommittees } from '../client/protocol.js';
 import {
   accounts,
   actAs,

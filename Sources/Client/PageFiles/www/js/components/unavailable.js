@@ -1,7 +1,7 @@
 // Stands in for a form that the chain or this browser cannot use.
 
+import { RULES, hasRule } from '../client/index.js';
 import { pageProblem } from '../client/node.js';
-import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain, me } from '../client/session.js';
 import { heading, link, paragraph } from './parts.js';
 
@@ -11,15 +11,15 @@ export const needsWallet = () =>
     paragraph(link('wallet', 'Open the wallet', 'button')),
   ];
 
-export const requireCommunity = () => requireFeature(hasCommunity(chain), 3);
-export const requireCommittees = () => requireFeature(hasCommittees(chain), 4);
+export const requireCommunity = () => requireFeature('hasCommunityFeatures');
+export const requireCommittees = () => requireFeature('hasCommittees');
 
-/** @type {(isSupported: boolean, version: number) => void} */
-function requireFeature(isSupported, version) {
-  if (isSupported) return;
+/** @type {(rule: keyof RULES) => void} */
+function requireFeature(rule) {
+  if (hasRule(chain, rule)) return;
   throw pageProblem(
     'protocol',
     'This chain does not support this feature.',
-    `It needs protocol version ${version}.`,
+    `It needs protocol version ${RULES[rule]}.`,
   );
 }

@@ -1,10 +1,10 @@
 // Shows what the light client has verified, and marks every value that it has not.
 
-import { hasCrypto } from '../client/bytes.js';
-import { hasPart } from '../client/governance/governance.js';
-import { found, isProven, known, lie, verdictOf } from '../client/light/seal.js';
+import { hasCrypto, hasPart } from '../client/index.js';
+import { found, isProven, lie, verdictOf } from '../client/light/seal.js';
 import { html } from './dom.js';
 import { bold, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
+import { client } from '../client/node.js';
 
 /** @type {{hasMarks: boolean} | null} the section that `markedOnce` is rendering */
 let group = null;
@@ -60,8 +60,8 @@ export function seal() {
       ${reason && `Could not verify some data. ${reason}`}
       ${hasMarks && 'A dashed underline marks unverified values.'}
       ${
-        known?.isForgeable &&
-        known.kind !== 'dev' &&
+        client.light.known?.isForgeable &&
+        client.light.known.kind !== 'dev' &&
         html`The trusting period has expired.
         <a href="#/network">Confirm a recent checkpoint</a>.`
       }`;
@@ -80,7 +80,7 @@ export const warning = () =>
 /**
  * Says how much of a proposal's comments or revisions is available and verified.
  * @param {object} proposal
- * @param {import('../client/light/archive.js').Archive} archive
+ * @param {import('../client/index.js').Archive} archive
  * @param {string} noun
  */
 export function archiveStatus(proposal, { items, count, hasMore, failure }, noun) {

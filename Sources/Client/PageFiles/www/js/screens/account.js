@@ -1,19 +1,16 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { formerKeyUses, isKeyReplaced, keyOf, keysOf, rightsOf }
-  from '../client/accounts/authority.js';
+import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText }
+  from '../client/index.js';
+import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { date, duration, inUnits } from '../client/text/format.js';
 import { labelOf } from '../client/text/labels.js';
-import * as check from '../client/light/answers.js';
-import { checkStream, profileOf, provenList } from '../client/light/community.js';
-import { proven } from '../client/light/seal.js';
+import { profileOf, proven, provenList } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { claimsOf, watched } from '../client/transactions/pending.js';
-import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
   whoText } from '../client/session.js';
-import { among, keyText } from '../client/accounts/signers.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
 import { act, answered, avatarAndName, bold, button, column, copy, field, figures,
@@ -49,7 +46,7 @@ export function load({ id, query, recall, data }) {
     provenList('streams', { recipient: id }, 100, checkStream), 'gov');
   return gather({
     account, recent, streams, staking: get('staking'),
-    set: account.then((each) => keysOf(each, keyring)),
+    set: account.then((each) => ownersOf(each)),
     formerKeys: isMine(id) ? account.then((each) =>
       recall(`former${id}${JSON.stringify(each.authority)}`, () => formerKeyUses(each))) : [],
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],

@@ -1,7 +1,7 @@
 // Everything that accounts can have here, and one of it.
 
+import { check } from '../client/index.js';
 import { exact } from '../client/text/format.js';
-import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { html } from '../components/dom.js';
 import { bdi, heading, link, more, numbered, quiet, table, terminal, terms, who }

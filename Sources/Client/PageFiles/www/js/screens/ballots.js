@@ -1,10 +1,8 @@
 // All ballots of a proposal, for the minutes, and their CSV export.
 
+import { answers, hasPart, isRanked } from '../client/index.js';
 import { ballotCSV } from '../client/governance/ballot-csv.js';
-import { hasPart } from '../client/governance/governance.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
-import { isRanked } from '../client/governance/ranking.js';
-import { answers } from '../client/governance/tally.js';
 import { lie } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';

@@ -1,20 +1,18 @@
 // Reviews and sends a list of payments or invitations, in as many transactions as it needs.
 
+import { Problem, feeCeiling, toBase64, utf8, wire } from '../client/index.js';
 import { actionsOf, attemptOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
 import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
 import { abandonAttempt, planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
-import { toBase64, utf8 } from '../client/bytes.js';
 import { lie, unitOf } from '../client/light/seal.js';
 import { writeCSV } from '../client/lists/csv.js';
-import { Problem, contact, get, pageProblem } from '../client/node.js';
+import { contact, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
 import { exactDuration, inUnits } from '../client/text/format.js';
 import { loadLabels } from '../client/text/labels.js';
-import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
+import { explainShortfall, splitStorageCosts } from '../components/costs.js';
 import { budgetShortfall, totalAmount } from '../client/treasury/streams.js';
-import * as wire from '../client/wire.js';
-import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { clearDraft } from '../components/drafts.js';

@@ -1,9 +1,8 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
+import { checkStream, committees } from '../client/index.js';
 import { rightsOf } from '../client/accounts/authority.js';
-import { committeeOf, motionsOf } from '../client/light/committees.js';
-import { checkStream, provenList } from '../client/light/community.js';
-import { proven } from '../client/light/seal.js';
+import { committeeOf, proven, provenList } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import {
   actAs,
@@ -59,7 +58,10 @@ const HISTORY_PAGE_SIZE = 50;
 const DRY_RUNS_MAX = 20;
 
 /** @type {(id: string, query: object) => Promise<Fields>} */
-const provenMotions = (id, query) => proven(`committees/${id}/motions`, query, motionsOf(id));
+const provenMotions = (id, query) =>
+  proven(`committees/${id}/motions`, query, (/** @type {[Fields, never, never]} */ ...input) =>
+    committees.checkMotions(id, ...input),
+  );
 
 /**
  * The open motions, and the unverified dry runs of those that expire first.

@@ -1,6 +1,6 @@
 // Lists committees, and creates a self-governed one at `?new`.
 
-import { checkPage } from '../client/light/committees.js';
+import { committees as readers } from '../client/index.js';
 import { proven } from '../client/light/seal.js';
 import { gather } from '../client/node.js';
 import { learnCommittees, memberships, personalAddress } from '../client/session.js';
@@ -35,8 +35,8 @@ export function load({ query, recall }) {
   const fetchAll = () =>
     gather({
       own: learnCommittees(0),
-      elected: proven('committees', { elected: 1, limit: 100 }, checkPage),
-      all: proven('committees', { limit: 50, cursor: query.get('cursor') }, checkPage),
+      elected: proven('committees', { elected: 1, limit: 100 }, readers.checkPage),
+      all: proven('committees', { limit: 50, cursor: query.get('cursor') }, readers.checkPage),
     });
   return query.has('new') ? null : recall('committees', fetchAll, 'gov');
 }

@@ -1,6 +1,6 @@
 // The screen of `do/…` links: builds the transaction that a link describes, and shows its review.
 
-import { hasCrypto } from '../client/bytes.js';
+import { hasCrypto } from '../client/index.js';
 import { pageProblem } from '../client/node.js';
 import { me, refreshParameters } from '../client/session.js';
 import { html } from '../components/dom.js';

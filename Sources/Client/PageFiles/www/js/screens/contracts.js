@@ -1,16 +1,12 @@
 // All contracts; and one, with a form for each method that it describes.
 
+import { Reader, addressText, check, fromHex, inputText, parseAmount, parseDuration, parseInteger,
+  splitAmount } from '../client/index.js';
 import { rightsOf } from '../client/accounts/authority.js';
-import { addressText } from '../client/address.js';
-import { Reader, fromHex } from '../client/bytes.js';
 import { date, inUnits, part, readable } from '../client/text/format.js';
-import * as check from '../client/light/answers.js';
 import { isProven, proven, unitOf } from '../client/light/seal.js';
-import { gather, get, list, post } from '../client/node.js';
-import { inputText, parseAmount, parseDuration, parseInteger, splitAmount }
-  from '../client/text/numbers.js';
+import { client, gather, get, list, post } from '../client/node.js';
 import { chain, me } from '../client/session.js';
-import { signingTime } from '../client/transactions/transaction.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';
@@ -106,7 +102,9 @@ async function assetFrom(text) {
 /** A u64 argument: an integer, a time, a duration, or an amount with its unit. */
 async function numberFrom(text) {
   const span = text === 'now' ? 0 : parseDuration(text.replace(/^\+/, ''));
-  if (span != null) return /^(\+|now)/.test(text) ? span + await signingTime() : span;
+  if (span != null) {
+    return /^(\+|now)/.test(text) ? span + await client.transactions.signingTime() : span;
+  }
   const [, day] = /^(\d{4}-\d\d-\d\d)(T[\d:.]+Z)?$/.exec(text) ?? [];
   // Browsers take 31 February for a day in March.
   if (day) return new Date(text).toJSON()?.startsWith(day) ? Date.parse(text) : null;

@@ -1,23 +1,19 @@
 // Everything that one can sign on this page, by the name in its path: `#/do/vote?id=5&answer=yes`.
 // A link opens the review and signs nothing.
 
-import { argumentBytes, candidatesHash, contentHash } from '../client/transactions/actions.js';
-import { addressBytes } from '../client/address.js';
+import { NumberError, addressBytes, allocationProblem, answers, argumentBytes, candidatesHash,
+  compacted, contentHash, decimal, hasRule, isRanked, parseInteger, parsePositiveAmount,
+  rankArgument, rankingProblem, toHex, utf8 } from '../client/index.js';
 import { held } from '../client/governance/attachments.js';
 import { learnKeys } from '../client/accounts/authority.js';
-import { toHex, utf8 } from '../client/bytes.js';
-import { asTyped, capital, date, decimal, inUnits, ratioPercent }
-  from '../client/text/format.js';
+import { asTyped, capital, date, inUnits, ratioPercent } from '../client/text/format.js';
 import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, eligibleVotes, withdrawalCost }
   from '../client/governance/governance.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { get, list, pageProblem } from '../client/node.js';
-import { NumberError, parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
-import { protocolVersion } from '../client/protocol.js';
-import { compacted, isRanked, rankArgument, rankingProblem } from '../client/governance/ranking.js';
 import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../client/session.js';
-import { answers, ballot, verdict } from '../client/governance/tally.js';
+import { ballot, verdict } from '../client/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
@@ -67,7 +63,7 @@ export async function send({ to = '', amount: text, asset: id = '0', memo, as })
       caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
     memo && ['Public note', userText(memo)],
     // From version 3, the dry run reports the deposit and the review shows its amount.
-    unit !== chain && protocolVersion(chain) < 3
+    unit !== chain && !hasRule(chain, 'reportsEveryMovement')
       && ['Storage deposit', 'A small one, if the recipient does not hold this asset yet.']],
     after: [['Irreversible', 'Only the recipient can return the tokens.']],
     action: { type: 'transfer', to, asset, amount }, memo,
@@ -248,7 +244,7 @@ export async function collect({ as }) {
   return {
     title: `Claim ${chain.exact(BigInt(stake.claimable) + matured)}`,
     lead: matured > 0n ? 'of unbonded stake and rewards.' : 'of staking rewards.',
-    costRemark: matured > 0n && protocolVersion(chain) >= 3
+    costRemark: matured > 0n && hasRule(chain, 'paysFeesFromMaturedStake')
       && 'The unbonded stake can pay this fee, even if your balance is empty.',
     ...becomesFree, sender: as || undefined, action: { type: 'claimStake' }, command: 'stake claim',
   };
@@ -360,7 +356,7 @@ export const rank = about('castRanking', async (proposal, { id, as, ranks: text 
 });
 
 export const elect = about('castAllocation', async (proposal, { id, as, shares: text = '' }) => {
-  const { allocationProblem, candidateIdentity, sharesText, spreadWarning } =
+  const { candidateIdentity, sharesText, spreadWarning } =
     await import('../client/governance/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
@@ -407,7 +403,7 @@ export const deposit = about('addDeposit', async ({
     discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
     (await openingNotices({ track, actions })).delay]],
   after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
-    protocolVersion(chain) >= 3
+    hasRule(chain, 'settlesCancelledVotes')
     && `If the proposer cancels the vote, deposits are ${settledByTally}`],
   discussion && ['Withdrawal', 'Withdrawing the draft costs a fifth of its deposit.']],
   command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Deposit added',
@@ -440,7 +436,7 @@ export const cancel = about('cancelProposal', (proposal) => ({
   title: 'Withdraw your proposal', terms: [['Effect', 'The proposal is cancelled.']],
   after: [['Your deposit', withdrawalCost(chain, proposal),
     `You have deposited ${chain.exact(proposal.deposit.own)}.`],
-  proposal.status === 'voting' && protocolVersion(chain) >= 3
+  proposal.status === 'voting' && hasRule(chain, 'settlesCancelledVotes')
     && ['Other deposits', `are ${settledByTally}`]],
   command: `gov cancel ${proposal.id}`, done: 'Proposal withdrawn',
 }));

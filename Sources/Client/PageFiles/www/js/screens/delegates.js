@@ -1,15 +1,15 @@
 // The member directory: statements, voting power and voting records.
 
+import { topicNames } from '../client/index.js';
 import {
   DELEGATES_MAX,
   delegatePower,
   listDelegates,
   representEverywhere,
 } from '../client/governance/delegates.js';
-import { profileOf } from '../client/light/community.js';
+import { profileOf } from '../client/light/seal.js';
 import { gather, list } from '../client/node.js';
 import { chain, me, nameOf, whoText } from '../client/session.js';
-import { topicNames } from '../client/transactions/actions.js';
 import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
 import {

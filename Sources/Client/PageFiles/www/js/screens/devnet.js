@@ -1,11 +1,9 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
-import { addressOfKey, addressText } from '../client/address.js';
-import { toHex } from '../client/bytes.js';
-import { keyFrom } from '../client/keys.js';
+import { addressOfKey, addressText, keyFrom, toHex } from '../client/index.js';
 import { get } from '../client/node.js';
 import { chain, common, me, nativeOf } from '../client/session.js';
-import { plan, send, signed } from '../client/transactions/transaction.js';
+import { submit } from '../client/transactions/transaction.js';
 import { html } from '../components/dom.js';
 import { bdi, button, heading, link, mono, section, shell, table, trouble, who }
   from '../components/parts.js';
@@ -24,8 +22,8 @@ async function give({ data: faucet, set }) {
   set({ result: 'Sending…' });
   try {
     const keys = [{ ...faucet, kind: 'ed25519', publicKey: toHex(faucet.publicKey) }];
-    const { error } = await send(await signed(await plan(faucet.address,
-      [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }], { keys }), keys));
+    const gifts = [{ type: 'transfer', to: me.address, asset: 0, amount: gift() }];
+    const { error } = (await submit(faucet.address, gifts, { keys, mayShare: false })).result;
     set({ result: error ?? 'Tokens sent to your wallet.' });
   } catch (problem) {
     set({ result: trouble(problem) });

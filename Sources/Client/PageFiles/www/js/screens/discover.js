@@ -1,14 +1,19 @@
 // Finds the accounts that list one of this browser's keys as a signer. Anybody can add a public key
 // to an account that they control, so an account is only offered, with everyone who can control it.
 
-import { keyOf, rightsOf } from '../client/accounts/authority.js';
-import { among, keyText, signersOf } from '../client/accounts/signers.js';
-import { addressBytes } from '../client/address.js';
-import { about, stake as checkStake } from '../client/light/answers.js';
-import { profileOf } from '../client/light/community.js';
-import { proven, verified } from '../client/light/seal.js';
+import {
+  about,
+  addressBytes,
+  among,
+  hasCommunity,
+  keyOf,
+  keyText,
+  signersOf,
+  stake as checkStake,
+} from '../client/index.js';
+import { rightsOf } from '../client/accounts/authority.js';
+import { profileOf, proven, verified } from '../client/light/seal.js';
 import { get } from '../client/node.js';
-import { hasCommunity } from '../client/protocol.js';
 import { addressNamed, chain, isMine, keyring, nativeOf } from '../client/session.js';
 import { date } from '../client/text/format.js';
 import { html } from '../components/dom.js';

@@ -1,12 +1,10 @@
 // The visitor's tasks and the open votes, then the state of the DAO and the network.
 
-import { duration, pace, percent } from '../client/text/format.js';
-import * as check from '../client/light/answers.js';
-import { profileOf } from '../client/light/community.js';
-import { proven } from '../client/light/seal.js';
+import { check, hasCommunity, pace } from '../client/index.js';
+import { duration, percent } from '../client/text/format.js';
+import { profileOf, proven } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/governance/proposals.js';
-import { hasCommunity } from '../client/protocol.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
   from '../client/session.js';
 import { draw, html } from '../components/dom.js';

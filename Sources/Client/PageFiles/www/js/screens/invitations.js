@@ -1,15 +1,15 @@
 // Creates, lists and cancels an organizer's invitations.
 
+import { checkInvitation, parseInteger, parsePositiveAmount } from '../client/index.js';
 import { endedInvitations, invitationURL } from '../client/accounts/invitations.js';
 import { openInvitations } from '../client/bulk/guests.js';
 import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
-import { checkInvitation, provenList } from '../client/light/community.js';
+import { provenList } from '../client/light/seal.js';
 import { listGuests, listSummary } from '../client/lists/entries.js';
 import { gather, get } from '../client/node.js';
 import { chain, me, whoText } from '../client/session.js';
 import { loadRecords } from '../client/storage.js';
 import { date, grouped } from '../client/text/format.js';
-import { parseInteger, parsePositiveAmount } from '../client/text/numbers.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { reportingOverlap } from '../components/earlier-lists.js';

@@ -2,18 +2,24 @@
 // The tab's session storage keeps the progress across reloads. It holds the phrase until that is
 // confirmed, and the link until it is used.
 
+import {
+  Problem,
+  addressBytes,
+  feeCeiling,
+  hasCrypto,
+  phrases,
+  toHex,
+  utf8,
+  wire,
+} from '../client/index.js';
 import { findInvitation, parseInvitation } from '../client/accounts/invitations.js';
 import { invitationStake, planAcceptance } from '../client/accounts/joining.js';
 import { validatorsWithCapacity } from '../client/accounts/staking.js';
-import { addressBytes } from '../client/address.js';
-import { hasCrypto, toHex, utf8 } from '../client/bytes.js';
 import { listDelegates } from '../client/governance/delegates.js';
 import { eligibleVotes } from '../client/governance/governance.js';
 import { canKeepKeys, keepKey } from '../client/keys.js';
-import { profileOf } from '../client/light/community.js';
-import { adoptCheckpoint, lie, verified } from '../client/light/seal.js';
-import { newWords, seedOf } from '../client/mnemonic.js';
-import { Problem, get, pageProblem } from '../client/node.js';
+import { lie, profileOf, verified } from '../client/light/seal.js';
+import { client, get, pageProblem } from '../client/node.js';
 import {
   accounts,
   actAs,
@@ -25,9 +31,6 @@ import {
   learnValidators,
   me,
 } from '../client/session.js';
-import { feeCeiling } from '../client/transactions/fees.js';
-import { send, signed } from '../client/transactions/transaction.js';
-import * as wire from '../client/wire.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { acceptanceTerms } from '../components/invitation-review.js';
@@ -233,11 +236,11 @@ function welcome(page) {
   const start = (account) => async () => {
     if (utf8(savedProgress().typedName ?? '').length > NAME_BYTES_MAX)
       throw pageProblem('name', 'This name is too long.', 'Shorten it.');
-    if (invite.checkpoint) await adoptCheckpoint(invite.checkpoint);
+    if (invite.checkpoint) await client.light.adoptCheckpoint(invite.checkpoint);
     if (account) return { step: 'review', account };
     return {
       step: 'phrase',
-      words: savedProgress().words ?? (await newWords()),
+      words: savedProgress().words ?? (await phrases.newWords()),
       positions: positionsToConfirm(),
     };
   };
@@ -302,7 +305,7 @@ function confirm(page) {
     // A wallet's name can be typed as a recipient, so it must not take over an existing one.
     const isUnused = typedName && addressNamed(typedName) === typedName;
     const name = isUnused ? typedName : `wallet${accounts.length ? accounts.length + 1 : ''}`;
-    await actAs(await keepKey(name, await seedOf(words)));
+    await actAs(await keepKey(name, await phrases.seedOf(words)));
     return { step: 'review', account: me.address, words: null };
   };
   /** @param {FormData} typed */
@@ -326,22 +329,19 @@ function confirm(page) {
 
 /** @param {Fields} data */
 async function accept({ invite, invitation, account, name, validator, representative, planned }) {
-  /** @type {any} */
-  const fresh = await planAcceptance(invite, invitation, {
-    account,
-    name,
-    validator,
-    representative,
-  });
-  if (fresh.transaction.maxFee > feeCeiling(planned.transaction))
-    throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
-  const votes = eligibleVotes(chain, await get('staking'));
-  const outcome = validator
-    ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
-    : 'The tokens are in your wallet. Stake them to vote.';
-  saveProgress({ ...savedProgress(), outcome });
-  await actAs(toHex(addressBytes(account)));
-  const result = await send(await signed(fresh, fresh.keys));
+  /** @param {Fields} fresh */
+  async function confirm(fresh) {
+    if (fresh.transaction.maxFee > feeCeiling(planned.transaction))
+      throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
+    const votes = eligibleVotes(chain, await get('staking'));
+    const outcome = validator
+      ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
+      : 'The tokens are in your wallet. Stake them to vote.';
+    saveProgress({ ...savedProgress(), outcome });
+    await actAs(toHex(addressBytes(account)));
+  }
+  const choices = { account, name, validator, representative };
+  const { result } = await planAcceptance(invite, invitation, choices, confirm);
   if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
   return finish();
 }

@@ -1,22 +1,18 @@
 // Forms for who may sign: keys, guardians, groups, recovery and session keys.
 
-import { addressBytes } from '../client/address.js';
-import { hashOf, homes, keyOf, keysOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
-import { random, toHex } from '../client/bytes.js';
+import { addressBytes, among, idOf, inputText, keyOf, keyText, random, signersOf, toHex }
+  from '../client/index.js';
+import { hashOf, homes, learnKeys, ownersOf, rightsOf } from '../client/accounts/authority.js';
 import { defaultAllowance } from '../client/governance/governance.js';
 import { asTyped, spanText } from '../client/text/format.js';
 import { renameKey } from '../client/keys.js';
 import { loadLabels } from '../client/text/labels.js';
-import { lanesOf, unusedLane } from '../client/transactions/lanes.js';
 import { unitOf, verified } from '../client/light/seal.js';
-import { get, pageProblem } from '../client/node.js';
-import { inputText } from '../client/text/numbers.js';
+import { client, get, pageProblem } from '../client/node.js';
 import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
   from '../client/accounts/passkeys.js';
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
   from '../client/session.js';
-import { among, idOf, keyText, signersOf } from '../client/accounts/signers.js';
-import { signingTime } from '../client/transactions/transaction.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';
@@ -160,14 +156,14 @@ export const forms = {
       const [own, may] = [await keyNamed(text, '0.key'), typed.getAll('may')];
       if (!may[0]) throw new Mistake('0.key', 'Select at least one permission below.');
       const lane = account.sessions.find((each) => among([own], keyOf(each)))?.lane
-        ?? unusedLane(account, await lanesOf(account));
+        ?? await client.transactions.unusedLane(account);
       const sums = await Promise.all(daily.map(async ({ asset, amount }) =>
         ` --daily ${asTyped(amount, await unitOf(asset))}`));
       const grant =
         { type: 'grantSession', key: own, may, daily: ascending(daily, ({ asset }) => asset) };
       return { title: 'Confirm session key',
         command: `grant ${keyText(own)} --may ${may} --until ${spanText(lasts)}${sums.join('')}`,
-        actions: [{ ...grant, lane, untilMs: await signingTime() + lasts }],
+        actions: [{ ...grant, lane, untilMs: await client.transactions.signingTime() + lasts }],
         // The lane and the expiry can differ in every review, which must not hide a repeated grant.
         typedAction: { ...grant, lane: 0, untilMs: lasts } };
     },
@@ -189,7 +185,7 @@ export async function load({ id, data, state, query }) {
       'Switch to your own account at the top of the page.');
   }
   const account = await verified(rightsOf(me.address));
-  const found = { account, set: await keysOf(account, keyring) };
+  const found = { account, set: await ownersOf(account) };
   const first = forms[id].first(found, query);
   Object.assign(state, { typed: Object.fromEntries(flat(first, '0')), counts: Object.fromEntries(
     Object.entries(first).map(([name, value]) => [`0.${name}`, value?.length])) });

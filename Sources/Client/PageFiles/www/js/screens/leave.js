@@ -1,7 +1,7 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
+import { parsePositiveAmount } from '../client/index.js';
 import { gather, get } from '../client/node.js';
-import { parsePositiveAmount } from '../client/text/numbers.js';
 import { chain, learnValidators, whoText } from '../client/session.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';

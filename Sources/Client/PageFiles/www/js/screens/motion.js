@@ -1,14 +1,10 @@
 // A motion. For a member, the screen is also the review of the next step, so one tap signs it.
 
-import { motionOf } from '../client/light/committees.js';
-import { toHex } from '../client/bytes.js';
-import { decoded, encoded } from '../client/codec.js';
-import { RENAMED } from '../client/light/result.js';
-import { isProven } from '../client/light/seal.js';
+import { decoded, encoded, motionContent, toHex, traitsOf } from '../client/index.js';
+import { isProven, motionOf } from '../client/light/seal.js';
 import { get } from '../client/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
 import { capital, date } from '../client/text/format.js';
-import { motionContent } from '../client/wire.js';
 import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bdi,
@@ -114,7 +110,10 @@ function reportedActions({ committee, title, actions }) {
   /** @param {Fields} action */
   const renamed = (action) =>
     Object.fromEntries(
-      Object.entries(action).map(([name, value]) => [RENAMED[action.type]?.[name] ?? name, value]),
+      Object.entries(action).map(([name, value]) => [
+        traitsOf(action).renamed?.[name] ?? name,
+        value,
+      ]),
     );
   try {
     const bytes = encoded(motionContent, { committee, title, actions: actions.map(renamed) });

@@ -1,15 +1,14 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { hasCrypto } from '../client/bytes.js';
+import { Problem, Refusal, hasCrypto, protocolVersion } from '../client/index.js';
 import { date, duration } from '../client/text/format.js';
-import { Refusal } from '../client/light/blocks.js';
-import { isRestartConfirmed, known, trust } from '../client/light/seal.js';
-import { Problem, gather, get, list } from '../client/node.js';
-import { protocolVersion } from '../client/protocol.js';
+import { client, gather, get, list } from '../client/node.js';
 import { chain, refreshParameters } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { bdi, caution, field, form, heading, link, mono, numbered, section, table, terminal,
   terms } from '../components/parts.js';
+
+const { light } = client;
 
 export async function load({ data: previous }) {
   const data = await gather({
@@ -27,25 +26,27 @@ function scheduledUpgrade({ name, proposal, firstEpoch, lastEpoch, windowEndMs }
 }
 
 function begin(page, typed) {
-  trust(typed.get('checkpoint').trim()).then(() => page.set({ wrong: null }), (error) => {
+  light.trust(typed.get('checkpoint').trim()).then(() => page.set({ wrong: null }), (error) => {
     if (!(error instanceof Refusal || error instanceof Problem)) throw error;
     page.set({ wrong: error.message });
   });
 }
 
 /** A restart's hash stays hidden until the user has entered it, so it cannot be copied from here. */
-const genesisText = () => (chain.lineage.length && !isRestartConfirmed()
+const genesisText = () => (chain.lineage.length && !light.isRestartConfirmed()
   ? html`the genesis of a restart. ${link('restart', 'Check its hash')}`
-  : html`the genesis ${mono(known.genesisHash)}`);
+  : html`the genesis ${mono(light.known.genesisHash)}`);
 
 function checks(page) {
   if (!hasCrypto) return '';
   const { wrong } = page.state;
   const value = page.query.get('checkpoint');
-  return section('checks', 'Light client', html`${known ? terms([
-    ['Root of trust', known.origin ? html`the checkpoint ${mono(known.origin)}` : genesisText()],
-    ['Last verified', `block ${known.height}, ${date(known.time)}`],
-  ]) : ''}${value && value !== known?.origin && caution('care', 'Your link contains a checkpoint.',
+  return section('checks', 'Light client', html`${light.known ? terms([
+    ['Root of trust', light.known.origin
+      ? html`the checkpoint ${mono(light.known.origin)}` : genesisText()],
+    ['Last verified', `block ${light.known.height}, ${date(light.known.time)}`],
+  ]) : ''}${value && value !== light.known?.origin
+    && caution('care', 'Your link contains a checkpoint.',
     'It would replace what this browser trusts. Accept it only if you trust its sender.')}
   ${form((typed) => begin(page, typed), 'Trust this checkpoint', field({
     name: 'checkpoint', label: 'Checkpoint', value, wrong, required: true,

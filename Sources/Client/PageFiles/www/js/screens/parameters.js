@@ -1,9 +1,8 @@
 // What holders may change, with what each of it does.
 
+import { check, hasRule } from '../client/index.js';
 import { exactDuration, grouped } from '../client/text/format.js';
-import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
-import { protocolVersion } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { act, heading, small, table, terminal } from '../components/parts.js';
@@ -20,10 +19,10 @@ const bound = (value, unit) => (units[unit] ?? grouped)(value);
 /** @param {{name: string, track: string}} parameter */
 function trackOf({ name, track: id }) {
   const track = trackName(id);
-  if (name === 'staking.maxValidators' && protocolVersion(chain) >= 3) {
+  if (name === 'staking.maxValidators' && hasRule(chain, 'protectsValidatorSeats')) {
     return `${track} to raise, constitution to lower`;
   }
-  return name === 'staking.minValidators' && protocolVersion(chain) >= 4
+  return name === 'staking.minValidators' && hasRule(chain, 'keepsModulesUsable')
     ? `${track} to lower, constitution to raise` : track;
 }
 

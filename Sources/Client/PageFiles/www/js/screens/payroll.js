@@ -3,8 +3,7 @@
 
 import { rightsOf } from '../client/accounts/authority.js';
 import { openRun } from '../client/bulk/sender.js';
-import { provenStream } from '../client/light/community.js';
-import { unitOf, verified } from '../client/light/seal.js';
+import { provenStream, unitOf, verified } from '../client/light/seal.js';
 import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
 import { pageProblem } from '../client/node.js';
 import { actorFor, me } from '../client/session.js';

@@ -1,7 +1,6 @@
 // A form to publish, change or remove the user's public profile.
 
-import { profileOf } from '../client/light/community.js';
-import { verified } from '../client/light/seal.js';
+import { profileOf, verified } from '../client/light/seal.js';
 import { me } from '../client/session.js';
 import { costNotice, storageCost } from '../components/costs.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';

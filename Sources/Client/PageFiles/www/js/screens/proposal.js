@@ -1,20 +1,18 @@
 // One proposal: what it asks and what the reader can do, then its results and discussion.
 
+import { answers, hasCrypto, hasPart, isRanked, signersOf, slatesIn } from '../client/index.js';
 import { held } from '../client/governance/attachments.js';
 import { rightsOf } from '../client/accounts/authority.js';
-import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { date, duration, left, ratioPercent } from '../client/text/format.js';
-import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, hasPart,
-  isLive, isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
+import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, isLive,
+  isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
   from '../client/governance/governance.js';
 import { gather, get } from '../client/node.js';
 import { listBallots, provenProposal } from '../client/governance/proposals.js';
-import { isRanked, slatesIn } from '../client/governance/ranking.js';
 import { ballotCacheMs } from '../client/refresh.js';
 import { actorFor, chain, me } from '../client/session.js';
-import { signersOf } from '../client/accounts/signers.js';
-import { answers, verdict } from '../client/governance/tally.js';
+import { verdict } from '../client/governance/tally.js';
 import { Thread, mutedAuthors } from '../client/governance/thread.js';
 import { discussion } from '../components/comments.js';
 import { costNotice } from '../components/costs.js';

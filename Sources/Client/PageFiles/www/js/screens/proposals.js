@@ -1,10 +1,10 @@
 // The proposal list. Its search text and status filter are kept in the URL.
 // `?subscribe` shows the feed and the calendar instead.
 
-import { expectsSecondCall, hasPart } from '../client/governance/governance.js';
+import { hasCommunity, hasPart } from '../client/index.js';
+import { expectsSecondCall } from '../client/governance/governance.js';
 import { searchProposals } from '../client/governance/proposals.js';
 import { verdict } from '../client/governance/tally.js';
-import { hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { left } from '../client/text/format.js';
 import { html } from '../components/dom.js';

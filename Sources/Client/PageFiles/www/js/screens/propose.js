@@ -1,18 +1,15 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
+import { check, hasAction, hasCommittees, hasCommunity, hasCrypto, hasRule, parsePeriod }
+  from '../client/index.js';
 import { attach, isLoaded, requireLoaded } from '../client/governance/attachments.js';
-import { hasCrypto } from '../client/bytes.js';
 import { chainNow } from '../client/clock.js';
 import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
   from '../client/governance/governance.js';
 import { duration, grouped } from '../client/text/format.js';
-import { parsePeriod } from '../client/text/numbers.js';
 import { get, list, pageProblem } from '../client/node.js';
-import * as check from '../client/light/answers.js';
-import { profileOf } from '../client/light/community.js';
-import { proven, verified } from '../client/light/seal.js';
+import { profileOf, proven, verified } from '../client/light/seal.js';
 import { provenProposal } from '../client/governance/proposals.js';
-import { hasCommittees, hasCommunity, protocolVersion } from '../client/protocol.js';
 import { canActAs, chain, refreshParameters } from '../client/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
@@ -225,7 +222,8 @@ function seatingTracks(data, { kind }, typed) {
     // The review reports an invalid term.
   }
   const restructures =
-    kind === 'election' && protocolVersion(chain) >= 5 && isRestructuredBy(sitting, plan);
+    kind === 'election' && hasRule(chain, 'protectsCommitteeSeats')
+    && isRestructuredBy(sitting, plan);
   return ['people', ...sitting.tracks, ...restructures ? ['constitution'] : []];
 }
 
@@ -270,7 +268,7 @@ function conditions({ data: { kinds } }, form) {
 }
 
 function attachments(page) {
-  if (!hasCrypto || protocolVersion(chain) < 2) return null;
+  if (!hasCrypto || !hasAction(chain, 'proposeWithDocuments')) return null;
   const { documents, problem } = page.state;
   const keep = (all) => {
     page.set({ documents: all, problem: null });

@@ -1,6 +1,7 @@
 // Social recovery by link. Owner and guardians open the same link, and each sees its progress and
 // their own next step. Anybody can write such a link, so it leads no further than a review.
 
+import { Problem, addressBytes, alone, among, toHex } from '../client/index.js';
 import {
   checkCode,
   isUsedKey,
@@ -9,11 +10,8 @@ import {
   requestedRecovery,
   rightsOf,
 } from '../client/accounts/authority.js';
-import { alone, among } from '../client/accounts/signers.js';
-import { addressBytes } from '../client/address.js';
-import { toHex } from '../client/bytes.js';
 import { verified } from '../client/light/seal.js';
-import { Problem, get, pageProblem } from '../client/node.js';
+import { get, pageProblem } from '../client/node.js';
 import { accounts, chain, isMine, keyring, me, personalAddress } from '../client/session.js';
 import { Mistake, inputs, read, reading } from '../components/forms.js';
 import {

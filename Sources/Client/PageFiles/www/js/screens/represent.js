@@ -1,7 +1,6 @@
 // A form to choose who votes with one's stake on a topic.
 
-import { inputText, parseBasisPoints } from '../client/text/numbers.js';
-import { about, representativeTable } from '../client/light/answers.js';
+import { about, inputText, parseBasisPoints, representativeTable } from '../client/index.js';
 import { proven, verified } from '../client/light/seal.js';
 import { lentFor, me } from '../client/session.js';
 import { costNotice, recordCost } from '../components/costs.js';

@@ -1,11 +1,9 @@
 // Describes a chain restart, and follows it once the user has entered its genesis hash. It shows
 // only what that hash covers: any other text from the node could suggest the hash.
 
+import { Problem, Refusal, describeRestart, readIdentity } from '../client/index.js';
 import { settleAllRuns } from '../client/bulk/status.js';
-import { Refusal } from '../client/light/blocks.js';
-import { describeRestart, readIdentity } from '../client/light/genesis.js';
-import { confirmRestart, trustedAncestor } from '../client/light/seal.js';
-import { Problem, getBytes, pageProblem } from '../client/node.js';
+import { client, getBytes, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { grouped, percent } from '../client/text/format.js';
 import {
@@ -34,7 +32,7 @@ export async function load({ data }) {
   if (!bytes || (await readIdentity(bytes)).genesisHash !== chain.genesisHash)
     throw pageProblem('load_failed', UNAVAILABLE, 'Reload, or use another node.');
   const invited = { genesisHash: sessionStorage.getItem('ancestor') };
-  return [trustedAncestor(), invited, chain.lineage.at(-1)]
+  return [client.light.trustedAncestor(), invited, chain.lineage.at(-1)]
     .map((trusted) => trusted && describeRestart(bytes, trusted))
     .find(Boolean);
 }
@@ -42,7 +40,7 @@ export async function load({ data }) {
 /** @type {(page: Fields, typed: FormData) => Promise<void>} */
 async function follow(page, typed) {
   try {
-    await confirmRestart(String(typed.get('hash')));
+    await client.light.confirmRestart(String(typed.get('hash')));
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof Problem)) throw error;
     return page.set({ wrong: error instanceof Refusal ? error.message : UNAVAILABLE });

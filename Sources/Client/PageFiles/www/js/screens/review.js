@@ -1,25 +1,21 @@
 // The review before signing: what will happen and what cannot be undone, then the sign button. The
 // dry run and the raw fields are folded below it.
 
-import { choose, readFile } from '../client/accounts/signers.js';
-import { createdAccount } from '../client/address.js';
+import { Problem, feeCeiling, wire } from '../client/index.js';
+import { lacksOwnKey } from '../client/accounts/authority.js';
 import { chainNow } from '../client/clock.js';
 import { upload } from '../client/governance/attachments.js';
-import { earlierAttempt, isRepeatable, recordAttempt, rethrowAsRepetition, sendAttempt,
-  signsExactly } from '../client/transactions/attempts.js';
-import { feeCeiling, splitStorageCosts } from '../client/transactions/fees.js';
+import { earlierAttempt, isRepeatable, recordAttempt, recordResult, resendAttempt,
+  rethrowAsRepetition, signsExactly } from '../client/transactions/attempts.js';
+import { explainShortfall, splitStorageCosts } from '../components/costs.js';
 import { date, localeNeutral } from '../client/text/format.js';
-import { reserveLane } from '../client/transactions/lanes.js';
-import { openedMotion } from '../client/transactions/outcome.js';
 import { lie } from '../client/light/seal.js';
-import { Problem, contact, pageProblem } from '../client/node.js';
-import { accounts, actAs, chain, keyring, learnCommittees, me, membershipIn }
+import { contact, pageProblem } from '../client/node.js';
+import { accounts, actAs, chain, learnCommittees, me, membershipIn }
   from '../client/session.js';
 import { withStorageLock } from '../client/storage.js';
-import { bytesOf, executeAtOnce, hasMotionChanged, plan, signWith, useful }
+import { executeAtOnce, hasMotionChanged, openedMotion, plan, submit }
   from '../client/transactions/transaction.js';
-import * as wire from '../client/wire.js';
-import { explainShortfall } from '../components/costs.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
@@ -36,11 +32,11 @@ const TITLE_BYTES_MAX = 256;
 
 /** @typedef {{reason: string, title?: string}} Texts what the user types in the review itself */
 
-/** @type {(deed: Record<string, any>, texts: Texts) => Promise<any>} */
-function planOf(deed, { reason, title }) {
+/** @type {(deed: any, texts: Texts, options?: object) => [string, any[], object]} */
+function requestOf(deed, { reason, title }, options) {
   const { sender = me.address, action, actions, memo, feePayer, rightsVersion } = deed;
-  return plan(sender, actions ?? [{ ...action, reason }],
-    { memo: title ?? memo, feePayer, rightsVersion });
+  return [sender, actions ?? [{ ...action, reason }],
+    { memo: title ?? memo, feePayer, rightsVersion, ...options }];
 }
 
 /** The account that signs and pays the fee. */
@@ -66,7 +62,7 @@ export async function prepareReview(outline, query) {
   // The cost is that of the longest reason and title, so that none makes it higher.
   const longest = { reason: ' '.repeat(deed.reason ?? 0),
     title: membershipIn(deed.sender ?? me.address) && '-'.repeat(TITLE_BYTES_MAX) };
-  const trial = await planOf(deed, longest).catch((problem) => ({ problem }));
+  const trial = await plan(...requestOf(deed, longest)).catch((problem) => ({ problem }));
   // Actions that cannot be encoded have no journal entry, and the dry run has said why.
   const intent = intentOf(deed);
   const isMalformed = trial.problem && !(trial.problem instanceof Problem);
@@ -74,12 +70,11 @@ export async function prepareReview(outline, query) {
 }
 
 /**
- * Plans again: the texts are known now, and the account may have sent something else meanwhile.
+ * The texts are known now, and the account may have sent something else meanwhile.
  * @param {Record<string, any>} reviewed updated if the user has to review it again
- * @param {Texts} texts
+ * @param {Record<string, any>} fresh
  */
-async function replan(reviewed, texts) {
-  const fresh = await planOf(reviewed.deed, texts);
+function confirmUnchanged(reviewed, fresh) {
   const [now, before] = [fresh.transaction, reviewed.transaction];
   const change = (now.maxFee > feeCeiling(before) && ['fee_rose', 'The fee has risen.'])
     || (fresh.isWhole !== reviewed.isWhole
@@ -88,7 +83,7 @@ async function replan(reviewed, texts) {
       && ['committee_changed', 'The threshold has changed, or the motion has a new warning.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
-  if (!change) return fresh;
+  if (!change) return;
   Object.assign(reviewed, fresh);
   throw pageProblem(...change, 'Check the review again, then sign if you still want to.');
 }
@@ -107,30 +102,28 @@ async function uploadAttachments(page, documents) {
       `${message} Do not propose it again. Upload the attachments on the proposal’s page.`)));
 }
 
-/** Signs the reviewed transaction, and journals it before it can leave this browser. */
-async function signAttempt(page, texts) {
-  const { data, data: { deed, intent, earlier } } = page;
-  const planned = await replan(data, texts)
-    .catch((problem) => rethrowAsRepetition(problem, intent, earlier?.attempt));
-  const { transaction, sets, head, isWhole, motion } = planned;
-  const keys = useful(keyring, sets);
-  const signatures = await signWith(choose(keys, sets) ?? keys, transaction);
-  if (!isWhole) await reserveLane(transaction, head);
-  const labels = { title: textOf(deed.title) || 'Motion', next: deed.next,
-    done: motion ? 'Motion opened' : deed.done };
-  const attempt = await recordAttempt(intent, { ...planned, signatures, labels }, earlier?.attempt);
-  page.state.signed = { attempt, state: 'unsent' };
-  return { ...planned, signatures, attempt };
+/** A motion's screen shows the outcome itself. */
+function leaveReview(page, { id }) {
+  if (page.section === 'do' && page.isOpen()) history.replaceState(null, '', `#/sent/${id}`);
 }
 
-/** Sends a new or an earlier attempt. Whatever the node answers, this signs no replacement. */
-async function submit(page, { attempt, motion }) {
-  // A motion's screen shows the outcome itself.
-  if (page.section === 'do' && page.isOpen()) {
-    history.replaceState(null, '', `#/sent/${attempt.id}`);
+/** Signs the reviewed transaction, and journals it before it can leave this browser. */
+async function signAndSend(page, texts, onRetry) {
+  const { state, data, data: { deed, intent, earlier } } = page;
+  async function journal(signed) {
+    const labels = { title: textOf(deed.title) || 'Motion', next: deed.next,
+      done: signed.motion ? 'Motion opened' : deed.done };
+    const attempt = await recordAttempt(intent, { ...signed, labels }, earlier?.attempt);
+    state.signed = { attempt, state: 'unsent' };
+    if (signed.isWhole) leaveReview(page, attempt);
   }
-  const result = await sendAttempt(attempt, () => page.set({ isSilent: true }));
-  result.created = await createdAccount(readFile(attempt.file, chain).transaction, chain.prefix);
+  const confirm = (fresh) => confirmUnchanged(data, fresh);
+  const sent = await submit(...requestOf(deed, texts, { confirm, journal, onRetry }))
+    .catch((problem) => (state.signed ? Promise.reject(problem)
+      : rethrowAsRepetition(problem, intent, earlier?.attempt)));
+  const { transaction, signatures, motion, result } = sent;
+  if (!result) return location.replace(linkTo(wire.bytesOf(transaction), signatures));
+  await recordResult(state.signed.attempt, result);
   return await executeAtOnce(motion, result.provenMotion) ?? result;
 }
 
@@ -138,10 +131,13 @@ async function act(page, typed, isRetry = false) {
   const texts = { reason: typed.get('reason')?.trim() ?? '', title: typed.get('title')?.trim() };
   const isSending = isRetry || page.data.isWhole;
   page.set({ step: 'sending', problem: null, texts, signed: isRetry && page.data.earlier });
+  const onRetry = () => page.set({ isSilent: true });
   try {
     if (isSending) {
-      const result =
-        await submit(page, isRetry ? page.data.earlier : await signAttempt(page, texts));
+      if (isRetry) leaveReview(page, page.data.earlier.attempt);
+      // Whatever the node answers to an earlier attempt, this signs no replacement.
+      const result = await (isRetry ? resendAttempt(page.data.earlier.attempt, onRetry)
+        : signAndSend(page, texts, onRetry));
       if (result.events?.some(({ committee }) => committee)) await learnCommittees(0);
       page.set({ step: 'done', result });
       const { documents } = page.data.deed;
@@ -149,10 +145,7 @@ async function act(page, typed, isRetry = false) {
         uploadAttachments(page, documents);
       }
     } else {
-      await withStorageLock(async () => {
-        const { transaction, signatures } = await signAttempt(page, texts);
-        location.replace(linkTo(bytesOf(transaction), signatures));
-      });
+      await withStorageLock(() => signAndSend(page, texts));
     }
     // A transaction that fails in its block must not cost the user their text.
     if (!isSending || page.state.result.status === 'ok') {
@@ -229,7 +222,8 @@ function suggestedTitle({ memo, title, action, actions = [action] }) {
 }
 
 function form(page) {
-  const { data: { deed, problem, isWhole, isKeyMissing, sets, earlier, intent, motion }, state } = page;
+  const { data, state } = page;
+  const { deed, problem, isWhole, account, signers, earlier, intent, motion } = data;
   const back = link(...deed.back, 'button plain');
   const retry = (text) => button(text, () => location.reload(), '');
   if (state.problem?.code === 'page.repeated') {
@@ -247,6 +241,7 @@ function form(page) {
       <p class="row">${problem.code === 'node.unreachable' && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';
+  const isKeyMissing = !isWhole && lacksOwnKey(account);
   const label = deed.label ?? openingLabel(motion) ?? 'Sign and send';
   return html`<form class="stack" @submit="${(typed) => act(page, typed)}"
     @input="${({ target }) => page.set({ [target.name]: target.value.trim() })}">
@@ -265,7 +260,7 @@ function form(page) {
     ${isKeyMissing && replacedKeyWarning()}
     <p class="row"><button class="${isKeyMissing ? 'button plain' : 'button'}"
       ?disabled="${isBusy || contact.isLost || lie}">${isBusy
-    ? 'Waiting for finality…' : isWhole ? label : useful(keyring, sets)[0]
+    ? 'Waiting for finality…' : isWhole ? label : signers[0]
       ? 'Sign and share' : 'Request signatures'}</button></p>
     ${state.isSilent && silence()}
     ${!isWhole

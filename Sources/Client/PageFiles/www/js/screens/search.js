@@ -1,6 +1,6 @@
 // Searches people, committees, proposals and the chain.
 
-import { addressBytes } from '../client/address.js';
+import { addressBytes } from '../client/index.js';
 import { get } from '../client/node.js';
 import { html } from '../components/dom.js';
 import { accountTag, bdi, goTo, heading, link, listed, paragraph, prose, section, soft, whoAt }

@@ -1,7 +1,7 @@
 // A form to send tokens, from the user's account or from the committee in `?as=`.
 
+import { parsePositiveAmount } from '../client/index.js';
 import { inUnits } from '../client/text/format.js';
-import { parsePositiveAmount } from '../client/text/numbers.js';
 import { get } from '../client/node.js';
 import { actorFor, chain, me } from '../client/session.js';
 import { costNotice } from '../components/costs.js';

@@ -1,16 +1,14 @@
 // The outcome of a journaled transaction. It replaces the review in the browser's history, so that
 // Reload and Back never offer to sign again.
 
-import { readJournalFile } from '../client/accounts/signers.js';
-import { createdAccount } from '../client/address.js';
-import { provenResult } from '../client/light/receipts.js';
-import { Problem, get, pageProblem } from '../client/node.js';
+import { Problem, readJournalFile, wire } from '../client/index.js';
+import { client, get, pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';
-import { attemptStatus, sendAttempt } from '../client/transactions/attempts.js';
-import * as wire from '../client/wire.js';
+import { attemptStatus, resendAttempt } from '../client/transactions/attempts.js';
 import { allFields } from '../components/details.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { column, heading, link, paragraph, small, trouble, who } from '../components/parts.js';
+import { shown } from '../client/transactions/transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -28,15 +26,15 @@ export async function load({ id, data }) {
   const { transaction } = readJournalFile(earlier.attempt.file, chain);
   const isFinal = ['succeeded', 'failed'].includes(earlier.state) && earlier.hash;
   const found = isFinal && (await get(`txs/${earlier.hash}`).catch(() => null));
-  const created = await createdAccount(transaction, chain.prefix);
-  const result = found?.height && (await provenResult(transaction, { ...found, created }));
+  const proven = found?.height && (await client.transactions.provenResult(transaction, found));
+  const result = proven && (await shown(transaction, proven));
   return { earlier, transaction, result };
 }
 
 /** @param {Fields} page */
 async function resend({ data, set, reload }) {
   set({ step: 'sending', problem: null });
-  await sendAttempt(data.earlier.attempt).catch((problem) => {
+  await resendAttempt(data.earlier.attempt).catch((problem) => {
     if (!(problem instanceof Problem)) throw problem;
     set({ problem });
   });

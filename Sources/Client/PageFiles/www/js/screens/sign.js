@@ -1,28 +1,22 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
-import { createdAccount } from '../client/address.js';
-import { keysOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
-import { fromBase64, fromHex, hasCrypto } from '../client/bytes.js';
-import { atPrice, splitStorageCosts } from '../client/transactions/fees.js';
+import { Problem, among, atPrice, bytesOf, choose, fileText, fromBase64, fromHex, hasCrypto,
+  isGenuine, messageOf, readFile, useful, wire, withSignatures } from '../client/index.js';
+import { ownersOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
+import { explainShortfall, splitStorageCosts } from '../components/costs.js';
 import { date } from '../client/text/format.js';
-import { reserveLane } from '../client/transactions/lanes.js';
 import { isProven, lie } from '../client/light/seal.js';
-import { Problem, contact, get, pageProblem } from '../client/node.js';
-import { outcomeOfFile } from '../client/transactions/outcome.js';
+import { client, contact, get, pageProblem } from '../client/node.js';
 import { chain, keyring } from '../client/session.js';
-import { among, choose, fileText, isGenuine, readFile, withSignatures } from '../client/accounts/signers.js';
 import { withStorageLock } from '../client/storage.js';
-import { blockTime, bytesOf, messageOf, send, setsOf, signWith, simulate, useful }
-  from '../client/transactions/transaction.js';
-import * as wire from '../client/wire.js';
-import { explainShortfall } from '../components/costs.js';
+import { resend, signerOf } from '../client/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
   from '../components/intents.js';
 import { motionsIn } from '../components/motions.js';
-import { outcomeNotice, receipt } from '../components/outcome.js';
+import { outcomeNotice, receipt, states } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   nodeWarnings, paragraphs, save, small, terminal, terms, trouble, userText }
   from '../components/parts.js';
@@ -30,6 +24,8 @@ import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
 import { needsDryRun, previewText, totals } from '../components/say.js';
+
+const { transactions } = client;
 
 /** Adds what a file has to what is there. */
 async function take({ state }, text) {
@@ -43,7 +39,7 @@ async function take({ state }, text) {
     throw pageProblem('other_transaction', 'Cannot merge signatures of a different transaction.',
       'Choose a copy of this transaction.');
   }
-  const message = await messageOf(file.transaction);
+  const message = await messageOf(file.transaction, chain.genesisHash);
   for (const each of file.signatures) {
     if (!each || !await isGenuine(each, message)) state.dropped.push(each);
     else if (!among(state.signatures, each)) state.signatures.push(each);
@@ -52,13 +48,13 @@ async function take({ state }, text) {
 
 /**
  * The dry run comes first, so that the outcome explains a sequence number that it finds used.
- * @param {import('../client/transactions/outcome.js').Transaction} transaction
+ * @param {import('../client/index.js').Transaction} transaction
  */
 async function standing(transaction) {
-  const simulation = await simulate(transaction);
+  const simulation = await transactions.simulate(transaction);
   const status = await get('status');
-  const outcome = await outcomeOfFile(transaction, status);
-  return { simulation, status, outcome };
+  const outcome = await transactions.claimedOutcome(transaction);
+  return { simulation, status, outcome: outcome.state === 'unsent' ? null : outcome };
 }
 
 export async function load(page) {
@@ -77,14 +73,15 @@ export async function load(page) {
   const account = await rightsOf(sender);
   // A submission attempt invalidates the cached status.
   return { ...await page.recall(`facts${state.attempts}`, async () => ({
-    ...await standing(transaction), pace: await blockTime(), motions: await motionsIn(transaction),
+    ...await standing(transaction), pace: await transactions.blockTime(),
+    motions: await motionsIn(transaction),
     warning: await contractWarning(
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
-    current: isProven(account) && await keysOf(account, keyring),
+    current: isProven(account) && await ownersOf(account),
     rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
     alike: await likenesses(sender, actions.flatMap(({ to }) => to ?? [])),
   })),
-  sets: await setsOf(transaction, account, feePayer && await rightsOf(feePayer),
+  sets: await transactions.setsOf(transaction, account, feePayer && await rightsOf(feePayer),
     [...await learnKeys(signatures), ...keyring]) };
 }
 
@@ -120,8 +117,7 @@ async function submit({ state, data }, bytes) {
   const { simulation } = Object.assign(data, await standing(state.transaction));
   if (simulation.code !== 'ok') throw pageProblem('dry_run', 'Not submitted: the dry run failed.');
   try {
-    state.result = { ...await send(bytes),
-      created: await createdAccount(state.transaction, chain.prefix) };
+    state.result = await resend(state.transaction, bytes);
   } catch (problem) {
     // Another signer may have submitted a copy in the meantime.
     Object.assign(data, await standing(state.transaction));
@@ -146,8 +142,10 @@ function acts(page) {
     <p class="row">${chosen ? main('Submit', () => submit(page, withSignatures(bytes, chosen)),
     simulation.code !== 'ok' || outcome?.state === 'queued')
       : own.length > 0 && main('Sign', async () => {
-    await withStorageLock(() => reserveLane(transaction, page.data.status));
-    for (const key of own) signatures.push(...await signWith([key], transaction));
+    await withStorageLock(() => transactions.reserveLane(transaction, page.data.status));
+    for (const key of own) {
+      signatures.push(...(await transactions.sign(transaction, [signerOf(key)])).signatures);
+    }
   })}${button('Download file', () =>
     save('transaction.json', fileText(chain.genesisHash, bytes, signatures)))}
     ${copy(linkTo(bytes, signatures), 'Copy link', 'plain')}</p>`,
@@ -187,7 +185,7 @@ function uploadReminder(actions, { events }) {
 export function view(page) {
   const { state, data } = page;
   const { transaction, signatures, dropped, problem, result } = state;
-  const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome
+  const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome?.state in states
     ? outcomeNotice(problem.outcome) : trouble(problem)}</div>`;
   if (!data) {
     return column(heading('Sign a shared transaction',

@@ -1,6 +1,6 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
-import { addressBytes } from '../client/address.js';
+import { addressBytes } from '../client/index.js';
 import { unitOf } from '../client/light/seal.js';
 import { pageProblem } from '../client/node.js';
 import { chain } from '../client/session.js';

@@ -1,14 +1,14 @@
 // The list of treasury streams, and the page of one.
 
+import { checkStream, vestedAt } from '../client/index.js';
 import { validatorsWithCapacity } from '../client/accounts/staking.js';
 import { chainNow } from '../client/clock.js';
 import { pendingActions } from '../client/governance/roles.js';
-import { checkStream, provenList, provenStream } from '../client/light/community.js';
-import { unitOf } from '../client/light/seal.js';
+import { provenList, provenStream, unitOf } from '../client/light/seal.js';
 import { canActAs, learnValidators, membershipIn } from '../client/session.js';
 import { capital } from '../client/text/format.js';
 import { labelOf, loadLabels } from '../client/text/labels.js';
-import { milestonesOf, streamKind, vestedAt } from '../client/treasury/streams.js';
+import { milestonesOf, streamKind } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
 import {
   bold,

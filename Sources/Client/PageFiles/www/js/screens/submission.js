@@ -1,5 +1,6 @@
 // The review of a new proposal or a revision.
 
+import { isRanked, optionsOf } from '../client/index.js';
 import { requireLoaded } from '../client/governance/attachments.js';
 import { proposalFile } from '../client/governance/draft.js';
 import {
@@ -8,7 +9,6 @@ import {
   isSeating,
   mayGetSecondCall,
 } from '../client/governance/governance.js';
-import { isRanked, optionsOf } from '../client/governance/ranking.js';
 import { learnCode, unitOf } from '../client/light/seal.js';
 import { chain, me } from '../client/session.js';
 import {
@@ -64,7 +64,7 @@ async function tried(draft) {
   });
 }
 
-/** @param {import('../client/governance/governance.js').Rules} rules */
+/** @param {import('../client/index.js').Rules} rules */
 const thresholdText = ({ quorum, approve, minYes }) =>
   `${ratioPercent(quorum)} of eligible stake must take part, and more than ${ratioPercent(approve)}
   of the non-abstaining votes must be Yes.${

@@ -1,8 +1,7 @@
 // One transaction: what was asked for, and what became of it.
 
 import { date } from '../client/text/format.js';
-import { get } from '../client/node.js';
-import { outcomeOfHash } from '../client/transactions/outcome.js';
+import { client, get } from '../client/node.js';
 import { chain } from '../client/session.js';
 import { withoutStreamTransfers } from '../client/treasury/streams.js';
 import { html } from '../components/dom.js';
@@ -19,7 +18,7 @@ export async function load({ id, data }) {
     return await get(`txs/${id}`);
   } catch (problem) {
     if (![404, 410].includes(problem.status)) throw problem;
-    const { hash, ...outcome } = await outcomeOfHash(id);
+    const { hash, ...outcome } = await client.transactions.outcomeOfHash(id);
     return { outcome: { ...outcome, hash: hash === id ? null : hash } };
   }
 }

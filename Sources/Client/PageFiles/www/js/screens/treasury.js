@@ -1,14 +1,12 @@
 // The treasury's balances, cash flow, commitments and outflow limits.
 
+import { check, checkStream, hasCommittees, hasCommunity, hasPart } from '../client/index.js';
 import { chainNow } from '../client/clock.js';
 import { date, rounded } from '../client/text/format.js';
-import { hasPart, outflowWaitEnd } from '../client/governance/governance.js';
-import * as check from '../client/light/answers.js';
-import { checkStream, provenList } from '../client/light/community.js';
-import { proven, unitOf } from '../client/light/seal.js';
+import { outflowWaitEnd } from '../client/governance/governance.js';
+import { proven, provenList, unitOf } from '../client/light/seal.js';
 import { gather, get, list } from '../client/node.js';
 import { listProposals } from '../client/governance/proposals.js';
-import { hasCommittees, hasCommunity } from '../client/protocol.js';
 import { chain } from '../client/session.js';
 import { utcDay } from '../client/treasury/statements.js';
 import { streamKind } from '../client/treasury/streams.js';

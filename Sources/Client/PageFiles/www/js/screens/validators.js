@@ -1,14 +1,12 @@
 // Who makes the blocks: all compared with each other, with a form to stake; and one, with who runs
 // it, what it did, and whether stake is safe there.
 
+import { check, parsePositiveAmount, rankArgument } from '../client/index.js';
 import { chainNow } from '../client/clock.js';
 import { duration, part, percent } from '../client/text/format.js';
 import { eligibleVotes, stakeVotes } from '../client/governance/governance.js';
-import * as check from '../client/light/answers.js';
 import { proven } from '../client/light/seal.js';
 import { gather, get } from '../client/node.js';
-import { parsePositiveAmount } from '../client/text/numbers.js';
-import { rankArgument } from '../client/governance/ranking.js';
 import { chain, declaredIdentity, learnValidators, me } from '../client/session.js';
 import { answerText, mainAnswer } from '../client/governance/tally.js';
 import { costNotice } from '../components/costs.js';

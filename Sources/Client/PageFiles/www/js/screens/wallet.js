@@ -2,12 +2,11 @@
 // and the comparison with the paper. Words and seed live in the visit alone and are gone when one
 // leaves the page.
 
+import { fromHex, hasCrypto, phrases, short } from '../client/index.js';
 import { isKeyReplaced, rightsOf } from '../client/accounts/authority.js';
-import { fromHex, hasCrypto } from '../client/bytes.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
   from '../client/keys.js';
-import { complaint, newWords, seedOf, wordsIn } from '../client/mnemonic.js';
-import { accounts, actAs, keyring, me, nativeOf, openAccounts, short } from '../client/session.js';
+import { accounts, actAs, keyring, me, nativeOf, openAccounts } from '../client/session.js';
 import { html } from '../components/dom.js';
 import { asked, bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon,
   identicon, link, listed, paragraph, save, section, shell, small, soft, trouble }
@@ -121,7 +120,7 @@ const naming = (value) =>
 /** No page protects from the node that serves it, and nobody should find that out too late. */
 function trust(page) {
   const start = async () =>
-    go(page, 'write', { words: await newWords(), asked: positionsToConfirm() });
+    go(page, 'write', { words: await phrases.newWords(), asked: positionsToConfirm() });
   return html`${isOwnMachine
     ? html`<p>${icon('check')} This app is served from your own computer.</p>`
     : caution('care', `The operator of ${location.host} could alter this app and steal your
@@ -149,7 +148,7 @@ function compare(page) {
   const { words, asked: places, wrong } = page.state;
   const check = async (typed) => {
     if (!confirmPhrase(page, typed, words, places)) return;
-    await keep(page, typed.get('name').trim() || 'wallet', await seedOf(words));
+    await keep(page, typed.get('name').trim() || 'wallet', await phrases.seedOf(words));
   };
   return html`${head('Confirm your recovery phrase',
     'Enter these three words from your written copy.')}
@@ -214,9 +213,9 @@ async function secretFrom(typed) {
   }
   const text = typed.get('phrase').trim().toLowerCase();
   if (/^[0-9a-f]{64}$/.test(text)) return { seed: fromHex(text) };
-  const words = wordsIn(text);
-  const phrase = await complaint(words);
-  return phrase ? { wrong: { phrase } } : { seed: await seedOf(words) };
+  const words = await phrases.wordsIn(text);
+  const phrase = await phrases.complaint(words);
+  return phrase ? { wrong: { phrase } } : { seed: await phrases.seedOf(words) };
 }
 
 function reopen(page) {

@@ -1,0 +1,161 @@
+// Requests to one node's HTTP API. Nothing here is verified.
+
+/** @typedef {Record<string, unknown>} Query */
+/** @typedef {RequestInit & {isOptional?: boolean}} Options */
+
+/** An error response (RFC 9457), a refusal by this library, or no response: `node.unreachable`. */
+export class Problem extends Error {
+  /** @type {number | undefined} when to repeat a request that was rate-limited */
+  retryInMs;
+
+  /**
+   * @param {{code?: string, detail?: string, title?: string, hint?: string,
+   *   facts?: Record<string, {value: string}>, details?: object}} fields
+   * @param {number} [status] 0 unless it comes from the node
+   */
+  constructor({ code, detail, title, hint, facts, details }, status = 0) {
+    super(detail || title || 'The node is not responding. Check your connection.');
+    this.code = code ?? 'node.unreachable';
+    this.hint = hint;
+    this.facts = facts;
+    this.details = details;
+    this.status = status;
+  }
+
+  /** Whether the request failed for a reason that says nothing about its subject. */
+  get isTransient() {
+    return !this.status || this.status === 429 || this.status >= 500;
+  }
+}
+
+/** @type {(code: string, detail: string, hint?: string) => Problem} */
+export const clientProblem = (code, detail, hint) =>
+  new Problem({ code: `client.${code}`, detail, hint });
+
+/** @type {(milliseconds: number) => Promise<void>} */
+export const sleep = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
+
+/**
+ * Keeps clients that were refused together from retrying together.
+ * @param {number} milliseconds
+ */
+export const withJitter = (milliseconds) =>
+  milliseconds + Math.random() * Math.min(milliseconds, 5_000);
+
+/** The total time that a request waits for the rate limit before it fails. */
+const RATE_LIMIT_WAIT_MAX_MS = 60_000;
+/** POST routes that change nothing. */
+const READ_ONLY_POSTS = /^(txs\/(simulate|status)|contracts\/\w+\/query|motions\/dry-run)$/;
+/** A node can name another page forever, also after empty ones. */
+const PAGES_MAX = 1_000;
+
+/** @param {number} count the pages read so far; call this before requesting another */
+export function limitPages(count) {
+  if (count < PAGES_MAX) return;
+  const detail = `This node’s response has more than ${PAGES_MAX} pages.`;
+  throw clientProblem('too_long', detail, 'Choose a shorter period, or use another node.');
+}
+
+/** @param {Response} response with status 429; a proxy's has an HTML body */
+async function rateLimitProblem(response) {
+  const header = response.headers.get('Retry-After') ?? '';
+  const waitMs = /^[\d.]+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - Date.now();
+  const body = await response.json().catch(() => null);
+  const hint = 'Wait a minute, then try again.';
+  const fields = { code: 'request.rate_limited', detail: 'Rate limit exceeded.', ...body, hint };
+  const retryInMs = withJitter(Math.max(waitMs || 0, 1_000));
+  return Object.assign(new Problem(fields, 429), { retryInMs });
+}
+
+export class Connection {
+  /** When the node last responded, and whether it still does. */
+  contact = { at: Date.now(), isLost: false, rateLimitedAt: -Infinity };
+
+  /** @param {string | URL} url the directory that contains `v1/` */
+  constructor(url) {
+    this.url = url;
+  }
+
+  /**
+   * Waits out the rate limit if the request is safe to repeat. With `isOptional`, a failure does
+   * not count as a lost connection.
+   * @type {<T>(path: string, query?: Query, options?: Options, timeoutMs?: number,
+   *   format?: 'json' | 'arrayBuffer') => Promise<T>}
+   */
+  get = async (path, query = {}, options = {}, timeoutMs = 15_000, format = 'json') => {
+    const url = new URL(`v1/${path}`, this.url);
+    const given = Object.entries(query).filter(([, value]) => value != null);
+    url.search = `${new URLSearchParams(given.map(([name, value]) => [name, `${value}`]))}`;
+    const isRepeatable = options.method !== 'POST' || READ_ONLY_POSTS.test(path);
+    for (let waitedMs = 0; ; ) {
+      try {
+        return await this.#request(url, options, timeoutMs, format);
+      } catch (problem) {
+        const { retryInMs } = /** @type {Problem} */ (problem);
+        if (!retryInMs || !isRepeatable) throw problem;
+        waitedMs += retryInMs;
+        if (waitedMs > RATE_LIMIT_WAIT_MAX_MS) throw problem;
+        await sleep(retryInMs);
+      }
+    }
+  };
+
+  /** @type {(path: string, query?: Query) => Promise<Uint8Array>} */
+  getBytes = async (path, query) =>
+    new Uint8Array(await this.get(path, query, {}, 60_000, 'arrayBuffer'));
+
+  /**
+   * @type {<T>(path: string, body: Uint8Array | string, query?: Query, type?: string,
+   *   method?: string) => Promise<T>}
+   */
+  post = (path, body, query, type = 'octet-stream', method = 'POST') => {
+    const headers = { 'Content-Type': `application/${type}` };
+    return this.get(path, query, { method, headers, body: /** @type {BodyInit} */ (body) }, 75_000);
+  };
+
+  /**
+   * Reads at most `limit` items of a list.
+   * @type {<T>(path: string, query?: Query, limit?: number, getPage?:
+   *   (path: string, query: Query) => Promise<{items: T[], next?: unknown}>) => Promise<T[]>}
+   */
+  list = async (path, query, limit = 500, getPage = this.get) => {
+    const items = [];
+    for (let count = 0, cursor; count === 0 || (cursor && items.length < limit); count += 1) {
+      limitPages(count);
+      const size = Math.min(100, limit - items.length);
+      const page = await getPage(path, { limit: size, ...query, cursor });
+      items.push(...page.items);
+      cursor = page.next;
+    }
+    return items;
+  };
+
+  /**
+   * @param {URL} url
+   * @param {Options} options
+   * @param {number} timeoutMs
+   * @param {'json' | 'arrayBuffer'} format
+   */
+  async #request(url, options, timeoutMs, format) {
+    const health = options.isOptional ? { ...this.contact } : this.contact;
+    let [response, body] = /** @type {[Response?, unknown?]} */ ([]);
+    try {
+      response = await fetch(url, { ...options, signal: AbortSignal.timeout(timeoutMs) });
+      if (response.status !== 429) body = await response[response.ok ? format : 'json']();
+    } catch {
+      // A proxy refuses private routes with an HTML page, which says nothing about the node.
+      if (response?.status !== 403 && response?.status !== 404) health.isLost = true;
+      throw new Problem({});
+    }
+    const { ok, status } = response;
+    if (status === 429) {
+      Object.assign(this.contact, { at: Date.now(), isLost: false, rateLimitedAt: Date.now() });
+      throw await rateLimitProblem(response);
+    }
+    // A proxy responds for a node that is gone.
+    health.isLost = status === 502 || (status >= 500 && !Object(body).code);
+    if (!health.isLost) health.at = Date.now();
+    if (!ok) throw new Problem(Object(body), status);
+    return /** @type {never} */ (body);
+  }
+}

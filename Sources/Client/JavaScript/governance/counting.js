@@ -1,0 +1,146 @@
+// Counts votes, elections and petitions as the ledger does.
+
+/** @import {Election, Integer, Rules, Share, Vote} from '../types.js' */
+/** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
+/** @typedef {{election: Election, rules: Rules, totalPower: Integer | null, isReceipt: boolean,
+ *   tally: {passing: boolean}}} Counted */
+
+const BASIS_POINTS = 10_000;
+
+export const answers = ['yes', 'no', 'abstain', 'veto'];
+
+/** @type {<T>(value: (answer: string) => T) => Record<string, T>} */
+export const byAnswer = (value) => Object.fromEntries(answers.map((each) => [each, value(each)]));
+
+/** @type {(dividend: bigint, divisor: bigint) => bigint} */
+const divideUp = (dividend, divisor) => (dividend + divisor - 1n) / divisor;
+
+/**
+ * Counts a vote as the ledger does (“Thresholds” and “Second call” in the governance manual).
+ * @param {Vote} vote
+ * @returns {{passing: boolean, secondCall?: SecondCall}}
+ */
+export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecondCall = false }) {
+  const { yes, no, abstain, veto } = tally;
+  const nonAbstaining = yes + no + veto;
+  /** @param {Rules['quorum']} ratio */
+  const share = (ratio) =>
+    divideUp(totalPower * BigInt(ratio.numerator), BigInt(ratio.denominator));
+  const isApproved =
+    yes * BigInt(rules.approve.denominator) > nonAbstaining * BigInt(rules.approve.numerator);
+  const passesOrdinary =
+    isApproved &&
+    nonAbstaining + abstain >= share(rules.quorum) &&
+    yes >= share(rules.minYes) &&
+    3n * veto <= nonAbstaining;
+  if (!allowsSecondCall) return { passing: passesOrdinary };
+
+  const yesNeeded = divideUp(share(rules.quorum), 3n);
+  const met = isApproved && yes >= yesNeeded && 5n * yes >= 4n * nonAbstaining;
+  const decisive = isSecondCall && met && !passesOrdinary;
+  return {
+    passing: passesOrdinary || decisive,
+    secondCall: { started: isSecondCall, yesNeeded, met, decisive },
+  };
+}
+
+/**
+ * Counts an election as the ledger does (“Counting” in the committees manual).
+ * @param {object} proposal
+ * @returns {Record<'leaders' | 'winners' | 'tied', string[]> &
+ *   {minimum: bigint, mandate: bigint | null}} without winners, `mandate` is the best achievable
+ */
+export function countElection(proposal) {
+  const { election, rules, totalPower, isReceipt, tally } = /** @type {Counted} */ (proposal);
+  const [{ seats, threshold, candidates, restructures }, { minYes }] = [election, rules];
+  // The sort is stable, so a tie goes to the earlier nomination.
+  const ranked = [...candidates]
+    .map(({ account, votes }) => ({ account, votes: BigInt(votes) }))
+    .sort((one, other) => Number(other.votes - one.votes));
+  /** @param {typeof ranked} some */
+  const total = (some) => some.reduce((sum, { votes }) => sum + votes, 0n);
+  /** @param {typeof ranked} some */
+  const accounts = (some) => some.map(({ account }) => account);
+  const yes = total(ranked);
+  const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
+  const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
+  // Version 4 never drops a leader with a full quota. A receipt does not record its version, but
+  // both select the same winners if the vote has passed.
+  const keepsAssured = restructures == null && !(isReceipt && tally.passing);
+  const assured = leaders.filter(
+    ({ votes }) => keepsAssured && votes * BigInt(seats + 1) > yes,
+  ).length;
+  const lineups = leaders
+    .map((_, index) => leaders.slice(0, index + 1))
+    .slice(Math.max(threshold, assured) - 1);
+  const needed = divideUp(
+    BigInt(totalPower ?? 0) * BigInt(minYes.numerator),
+    BigInt(minYes.denominator),
+  );
+  const winners = lineups.findLast((lineup) => total(lineup.slice(-threshold)) >= needed);
+  const last = (winners ?? leaders).at(-1);
+  const equal = ranked.filter(({ votes }) => votes === last?.votes);
+  return {
+    minimum,
+    leaders: accounts(leaders),
+    winners: accounts(winners ?? []),
+    tied: equal.at(-1) === last ? [] : accounts(equal),
+    mandate: lineups.length ? total((winners ?? lineups[0]).slice(-threshold)) : null,
+  };
+}
+
+/**
+ * The power that a petition needs.
+ * @param {Vote} vote
+ * @param {'reopen' | 'cancel'} kind
+ */
+export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
+  const usual = divideUp(totalPower, kind === 'cancel' ? 3n : 10n);
+  const reduced = kind === 'cancel' ? tally.yes : divideUp(tally.yes, 4n);
+  return isSecondCall && reduced < usual ? reduced : usual;
+}
+
+/**
+ * Whether the node has a part of a proposal. Older nodes keep no archive.
+ * @param {{isReceipt?: boolean, archive?: {missing: string[]}}} proposal
+ * @param {'text' | 'timeline' | 'effects' | 'ballots'} part
+ */
+export const hasPart = ({ isReceipt, archive }, part) =>
+  !isReceipt || Boolean(archive && !archive.missing.includes(part));
+
+/**
+ * Rounds down, and gives the remainder to the first of the largest weights, as the ledger does.
+ * @type {(amount: bigint, weights: number[]) => bigint[]}
+ */
+export function splitByWeight(amount, weights) {
+  const whole = BigInt(weights.reduce((sum, weight) => sum + weight, 0));
+  const parts = weights.map((weight) => (amount * BigInt(weight)) / whole);
+  const remainder = parts.reduce((rest, part) => rest - part, amount);
+  const largest = weights.indexOf(Math.max(...weights));
+  return parts.map((part, index) => (index === largest ? part + remainder : part));
+}
+
+/** @type {(points: [candidate: string, points: number][]) => Share[]} */
+export function sharesFrom(points) {
+  const weights = splitByWeight(
+    BigInt(BASIS_POINTS),
+    points.map(([, each]) => each),
+  );
+  return points.map(([candidate], index) => ({ candidate, weight: Number(weights[index]) }));
+}
+
+/** @type {(proposal: {id?: number, election?: Election}, shares: Share[]) => string | undefined} */
+export function allocationProblem(proposal, shares) {
+  if (!proposal.election) return `Proposal ${proposal.id} is not an election.`;
+  const { seats, candidates } = proposal.election;
+  const chosen = new Set(shares.map(({ candidate }) => candidate));
+  if (!shares.length) return 'Choose at least one candidate.';
+  if (shares.length > seats) return `Choose at most ${seats} of the candidates, one for each seat.`;
+  if (chosen.size < shares.length) return 'Choose each candidate only once.';
+  if ([...chosen].some((each) => !candidates.some(({ account }) => account === each)))
+    return 'Choose only candidates who stand in this election.';
+  const isWhole =
+    shares.every(({ weight }) => Number.isInteger(weight) && weight > 0) &&
+    shares.reduce((sum, { weight }) => sum + weight, 0) === BASIS_POINTS;
+  return isWhole ? undefined : 'Shares must be positive and add up to 100% (10,000 basis points).';
+}

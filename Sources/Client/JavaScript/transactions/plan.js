@@ -1,0 +1,148 @@
+// Builds a transaction from an intent: its signers, lane, sequence, expiry, gas and fee.
+
+import { alone, among, choose, keyOf, keysOf, useful } from '../accounts/signers.js';
+import { toHex, utf8 } from '../bytes.js';
+import { clientProblem } from '../connection.js';
+import { readIdentity } from '../light/genesis.js';
+import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '../protocol.js';
+import { hasTrait, traitsOf } from '../wire.js';
+import { estimate } from './gas.js';
+import { lanesOf, slotForFile } from './lanes.js';
+
+/** @import {Client} from '../client.js' */
+/** @import * as T from '../types.js' */
+
+/**
+ * All who must sign, in the order in which a transaction lists them.
+ * @param {Client} _
+ * @param {Pick<T.Transaction, 'lane' | 'actions'>} transaction
+ * @param {T.Account} sender
+ * @param {Pick<T.Account, 'address' | 'authority'> | null | undefined} payer
+ * @param {T.Key[]} known searched for the key of an account that has never signed
+ * @returns {Promise<T.SignerSet[]>}
+ */
+export async function setsOf(_, { lane, actions }, sender, payer, known) {
+  const own = await keysOf(sender, known);
+  const session = !choose(known, [own]) && sender.sessions?.find((each) => each.lane === lane);
+  return [
+    { ...(session ? alone(keyOf(session)) : own), role: 'Account signers' },
+    ...(payer ? [{ ...(await keysOf(payer, known)), role: 'Fee payer’s signers' }] : []),
+    ...actions
+      .filter(hasTrait('namesSigners'))
+      .map(({ signers }) => ({ .../** @type {T.SignerSet} */ (signers), role: 'New signers' })),
+  ];
+}
+
+/**
+ * Prefers the account's own signers to a session key, as `Parties.swift` does.
+ * @type {(client: Client, actions: T.Action[], sender: T.Account,
+ *   payer: Parameters<typeof setsOf>[3], keys: T.Signer[]) =>
+ *   Promise<Pick<T.Plan, 'session' | 'sets' | 'signers' | 'isWhole'>>}
+ */
+async function chooseSigners(client, actions, sender, payer, keys) {
+  /** @param {T.Session} session */
+  const permits = (session) =>
+    among(keys, keyOf(session)) &&
+    actions.every((action) => session.may.includes(traitsOf(action).permission ?? ''));
+  const isOwner = choose(keys, [await keysOf(sender, keys)]);
+  const session = isOwner ? undefined : sender.sessions?.find(permits);
+  const sets = await setsOf(client, { lane: session?.lane ?? 0, actions }, sender, payer, keys);
+  const available = useful(keys, sets);
+  const chosen = choose(available, sets);
+  return { session, sets, signers: chosen ?? available, isWhole: Boolean(chosen) };
+}
+
+/**
+ * The time that signed dates count from: this computer's, unless the genesis that signatures commit
+ * to is a devnet's, whose clock can be warped.
+ * @param {Client} client
+ */
+export async function signingTime({ chain, node }) {
+  const genesis = chain.kind === 'dev' ? await readIdentity(await node.getBytes('genesis')) : null;
+  const isDevnet = genesis?.kind === 'dev' && genesis.genesisHash === chain.genesisHash;
+  return isDevnet ? /** @type {T.Head} */ (await node.get('status')).timeMs : Date.now();
+}
+
+/**
+ * The expected time between blocks. A burst of faster blocks does not last.
+ * @param {Client} client
+ */
+export const blockTime = async ({ chain, node }) =>
+  Math.max(
+    pace(await node.list('blocks', {}, 100)) || 0,
+    Number(chain.parameter('consensus.blockInterval')),
+  );
+
+/**
+ * Other signers need time, and no other transaction of the account may use the sequence meanwhile.
+ * @type {(client: Client, height: number) => Promise<{validUntil: number, expiresAtMs?: number}>}
+ */
+async function expiryOfFile(client, height) {
+  if (hasRule(client.chain, 'checksPreconditions'))
+    return fileExpiry(client.chain, height, await signingTime(client));
+  const blocks = Math.round(FILE_LIFETIME_MS / (await blockTime(client)));
+  return { validUntil: height + Math.min(FILE_BLOCKS_MAX, blocks) };
+}
+
+/**
+ * @type {(client: Client, account: T.Account, head: T.Head,
+ *   choice: {session?: T.Session, isWhole: boolean, isUrgent: boolean}) =>
+ *   Promise<Pick<T.Transaction, 'lane' | 'sequence' | 'validUntil'> & {isShortened?: boolean}>}
+ */
+async function chooseSlot(client, account, head, { session, isWhole, isUrgent }) {
+  if (!isWhole) {
+    const expiry = await expiryOfFile(client, head.height);
+    const wanted = { ...expiry, sessionLane: session?.lane, isUrgent };
+    const slot = await slotForFile(client, account, head, wanted);
+    return { ...expiry, ...slot, isShortened: slot.validUntil < expiry.validUntil };
+  }
+  // A lost transaction expires soon. The height is random, so that two clients that make the same
+  // payment do not produce the same bytes.
+  const validUntil = head.height + 1_000 + Math.floor(Math.random() * 9_000);
+  // An urgent transaction takes the place of whatever a thief has left pending.
+  if (!session)
+    return { lane: 0, sequence: isUrgent ? account.sequence : account.pendingSequence, validUntil };
+  const live = (await lanesOf(client, account)).find(({ lane }) => lane === session.lane);
+  return { lane: session.lane, sequence: live?.pendingSequence ?? 0, validUntil };
+}
+
+/**
+ * Signs, stores and sends nothing.
+ * @type {(client: Client, intent: T.Intent, options: T.PlanOptions) => Promise<T.Plan>}
+ * @throws the problem that sending the transaction would meet
+ */
+export async function plan(client, intent, { keys, payerKey, isSponsored, mayShare, ...options }) {
+  const { chain, node } = client;
+  const { sender, actions, feePayer, memo = '' } = intent;
+  const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
+  const [account, payer, { height, timeMs }] = /** @type {[T.Account, T.Account, T.Head]} */ (
+    await Promise.all([
+      node.get(`accounts/${sender}`),
+      invitation || (feePayer && !isSponsored ? node.get(`accounts/${feePayer}`) : null),
+      options.head ?? node.get('status'),
+    ])
+  );
+  const choice = await chooseSigners(client, actions, account, payer, keys);
+  if (!choice.isWhole && !mayShare)
+    throw clientProblem('cannot_sign', `The available keys cannot sign this for ${sender}.`);
+  const head = { height, timeMs };
+  const isUrgent = hasTrait('isUrgent')(actions[0]);
+  const { isShortened = false, ...slot } = await chooseSlot(client, account, head, {
+    ...choice,
+    isUrgent,
+  });
+  const changesRights =
+    hasRule(chain, 'checksPreconditions') && actions.some(hasTrait('changesRights'));
+  const estimated = await estimate(client, {
+    chainID: chain.chainID,
+    sender,
+    ...slot,
+    sequence: intent.sequence ?? slot.sequence,
+    validUntil: intent.validUntil ?? slot.validUntil,
+    feePayer,
+    ...(changesRights && { rightsVersion: intent.rightsVersion ?? 0 }),
+    actions,
+    memo: toHex(utf8(memo)),
+  });
+  return { ...estimated, ...choice, account, head, isShortened };
+}

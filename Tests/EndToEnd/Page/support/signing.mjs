@@ -1,0 +1,11 @@
+// Signs without sending, which the web app never does.
+
+const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
+const { client } = await module('client/node');
+const { signerOf } = await module('client/transactions/transaction');
+
+/** A plan with its `signatures` and `bytes`. */
+export const signed = async (plan, keys) => ({
+  ...plan,
+  ...(await client.transactions.sign(plan.transaction, keys?.map(signerOf) ?? plan.signers)),
+});
