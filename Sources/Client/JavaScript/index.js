@@ -166,3 +166,4 @@ export const phrases = lazily(() => import('./mnemonic.js'));
 /** @typedef {import('./light/result.js').Read} Read */
 /** @typedef {import('./light/archive.js').Archive} Archive */
 /** @typedef {import('./governance/ranking.js').Option} Option */
+/** @typedef {import('./text/numbers.js').Unit} Unit */

@@ -17,50 +17,17 @@ static const struct PageFile files[] = {
     {"js/app.js", (const unsigned char[]){
 #embed "www/js/app.js" suffix(, 0)
     }},
-    {"js/client/accounts/authority.js", (const unsigned char[]){
-#embed "www/js/client/accounts/authority.js" suffix(, 0)
-    }},
-    {"js/client/accounts/invitations.js", (const unsigned char[]){
-#embed "www/js/client/accounts/invitations.js" suffix(, 0)
-    }},
-    {"js/client/accounts/joining.js", (const unsigned char[]){
-#embed "www/js/client/accounts/joining.js" suffix(, 0)
-    }},
-    {"js/client/accounts/passkeys.js", (const unsigned char[]){
-#embed "www/js/client/accounts/passkeys.js" suffix(, 0)
-    }},
     {"js/client/accounts/signers.js", (const unsigned char[]){
 #embed "www/js/client/accounts/signers.js" suffix(, 0)
     }},
-    {"js/client/accounts/staking.js", (const unsigned char[]){
-#embed "www/js/client/accounts/staking.js" suffix(, 0)
-    }},
     {"js/client/address.js", (const unsigned char[]){
 #embed "www/js/client/address.js" suffix(, 0)
-    }},
-    {"js/client/bulk/guests.js", (const unsigned char[]){
-#embed "www/js/client/bulk/guests.js" suffix(, 0)
-    }},
-    {"js/client/bulk/journal.js", (const unsigned char[]){
-#embed "www/js/client/bulk/journal.js" suffix(, 0)
-    }},
-    {"js/client/bulk/overlap.js", (const unsigned char[]){
-#embed "www/js/client/bulk/overlap.js" suffix(, 0)
-    }},
-    {"js/client/bulk/sender.js", (const unsigned char[]){
-#embed "www/js/client/bulk/sender.js" suffix(, 0)
-    }},
-    {"js/client/bulk/status.js", (const unsigned char[]){
-#embed "www/js/client/bulk/status.js" suffix(, 0)
     }},
     {"js/client/bytes.js", (const unsigned char[]){
 #embed "www/js/client/bytes.js" suffix(, 0)
     }},
     {"js/client/client.js", (const unsigned char[]){
 #embed "www/js/client/client.js" suffix(, 0)
-    }},
-    {"js/client/clock.js", (const unsigned char[]){
-#embed "www/js/client/clock.js" suffix(, 0)
     }},
     {"js/client/codec.js", (const unsigned char[]){
 #embed "www/js/client/codec.js" suffix(, 0)
@@ -71,50 +38,14 @@ static const struct PageFile files[] = {
     {"js/client/definitions.js", (const unsigned char[]){
 #embed "www/js/client/definitions.js" suffix(, 0)
     }},
-    {"js/client/governance/attachments.js", (const unsigned char[]){
-#embed "www/js/client/governance/attachments.js" suffix(, 0)
-    }},
-    {"js/client/governance/ballot-csv.js", (const unsigned char[]){
-#embed "www/js/client/governance/ballot-csv.js" suffix(, 0)
-    }},
     {"js/client/governance/counting.js", (const unsigned char[]){
 #embed "www/js/client/governance/counting.js" suffix(, 0)
-    }},
-    {"js/client/governance/delegates.js", (const unsigned char[]){
-#embed "www/js/client/governance/delegates.js" suffix(, 0)
-    }},
-    {"js/client/governance/draft.js", (const unsigned char[]){
-#embed "www/js/client/governance/draft.js" suffix(, 0)
-    }},
-    {"js/client/governance/election.js", (const unsigned char[]){
-#embed "www/js/client/governance/election.js" suffix(, 0)
-    }},
-    {"js/client/governance/governance.js", (const unsigned char[]){
-#embed "www/js/client/governance/governance.js" suffix(, 0)
-    }},
-    {"js/client/governance/proposals.js", (const unsigned char[]){
-#embed "www/js/client/governance/proposals.js" suffix(, 0)
     }},
     {"js/client/governance/ranking.js", (const unsigned char[]){
 #embed "www/js/client/governance/ranking.js" suffix(, 0)
     }},
-    {"js/client/governance/replies.js", (const unsigned char[]){
-#embed "www/js/client/governance/replies.js" suffix(, 0)
-    }},
-    {"js/client/governance/roles.js", (const unsigned char[]){
-#embed "www/js/client/governance/roles.js" suffix(, 0)
-    }},
-    {"js/client/governance/tally.js", (const unsigned char[]){
-#embed "www/js/client/governance/tally.js" suffix(, 0)
-    }},
-    {"js/client/governance/thread.js", (const unsigned char[]){
-#embed "www/js/client/governance/thread.js" suffix(, 0)
-    }},
     {"js/client/index.js", (const unsigned char[]){
 #embed "www/js/client/index.js" suffix(, 0)
-    }},
-    {"js/client/keys.js", (const unsigned char[]){
-#embed "www/js/client/keys.js" suffix(, 0)
     }},
     {"js/client/light/account.js", (const unsigned char[]){
 #embed "www/js/client/light/account.js" suffix(, 0)
@@ -152,80 +83,17 @@ static const struct PageFile files[] = {
     {"js/client/light/result.js", (const unsigned char[]){
 #embed "www/js/client/light/result.js" suffix(, 0)
     }},
-    {"js/client/light/seal.js", (const unsigned char[]){
-#embed "www/js/client/light/seal.js" suffix(, 0)
-    }},
-    {"js/client/lists/account-list.js", (const unsigned char[]){
-#embed "www/js/client/lists/account-list.js" suffix(, 0)
-    }},
-    {"js/client/lists/amount.js", (const unsigned char[]){
-#embed "www/js/client/lists/amount.js" suffix(, 0)
-    }},
-    {"js/client/lists/cells.js", (const unsigned char[]){
-#embed "www/js/client/lists/cells.js" suffix(, 0)
-    }},
-    {"js/client/lists/checks.js", (const unsigned char[]){
-#embed "www/js/client/lists/checks.js" suffix(, 0)
-    }},
-    {"js/client/lists/columns.js", (const unsigned char[]){
-#embed "www/js/client/lists/columns.js" suffix(, 0)
-    }},
-    {"js/client/lists/csv.js", (const unsigned char[]){
-#embed "www/js/client/lists/csv.js" suffix(, 0)
-    }},
-    {"js/client/lists/entries.js", (const unsigned char[]){
-#embed "www/js/client/lists/entries.js" suffix(, 0)
-    }},
-    {"js/client/lists/layout.js", (const unsigned char[]){
-#embed "www/js/client/lists/layout.js" suffix(, 0)
-    }},
-    {"js/client/lists/skipping.js", (const unsigned char[]){
-#embed "www/js/client/lists/skipping.js" suffix(, 0)
-    }},
     {"js/client/mnemonic.js", (const unsigned char[]){
 #embed "www/js/client/mnemonic.js" suffix(, 0)
     }},
-    {"js/client/node.js", (const unsigned char[]){
-#embed "www/js/client/node.js" suffix(, 0)
-    }},
     {"js/client/protocol.js", (const unsigned char[]){
 #embed "www/js/client/protocol.js" suffix(, 0)
-    }},
-    {"js/client/refresh.js", (const unsigned char[]){
-#embed "www/js/client/refresh.js" suffix(, 0)
-    }},
-    {"js/client/session.js", (const unsigned char[]){
-#embed "www/js/client/session.js" suffix(, 0)
-    }},
-    {"js/client/storage.js", (const unsigned char[]){
-#embed "www/js/client/storage.js" suffix(, 0)
-    }},
-    {"js/client/text/diff.js", (const unsigned char[]){
-#embed "www/js/client/text/diff.js" suffix(, 0)
-    }},
-    {"js/client/text/export.js", (const unsigned char[]){
-#embed "www/js/client/text/export.js" suffix(, 0)
-    }},
-    {"js/client/text/format.js", (const unsigned char[]){
-#embed "www/js/client/text/format.js" suffix(, 0)
-    }},
-    {"js/client/text/labels.js", (const unsigned char[]){
-#embed "www/js/client/text/labels.js" suffix(, 0)
-    }},
-    {"js/client/text/lookalikes.js", (const unsigned char[]){
-#embed "www/js/client/text/lookalikes.js" suffix(, 0)
-    }},
-    {"js/client/text/markdown.js", (const unsigned char[]){
-#embed "www/js/client/text/markdown.js" suffix(, 0)
     }},
     {"js/client/text/numbers.js", (const unsigned char[]){
 #embed "www/js/client/text/numbers.js" suffix(, 0)
     }},
     {"js/client/transactions/actions.js", (const unsigned char[]){
 #embed "www/js/client/transactions/actions.js" suffix(, 0)
-    }},
-    {"js/client/transactions/attempts.js", (const unsigned char[]){
-#embed "www/js/client/transactions/attempts.js" suffix(, 0)
     }},
     {"js/client/transactions/broadcast.js", (const unsigned char[]){
 #embed "www/js/client/transactions/broadcast.js" suffix(, 0)
@@ -242,32 +110,11 @@ static const struct PageFile files[] = {
     {"js/client/transactions/outcome.js", (const unsigned char[]){
 #embed "www/js/client/transactions/outcome.js" suffix(, 0)
     }},
-    {"js/client/transactions/pending.js", (const unsigned char[]){
-#embed "www/js/client/transactions/pending.js" suffix(, 0)
-    }},
     {"js/client/transactions/plan.js", (const unsigned char[]){
 #embed "www/js/client/transactions/plan.js" suffix(, 0)
     }},
     {"js/client/transactions/submit.js", (const unsigned char[]){
 #embed "www/js/client/transactions/submit.js" suffix(, 0)
-    }},
-    {"js/client/transactions/transaction.js", (const unsigned char[]){
-#embed "www/js/client/transactions/transaction.js" suffix(, 0)
-    }},
-    {"js/client/treasury/report.js", (const unsigned char[]){
-#embed "www/js/client/treasury/report.js" suffix(, 0)
-    }},
-    {"js/client/treasury/statement-csv.js", (const unsigned char[]){
-#embed "www/js/client/treasury/statement-csv.js" suffix(, 0)
-    }},
-    {"js/client/treasury/statements.js", (const unsigned char[]){
-#embed "www/js/client/treasury/statements.js" suffix(, 0)
-    }},
-    {"js/client/treasury/streams.js", (const unsigned char[]){
-#embed "www/js/client/treasury/streams.js" suffix(, 0)
-    }},
-    {"js/client/treasury/treasury.js", (const unsigned char[]){
-#embed "www/js/client/treasury/treasury.js" suffix(, 0)
     }},
     {"js/client/wire.js", (const unsigned char[]){
 #embed "www/js/client/wire.js" suffix(, 0)
@@ -409,6 +256,159 @@ static const struct PageFile files[] = {
     }},
     {"js/load-failure.js", (const unsigned char[]){
 #embed "www/js/load-failure.js" suffix(, 0)
+    }},
+    {"js/model/accounts/authority.js", (const unsigned char[]){
+#embed "www/js/model/accounts/authority.js" suffix(, 0)
+    }},
+    {"js/model/accounts/invitations.js", (const unsigned char[]){
+#embed "www/js/model/accounts/invitations.js" suffix(, 0)
+    }},
+    {"js/model/accounts/joining.js", (const unsigned char[]){
+#embed "www/js/model/accounts/joining.js" suffix(, 0)
+    }},
+    {"js/model/accounts/passkeys.js", (const unsigned char[]){
+#embed "www/js/model/accounts/passkeys.js" suffix(, 0)
+    }},
+    {"js/model/accounts/staking.js", (const unsigned char[]){
+#embed "www/js/model/accounts/staking.js" suffix(, 0)
+    }},
+    {"js/model/bulk/guests.js", (const unsigned char[]){
+#embed "www/js/model/bulk/guests.js" suffix(, 0)
+    }},
+    {"js/model/bulk/journal.js", (const unsigned char[]){
+#embed "www/js/model/bulk/journal.js" suffix(, 0)
+    }},
+    {"js/model/bulk/overlap.js", (const unsigned char[]){
+#embed "www/js/model/bulk/overlap.js" suffix(, 0)
+    }},
+    {"js/model/bulk/sender.js", (const unsigned char[]){
+#embed "www/js/model/bulk/sender.js" suffix(, 0)
+    }},
+    {"js/model/bulk/status.js", (const unsigned char[]){
+#embed "www/js/model/bulk/status.js" suffix(, 0)
+    }},
+    {"js/model/clock.js", (const unsigned char[]){
+#embed "www/js/model/clock.js" suffix(, 0)
+    }},
+    {"js/model/governance/attachments.js", (const unsigned char[]){
+#embed "www/js/model/governance/attachments.js" suffix(, 0)
+    }},
+    {"js/model/governance/ballot-csv.js", (const unsigned char[]){
+#embed "www/js/model/governance/ballot-csv.js" suffix(, 0)
+    }},
+    {"js/model/governance/delegates.js", (const unsigned char[]){
+#embed "www/js/model/governance/delegates.js" suffix(, 0)
+    }},
+    {"js/model/governance/draft.js", (const unsigned char[]){
+#embed "www/js/model/governance/draft.js" suffix(, 0)
+    }},
+    {"js/model/governance/election.js", (const unsigned char[]){
+#embed "www/js/model/governance/election.js" suffix(, 0)
+    }},
+    {"js/model/governance/governance.js", (const unsigned char[]){
+#embed "www/js/model/governance/governance.js" suffix(, 0)
+    }},
+    {"js/model/governance/proposals.js", (const unsigned char[]){
+#embed "www/js/model/governance/proposals.js" suffix(, 0)
+    }},
+    {"js/model/governance/replies.js", (const unsigned char[]){
+#embed "www/js/model/governance/replies.js" suffix(, 0)
+    }},
+    {"js/model/governance/roles.js", (const unsigned char[]){
+#embed "www/js/model/governance/roles.js" suffix(, 0)
+    }},
+    {"js/model/governance/tally.js", (const unsigned char[]){
+#embed "www/js/model/governance/tally.js" suffix(, 0)
+    }},
+    {"js/model/governance/thread.js", (const unsigned char[]){
+#embed "www/js/model/governance/thread.js" suffix(, 0)
+    }},
+    {"js/model/keys.js", (const unsigned char[]){
+#embed "www/js/model/keys.js" suffix(, 0)
+    }},
+    {"js/model/light/seal.js", (const unsigned char[]){
+#embed "www/js/model/light/seal.js" suffix(, 0)
+    }},
+    {"js/model/lists/account-list.js", (const unsigned char[]){
+#embed "www/js/model/lists/account-list.js" suffix(, 0)
+    }},
+    {"js/model/lists/amount.js", (const unsigned char[]){
+#embed "www/js/model/lists/amount.js" suffix(, 0)
+    }},
+    {"js/model/lists/cells.js", (const unsigned char[]){
+#embed "www/js/model/lists/cells.js" suffix(, 0)
+    }},
+    {"js/model/lists/checks.js", (const unsigned char[]){
+#embed "www/js/model/lists/checks.js" suffix(, 0)
+    }},
+    {"js/model/lists/columns.js", (const unsigned char[]){
+#embed "www/js/model/lists/columns.js" suffix(, 0)
+    }},
+    {"js/model/lists/csv.js", (const unsigned char[]){
+#embed "www/js/model/lists/csv.js" suffix(, 0)
+    }},
+    {"js/model/lists/entries.js", (const unsigned char[]){
+#embed "www/js/model/lists/entries.js" suffix(, 0)
+    }},
+    {"js/model/lists/layout.js", (const unsigned char[]){
+#embed "www/js/model/lists/layout.js" suffix(, 0)
+    }},
+    {"js/model/lists/skipping.js", (const unsigned char[]){
+#embed "www/js/model/lists/skipping.js" suffix(, 0)
+    }},
+    {"js/model/node.js", (const unsigned char[]){
+#embed "www/js/model/node.js" suffix(, 0)
+    }},
+    {"js/model/refresh.js", (const unsigned char[]){
+#embed "www/js/model/refresh.js" suffix(, 0)
+    }},
+    {"js/model/session.js", (const unsigned char[]){
+#embed "www/js/model/session.js" suffix(, 0)
+    }},
+    {"js/model/storage.js", (const unsigned char[]){
+#embed "www/js/model/storage.js" suffix(, 0)
+    }},
+    {"js/model/text/diff.js", (const unsigned char[]){
+#embed "www/js/model/text/diff.js" suffix(, 0)
+    }},
+    {"js/model/text/export.js", (const unsigned char[]){
+#embed "www/js/model/text/export.js" suffix(, 0)
+    }},
+    {"js/model/text/format.js", (const unsigned char[]){
+#embed "www/js/model/text/format.js" suffix(, 0)
+    }},
+    {"js/model/text/labels.js", (const unsigned char[]){
+#embed "www/js/model/text/labels.js" suffix(, 0)
+    }},
+    {"js/model/text/lookalikes.js", (const unsigned char[]){
+#embed "www/js/model/text/lookalikes.js" suffix(, 0)
+    }},
+    {"js/model/text/markdown.js", (const unsigned char[]){
+#embed "www/js/model/text/markdown.js" suffix(, 0)
+    }},
+    {"js/model/transactions/attempts.js", (const unsigned char[]){
+#embed "www/js/model/transactions/attempts.js" suffix(, 0)
+    }},
+    {"js/model/transactions/pending.js", (const unsigned char[]){
+#embed "www/js/model/transactions/pending.js" suffix(, 0)
+    }},
+    {"js/model/transactions/transaction.js", (const unsigned char[]){
+#embed "www/js/model/transactions/transaction.js" suffix(, 0)
+    }},
+    {"js/model/treasury/report.js", (const unsigned char[]){
+#embed "www/js/model/treasury/report.js" suffix(, 0)
+    }},
+    {"js/model/treasury/statement-csv.js", (const unsigned char[]){
+#embed "www/js/model/treasury/statement-csv.js" suffix(, 0)
+    }},
+    {"js/model/treasury/statements.js", (const unsigned char[]){
+#embed "www/js/model/treasury/statements.js" suffix(, 0)
+    }},
+    {"js/model/treasury/streams.js", (const unsigned char[]){
+#embed "www/js/model/treasury/streams.js" suffix(, 0)
+    }},
+    {"js/model/treasury/treasury.js", (const unsigned char[]){
+#embed "www/js/model/treasury/treasury.js" suffix(, 0)
     }},
     {"js/screens/account.js", (const unsigned char[]){
 #embed "www/js/screens/account.js" suffix(, 0)

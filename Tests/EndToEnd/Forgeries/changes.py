@@ -21,6 +21,7 @@ CLIENT_FILES = (
     "Sources/CLI/**/*.swift",
     "Sources/Client/AlthingClient/**/*.swift",
     "Sources/Client/JavaScript/**/*.js",
+    "Sources/Client/PageFiles/www/js/model/**/*.js",
     "Tools/sdk/src/*.js",
 )
 RECENT_MS = range(10**12, 10**13)

@@ -18,9 +18,9 @@ globalThis.document = { createElement: () => ({}) };
 // A screen that fails abandons its other requests.
 process.on('unhandledRejection', () => {});
 
-(await module('client/node')).client.node.url = world.url;
-await (await module('client/session')).begin();
-const seal = await module('client/light/seal');
+(await module('model/node')).client.node.url = world.url;
+await (await module('model/session')).begin();
+const seal = await module('model/light/seal');
 const { about, representativeTable } = await module('client/light/answers');
 const community = await module('client/light/community');
 

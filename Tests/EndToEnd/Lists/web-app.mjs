@@ -4,11 +4,11 @@
 import { json } from 'node:stream/consumers';
 import { module } from '../Page/support/app.mjs';
 
-const { AccountList } = await module('client/lists/account-list');
-const { ListError, listFileText, writeCSV } = await module('client/lists/csv');
-const { listGuests, listPayments } = await module('client/lists/entries');
-const { useChain } = await module('client/session');
-const { statementCSV } = await module('client/treasury/statement-csv');
+const { AccountList } = await module('model/lists/account-list');
+const { ListError, listFileText, writeCSV } = await module('model/lists/csv');
+const { listGuests, listPayments } = await module('model/lists/entries');
+const { useChain } = await module('model/session');
+const { statementCSV } = await module('model/treasury/statement-csv');
 
 async function read({ content, isPayroll, decimalMark }, { assets, invitation }) {
   const text = await listFileText(new File([Buffer.from(content, 'base64')], 'list.csv'));

@@ -33,7 +33,7 @@ PAY_OFTEN = """
 const [to, count, done] = arguments;
 (async () => {
   const [api, { me }, tools] = await Promise.all(
-    ['node', 'session', 'transactions/transaction'].map((name) => import(`./js/client/${name}.js`)));
+    ['node', 'session', 'transactions/transaction'].map((name) => import(`./js/model/${name}.js`)));
   const plan = await tools.plan(me.address, [{ type: 'transfer', to, asset: 0, amount: 1 }]);
   const hashes = [];
   for (let index = 1; index <= count; index += 1) {
@@ -51,7 +51,7 @@ RESERVE_LANES = """
 const [sender, done] = arguments;
 (async () => {
   const [api, lanes] = await Promise.all(
-    ['node', 'transactions/lanes'].map((name) => import(`./js/client/${name}.js`)));
+    ['model/node', 'client/transactions/lanes'].map((name) => import(`./js/${name}.js`)));
   const [account, head] = [await api.get(`accounts/${sender}`), await api.get('status')];
   for (let count = 0; count < 63; count += 1) {
     const slot = await lanes.slotForFile(api.client, account, head,

@@ -24,7 +24,7 @@ return [document.querySelector('div.terminal code').textContent,
 """
 SEND_WITH_SESSION_KEY = """
 const [sender, actions, done] = arguments;
-import('./js/client/transactions/transaction.js')
+import('./js/model/transactions/transaction.js')
   .then(async ({ submit }) => (await submit(sender, actions)).result)
   .then(({ status }) => done(status), ({ message }) => done(message));
 """

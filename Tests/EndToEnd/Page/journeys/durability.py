@@ -41,7 +41,7 @@ return found?.innerText.trim();
 # Leaves the records as release 0.3 stored them.
 DOWNGRADE = """
 const [done] = arguments;
-import('./js/client/storage.js').then(async ({ transact }) => {
+import('./js/model/storage.js').then(async ({ transact }) => {
   for (const { id, value } of await transact('records', 'readonly', (all) => all.getAll())) {
     const text = JSON.stringify(value, (name, part) => (name === 'createdAtMs' ? undefined : part));
     if (!id.startsWith('payments')) localStorage.setItem(id, id === 'account' ? value : text);

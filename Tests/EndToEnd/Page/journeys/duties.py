@@ -65,7 +65,7 @@ class Member(Tour):
     def find_account(self) -> None:
         """an empty wallet is led to the account that lists its key"""
         key = self.browser.run("""sessionStorage.clear();
-            return (await import('./js/client/session.js')).keyring[0].publicKey""")
+            return (await import('./js/model/session.js')).keyring[0].publicKey""")
         assert "Get tokens" in self.tasks()
         self.net.send(f"account create --keys {key},nora --threshold 1 --name shared", "nora")
         self.browser.open(self.page, "Find your account")

@@ -38,7 +38,7 @@ def name_keys(story: Story) -> None:
         browser.allowed.add(hostile.host)
         browser.open(f"{hostile.address}/#/accounts/{board}")
         browser.wait("“Carol”", KEYS)
-        lookup = """return import('./js/client/accounts/authority.js').then(({ originalAccount }) =>
+        lookup = """return import('./js/model/accounts/authority.js').then(({ originalAccount }) =>
           originalAccount({ kind: 'ed25519', ...arguments[0] })).catch(({ said }) => said)"""
         equal(browser.run(lookup, former), former["publicKey"])
         equal(browser.text(KEYS).count("“"), 1)

@@ -22,7 +22,7 @@ RESTARTED = "The chain was restarted"
 SEND_BATCH = """
 const [index, done] = arguments;
 const id = location.hash.split('/').at(-1);
-import('./js/client/bulk/sender.js').then(async ({ planBatch, runStatus, sendBatch }) => {
+import('./js/model/bulk/sender.js').then(async ({ planBatch, runStatus, sendBatch }) => {
   const { run } = await runStatus(id);
   await sendBatch(id, index, await planBatch(run, run.batches[index]));
 }).then(done, (error) => done(error.message));

@@ -9,16 +9,20 @@ import { buffer, json } from 'node:stream/consumers';
 import { addressOfKey, addressText } from '../../../../Sources/Client/JavaScript/address.js';
 import { Reader, concat, fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
 import { keyFrom } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
-import { client as app, get, list } from '../../../../Sources/Client/JavaScript/node.js';
+import {
+  client as app,
+  get,
+  list,
+} from '../../../../Sources/Client/PageFiles/www/js/model/node.js';
 import { Connection, sleep } from '../../../../Sources/Client/JavaScript/connection.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
   RefreshSchedule,
   ballotCacheMs,
-} from '../../../../Sources/Client/JavaScript/refresh.js';
-import { chain, useChain } from '../../../../Sources/Client/JavaScript/session.js';
-import { signerOf } from '../../../../Sources/Client/JavaScript/transactions/transaction.js';
+} from '../../../../Sources/Client/PageFiles/www/js/model/refresh.js';
+import { chain, useChain } from '../../../../Sources/Client/PageFiles/www/js/model/session.js';
+import { signerOf } from '../../../../Sources/Client/PageFiles/www/js/model/transactions/transaction.js';
 import * as wire from '../../../../Sources/Client/JavaScript/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */

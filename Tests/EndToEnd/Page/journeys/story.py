@@ -24,7 +24,7 @@ NAME = "page.test"
 WARM_UP_DAYS = 7 if IS_LONG else 2  # Warping a day takes four epochs.
 WARM_UP = f"votes that open after a warm-up of about {WARM_UP_DAYS} days"
 DESCRIPTIONS = """
-import('./js/client/light/seal.js')
+import('./js/model/light/seal.js')
   .then((seal) => arguments[0](Object.keys(seal.descriptions).length));
 """
 
@@ -45,7 +45,7 @@ def short(address):
 def add_contacts(browser, net, *names):
     """Adds accounts of the CLI to the address book of the open app, for the next screen."""
     for name in names:
-        browser.run("return import('./js/client/session.js')"
+        browser.run("return import('./js/model/session.js')"
                     ".then(({ callIt }) => callIt(...arguments))", net.address(name), name)
 
 

@@ -42,7 +42,7 @@ Object.defineProperty(globalThis, 'navigator', {
   configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/JavaScript/node.js')).client.node.url =
+(await import('../../../../Sources/Client/PageFiles/www/js/model/node.js')).client.node.url =
   'http://node.test/';
 globalThis.fetch = async ({ pathname, searchParams }, options) => {
   const entry = responses[pathname.slice('/v1/'.length)];
@@ -63,13 +63,13 @@ export const module = (name) => import(`../../../../Sources/Client/PageFiles/www
 
 // As on a second visit, because no genesis has the canned hash.
 storage.set('genesis', JSON.stringify({ ...responses.chain, lineage: [] }));
-await (await module('client/session')).begin();
-const { loadRecords } = await module('client/storage');
+await (await module('model/session')).begin();
+const { loadRecords } = await module('model/storage');
 const { printable } = await module('components/dom');
 
 /** The light client of a new tab, which shares only the storage. */
 export async function newLightClient() {
-  const { client } = await module('client/node');
+  const { client } = await module('model/node');
   return new (await module('client/light/light-client')).LightClient(client);
 }
 

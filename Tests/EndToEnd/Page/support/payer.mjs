@@ -3,8 +3,8 @@
 import { module, responses } from './app.mjs';
 
 const { addressText } = await module('client/address');
-const { invitationKey } = await module('client/accounts/invitations');
-const { chain, keyring } = await module('client/session');
+const { invitationKey } = await module('model/accounts/invitations');
+const { chain, keyring } = await module('model/session');
 
 export const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');
 export const sender = address(200);

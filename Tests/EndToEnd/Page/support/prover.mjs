@@ -2,12 +2,12 @@
 
 import { module, responses } from './app.mjs';
 
-const { invitationKey } = await module('client/accounts/invitations');
+const { invitationKey } = await module('model/accounts/invitations');
 const { concat, fromHex, integer, toHex, utf8 } = await module('client/bytes');
 const { signWithKey: sign } = await module('client/accounts/signers');
 const { hashOf } = await module('client/light/blocks');
 const { receiptsRoot } = await module('client/light/receipts');
-const { client } = await module('client/node');
+const { client } = await module('model/node');
 
 const ZERO = '00'.repeat(32);
 const key = await invitationKey('02'.repeat(32));

@@ -6,7 +6,7 @@ import { module } from './app.mjs';
 const check = await module('client/light/proposals');
 const { resultOf } = await module('client/light/result');
 const { ProvenState } = await module('client/light/blocks');
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 const read = (name) =>
   JSON.parse(readFileSync(new URL(`../vectors/${name}-vectors.json`, import.meta.url)));
 const vectors = { ...read('debate'), ...read('archive'), ...read('election') };

@@ -1,8 +1,8 @@
 // Signs without sending, which the web app never does.
 
 const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
-const { client } = await module('client/node');
-const { signerOf } = await module('client/transactions/transaction');
+const { client } = await module('model/node');
+const { signerOf } = await module('model/transactions/transaction');
 
 /** A plan with its `signatures` and `bytes`. */
 export const signed = async (plan, keys) => ({

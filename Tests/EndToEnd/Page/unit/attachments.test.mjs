@@ -3,7 +3,7 @@ import test from 'node:test';
 import { module } from '../support/app.mjs';
 
 const { attach, requireLoaded, upload, uploadMatching } = await module(
-  'client/governance/attachments',
+  'model/governance/attachments',
 );
 
 const file = (name, size = 1) => new File([new Uint8Array(size)], name);

@@ -9,11 +9,11 @@ import { signed } from '../support/signing.mjs';
 import { finalize } from '../support/prover.mjs';
 
 const { earlierAttempt, recordAttempt, rethrowAsRepetition, resendAttempt } = await module(
-  'client/transactions/attempts',
+  'model/transactions/attempts',
 );
-const { plan } = await module('client/transactions/transaction');
+const { plan } = await module('model/transactions/transaction');
 const { hashOf } = await module('client/light/blocks');
-const { readRecord, updateRecord } = await module('client/storage');
+const { readRecord, updateRecord } = await module('model/storage');
 const { prepareReview, signingControls } = await module('screens/review');
 const { attemptNotice, receipt } = await module('components/outcome');
 const sent = await module('screens/sent');

@@ -5,10 +5,10 @@ import test from 'node:test';
 import { mainText, module, responses } from '../support/app.mjs';
 
 const { addressText, numberedAccount } = await module('client/address');
-const { newRun } = await module('client/bulk/journal');
-const { AccountList } = await module('client/lists/account-list');
-const { listNames, listSummary } = await module('client/lists/entries');
-const { chain } = await module('client/session');
+const { newRun } = await module('model/bulk/journal');
+const { AccountList } = await module('model/lists/account-list');
+const { listNames, listSummary } = await module('model/lists/entries');
+const { chain } = await module('model/session');
 const { short } = await module('client/address');
 const { largestPayments } = await module('components/list-review');
 const { loadOne, viewOne } = await module('screens/streams');
@@ -120,7 +120,7 @@ test('a review points out the largest payments of each asset, and every outlier'
 
 test('a sentence calls a stream by its kind, if that is known', async () => {
   const { fill } = await module('components/say');
-  const { loadLabels } = await module('client/text/labels');
+  const { loadLabels } = await module('model/text/labels');
   await loadLabels([4]);
   assert.match(mainText(fill('{stream}', { stream: 4 })), /^budget 4 .*Payroll/);
   assert.equal(mainText(fill('{stream}', { stream: 5 })), 'stream 5');
@@ -135,10 +135,10 @@ test('a milestone payment says what the grant has paid before', async () => {
 });
 
 test('a payment that comes too early names the budget and the date', async () => {
-  const { date } = await module('client/text/format');
-  const { loadLabels } = await module('client/text/labels');
+  const { date } = await module('model/text/format');
+  const { loadLabels } = await module('model/text/labels');
   const { explainShortfall } = await module('components/costs');
-  const { budgetShortfall } = await module('client/treasury/streams');
+  const { budgetShortfall } = await module('model/treasury/streams');
   const day = 86_400_000;
   const schedule = { amount: '100000000', startMs: 1, cliffMs: 1, endMs: 100 * day + 1 };
   const text = (tokens, expiresMs = 200 * day) => {

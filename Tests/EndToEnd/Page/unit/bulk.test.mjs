@@ -7,10 +7,10 @@ import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 import { finalize, trustChain } from '../support/prover.mjs';
 
-const { rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
+const { rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
-  await module('client/bulk/sender');
-const { migrateRecords } = await module('client/storage');
+  await module('model/bulk/sender');
+const { migrateRecords } = await module('model/storage');
 
 const rows = Array.from({ length: 70 }, (_, at) => ({
   label: `Line ${at + 2}`,

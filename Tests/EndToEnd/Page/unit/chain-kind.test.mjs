@@ -7,7 +7,7 @@ import { module, newLightClient, storage } from '../support/app.mjs';
 
 const { Reader, fromHex, toHex } = await module('client/bytes');
 const { readFinalization, readHeader, readSet } = await module('client/light/blocks');
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 const { fromGenesis } = await module('client/light/chain');
 
 const vectors = JSON.parse(
@@ -93,7 +93,7 @@ test('a checkpoint that is still the newest block is verified, also after a relo
 });
 
 test('the node’s clock is signed only for a genesis of kind dev', async (context) => {
-  const { signingTime } = (await module('client/node')).client.transactions;
+  const { signingTime } = (await module('model/node')).client.transactions;
   const { readIdentity } = await module('client/light/genesis');
   context.mock.method(Date, 'now', () => 2_000);
   const timeOn = async (signedFor, served) => {

@@ -8,18 +8,18 @@ import { address, sender } from '../support/payer.mjs';
 import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 
 const { addressText, electedAddress, short } = await module('client/address');
-const { openInvitations } = await module('client/bulk/guests');
-const { attemptOf, savedRun, saveRuns } = await module('client/bulk/journal');
+const { openInvitations } = await module('model/bulk/guests');
+const { attemptOf, savedRun, saveRuns } = await module('model/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
-  await module('client/bulk/sender');
+  await module('model/bulk/sender');
 const { Reader, concat, digest, toHex } = await module('client/bytes');
 const { address: addressType, blob, encoded, text, u64 } = await module('client/codec');
-const { loadLabels } = await module('client/text/labels');
+const { loadLabels } = await module('model/text/labels');
 const { ProvenState } = await module('client/light/blocks');
 const { checkCommittee, motionWithActions, checkMotions } = await module('client/light/committees');
 const { Lie, resultOf } = await module('client/light/result');
-const session = await module('client/session');
-const { executeAtOnce, plan, submit } = await module('client/transactions/transaction');
+const session = await module('model/session');
+const { executeAtOnce, plan, submit } = await module('model/transactions/transaction');
 const {
   createdAccounts,
   motionContent,

@@ -6,15 +6,15 @@ import { mainText, markup, module } from '../support/app.mjs';
 
 const { addressText, numberedAccount } = await module('client/address');
 const { concat, integer } = await module('client/bytes');
-const { date } = await module('client/text/format');
-const { invitationURL, parseInvitation } = await module('client/accounts/invitations');
+const { date } = await module('model/text/format');
+const { invitationURL, parseInvitation } = await module('model/accounts/invitations');
 const { Lie, resultOf } = await module('client/light/result');
 const { checkProfile } = await module('client/light/answers');
 const { checkInvitation, checkStream } = await module('client/light/community');
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 const { short } = await module('client/address');
-const { validatorsWithCapacity } = await module('client/accounts/staking');
-const { milestonesOf } = await module('client/treasury/streams');
+const { validatorsWithCapacity } = await module('model/accounts/staking');
+const { milestonesOf } = await module('model/treasury/streams');
 const { profileCard } = await module('components/profile');
 const { effects, eventText } = await module('components/say');
 const streams = await module('screens/streams');
@@ -105,7 +105,7 @@ const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
 
 /** Accepts `honest` against a record, a balance of 30 and a stall of 4 ms, and refuses each lie. */
 async function assertVerifies(check, record, honest, lies) {
-  const state = Object.assign((await module('client/node')).client.light.stateOf('', []), {
+  const state = Object.assign((await module('model/node')).client.light.stateOf('', []), {
     bytes: () => record,
     amount: (key) => (key === '000003' ? 4n : 30n),
   });

@@ -7,14 +7,14 @@ import { recorded, verify } from '../support/recorded.mjs';
 
 const { Reader, Writer, fromHex } = await module('client/bytes');
 const { commentCharge, defaultAllowance, depositTopUp } = await module(
-  'client/governance/governance',
+  'model/governance/governance',
 );
-const { textDiff } = await module('client/text/diff');
+const { textDiff } = await module('model/text/diff');
 const { Lie } = await module('client/light/result');
-const { loadArchive } = await module('client/governance/thread');
+const { loadArchive } = await module('model/governance/thread');
 const { readProposal } = await module('client/light/proposals');
-const { chain } = await module('client/session');
-const { Thread, interleaved } = await module('client/governance/thread');
+const { chain } = await module('model/session');
+const { Thread, interleaved } = await module('model/governance/thread');
 const { discussion } = await module('components/comments');
 const { readContent, revisionForm } = await module('components/content-editor');
 const { depositLoss } = await module('components/proposals');

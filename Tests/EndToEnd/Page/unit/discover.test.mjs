@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 
-const { accounts, keyring } = await module('client/session');
+const { accounts, keyring } = await module('model/session');
 const { discoveryNotice, findAccounts, view } = await module('screens/discover');
 
 const own = { kind: 'ed25519', publicKey: '11'.repeat(32), name: 'own', weight: 1 };

@@ -8,17 +8,17 @@ import { recorded, verify } from '../support/recorded.mjs';
 const { addressText } = await module('client/address');
 const { digest, toHex, utf8 } = await module('client/bytes');
 const { allocationProblem, sharesFrom } = await module('client/governance/counting');
-const { minimumDeposit, withBallot } = await module('client/governance/election');
+const { minimumDeposit, withBallot } = await module('model/governance/election');
 const { splitStorageCosts } = await module('components/costs');
 const { candidateRefund, hasVacancyFilledBy, isRestructuredBy } = await module(
-  'client/governance/governance',
+  'model/governance/governance',
 );
 const { countElection } = await module('client/governance/counting');
 const check = await module('client/light/proposals');
 const { Lie } = await module('client/light/result');
-const { accounts, chain, learnCommittees } = await module('client/session');
-const { verdict } = await module('client/governance/tally');
-const { claimsOf } = await module('client/transactions/pending');
+const { accounts, chain, learnCommittees } = await module('model/session');
+const { verdict } = await module('model/governance/tally');
+const { claimsOf } = await module('model/transactions/pending');
 const { candidateList, electionResult } = await module('components/election');
 const { proposalWarnings, seatingNotices } = await module('components/proposals');
 const { loadTasks, taskList } = await module('components/tasks');

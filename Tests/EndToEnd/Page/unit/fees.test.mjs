@@ -5,9 +5,9 @@ import test from 'node:test';
 import { module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { invitationKey } = await module('client/accounts/invitations');
-const { chain } = await module('client/session');
-const { plan } = await module('client/transactions/transaction');
+const { invitationKey } = await module('model/accounts/invitations');
+const { chain } = await module('model/session');
+const { plan } = await module('model/transactions/transaction');
 
 const sender = addressText(new Uint8Array(32).fill(1), 'alth');
 const key = await invitationKey('01'.repeat(32));

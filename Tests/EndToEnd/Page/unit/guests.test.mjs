@@ -6,13 +6,13 @@ import { clearSiteData, module, responses, storage } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
 import { finalize } from '../support/prover.mjs';
 
-const { openInvitations } = await module('client/bulk/guests');
-const { rowsOf, savedRun } = await module('client/bulk/journal');
-const { planBatch, sendBatch } = await module('client/bulk/sender');
-const { invitationKey } = await module('client/accounts/invitations');
+const { openInvitations } = await module('model/bulk/guests');
+const { rowsOf, savedRun } = await module('model/bulk/journal');
+const { planBatch, sendBatch } = await module('model/bulk/sender');
+const { invitationKey } = await module('model/accounts/invitations');
 const { digits } = await module('client/light/result');
 const { bytesOf } = await module('client/wire');
-const { plan } = await module('client/transactions/transaction');
+const { plan } = await module('model/transactions/transaction');
 
 const guest = (name, person = `${name.toLowerCase()}@a.test`) => ({
   cells: [name],

@@ -3,10 +3,10 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 
-const { client } = await module('client/node');
+const { client } = await module('model/node');
 const { slotForFile } = await module('client/transactions/lanes');
 const { reserveLane, unusedLane } = client.transactions;
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 
 const account = { address: 'club', sequence: '3', sessions: [{ lane: 9 }] };
 const noLane = { code: 'client.no_lane' };

@@ -6,12 +6,17 @@ import { dirname, join } from 'node:path';
 import test from 'node:test';
 
 /** A module may import from its own layer and from earlier ones. */
-const LAYERS = ['client', 'components', 'screens', 'app.js', 'load-failure.js'];
+const LAYERS = ['client', 'model', 'components', 'screens', 'app.js', 'load-failure.js'];
 /** Each module takes a request on every visit, even if the browser has cached it. */
 const MODULES_PER_SCREEN_MAX = 76;
 
 const root = new URL('../../../../Sources/Client/PageFiles/www/js/', import.meta.url);
-const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.js'));
+const listing = (path) =>
+  readdirSync(new URL(path, root), { recursive: true }).map((name) => path + name);
+// `client` is a link, which only some versions of Node.js follow.
+const files = [...new Set([...listing(''), ...listing('client/')])].filter((name) =>
+  name.endsWith('.js'),
+);
 const layerOf = (file) => LAYERS.indexOf(file.split('/')[0]);
 const codeOf = (file) =>
   readFileSync(new URL(file, root), 'utf8').replace(/^\s*(\/\/|\/?\*).*/gm, '');
@@ -39,7 +44,7 @@ test('no module imports from a higher layer, or re-exports another', () => {
       [],
       file,
     );
-    if (!['client/index.js', 'client/transactions/submit.js'].includes(file))
+    if (layerOf(file) > 0)
       assert.doesNotMatch(codeOf(file), /^export (\*|\{[^}]*\}\s+from)/m, file);
   }
 });
@@ -51,9 +56,9 @@ test('there are no import cycles', () => {
   );
 });
 
-test('the client layer loads without a DOM and never uses one', async () => {
+test('the client and the model load without a DOM and never use one', async () => {
   assert.equal(globalThis.document ?? globalThis.window ?? globalThis.location, undefined);
-  for (const file of files.filter((each) => layerOf(each) === 0)) {
+  for (const file of files.filter((each) => layerOf(each) <= 1)) {
     await import(new URL(file, root));
     assert.doesNotMatch(codeOf(file), /\b(document|window)\??\.\w|\blocation\.\w/, file);
   }

@@ -6,11 +6,11 @@ import test from 'node:test';
 import { module, storage } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { AccountList } = await module('client/lists/account-list');
-const { ListError, listFileText, parseCSV, writeCSV } = await module('client/lists/csv');
+const { AccountList } = await module('model/lists/account-list');
+const { ListError, listFileText, parseCSV, writeCSV } = await module('model/lists/csv');
 const { listGuests, listPayments, listSummary, nativeAsset, refuseAliases } =
-  await module('client/lists/entries');
-const { monikers } = await module('client/session');
+  await module('model/lists/entries');
+const { monikers } = await module('model/session');
 
 const [A, B] = [1, 2].map((byte) => addressText(new Uint8Array(32).fill(byte), 'alth'));
 const expand = (text, newline = '\n') =>

@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module } from '../support/app.mjs';
 
-const { renameKey } = await module('client/keys');
-const { AccountList } = await module('client/lists/account-list');
-const { listGuests, listSummary } = await module('client/lists/entries');
-const session = await module('client/session');
+const { renameKey } = await module('model/keys');
+const { AccountList } = await module('model/lists/account-list');
+const { listGuests, listSummary } = await module('model/lists/entries');
+const session = await module('model/session');
 const { view } = await module('screens/invitations');
 
 await renameKey({ id: '01'.repeat(32) }, 'Erin');
@@ -35,7 +35,7 @@ test('columns that go into the links file are not called ignored', () => {
 });
 
 test('an invitation keeps its name after it ends', async () => {
-  const { saveRuns } = await module('client/bulk/journal');
+  const { saveRuns } = await module('model/bulk/journal');
   const rows = [{ label: 'Zoë', action: { type: 'createInvitation', key: 'ab' } }];
   await saveRuns({ id: 'run', batches: [{ paidBy: 'tx', rows }] });
   const ended = [{ invitation: 1, key: 'ab', amount: '1', funder: session.me.address }];

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module, responses } from '../support/app.mjs';
 
-const { learnValidators } = await module('client/session');
+const { learnValidators } = await module('model/session');
 const { inFull } = await module('components/parts');
 
 async function warnings(...names) {

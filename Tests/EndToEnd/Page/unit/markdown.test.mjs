@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, markup, module } from '../support/app.mjs';
 
-const { parseMarkdown } = await module('client/text/markdown');
+const { parseMarkdown } = await module('model/text/markdown');
 const { proposalText } = await module('components/markdown');
 
 const outline = (nodes) =>

@@ -6,10 +6,10 @@ import { setImmediate } from 'node:timers/promises';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 import { recorded } from '../support/recorded.mjs';
 
-const { invitationStake } = await module('client/accounts/joining');
-const { renameKey } = await module('client/keys');
-const { dueMilestones } = await module('client/transactions/pending');
-const session = await module('client/session');
+const { invitationStake } = await module('model/accounts/joining');
+const { renameKey } = await module('model/keys');
+const { dueMilestones } = await module('model/transactions/pending');
+const session = await module('model/session');
 const { costNotice, explainShortfall } = await module('components/costs');
 const { loadTasks, taskList } = await module('components/tasks');
 const { possessions } = await module('screens/account');

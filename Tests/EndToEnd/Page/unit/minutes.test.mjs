@@ -5,10 +5,10 @@ import test from 'node:test';
 import { fullText, mainText, module, responses } from '../support/app.mjs';
 import { recorded } from '../support/recorded.mjs';
 
-const { ballotCSV } = await module('client/governance/ballot-csv');
-const { publicNames } = await module('client/text/export');
-const { date } = await module('client/text/format');
-const { callIt } = await module('client/session');
+const { ballotCSV } = await module('model/governance/ballot-csv');
+const { publicNames } = await module('model/text/export');
+const { date } = await module('model/text/format');
+const { callIt } = await module('model/session');
 const { short } = await module('client/address');
 const { changes, phaseOf } = await module('components/proposals');
 const ballotScreen = await module('screens/ballots');

@@ -6,10 +6,9 @@ import { mainText, markup, module, responses } from '../support/app.mjs';
 
 const { addressText, numberedAccount } = await module('client/address');
 const { digest, integer } = await module('client/bytes');
-const { beginScreen, labelOf, loadLabels, loadShown } = await module('client/text/labels');
-const { contact } = await module('client/node');
-const { addressNamed, callIt, community, learnValidators, whoText } =
-  await module('client/session');
+const { beginScreen, labelOf, loadLabels, loadShown } = await module('model/text/labels');
+const { contact } = await module('model/node');
+const { addressNamed, callIt, community, learnValidators, whoText } = await module('model/session');
 const { short } = await module('client/address');
 const { prerender } = await module('components/dom');
 const { identicon, inFull, who } = await module('components/parts');

@@ -27,11 +27,11 @@ Object.defineProperty(globalThis, 'localStorage', {
   },
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/JavaScript/node.js')).client.node.url =
+(await import('../../../../Sources/Client/PageFiles/www/js/model/node.js')).client.node.url =
   'http://node.test/';
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
-const { begin } = await import('../../../../Sources/Client/JavaScript/session.js');
+const { begin } = await import('../../../../Sources/Client/PageFiles/www/js/model/session.js');
 const { read } = await import('../../../../Sources/Client/PageFiles/www/js/components/forms.js');
 const deeds = await import('../../../../Sources/Client/PageFiles/www/js/screens/deeds.js');
 await begin();
@@ -187,16 +187,18 @@ test('dates follow the browser’s first valid locale', async () => {
     he: /^\u200f8 .*03:00\u200e$/,
   })) {
     navigator.languages = ['en-US@posix', locale];
-    const { date } = await import(`../../../../Sources/Client/JavaScript/text/format.js?${locale}`);
+    const { date } = await import(
+      `../../../../Sources/Client/PageFiles/www/js/model/text/format.js?${locale}`
+    );
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });
 
 test('a German reader sees amounts that parse back, and machine formats stay', async () => {
-  const text = '../../../../Sources/Client/JavaScript/text';
+  const text = '../../../../Sources/Client/PageFiles/www/js/model/text';
   const format = await import(`${text}/format.js`);
   const { amountCell } = await import(`${text}/export.js`);
-  const { parameterWithText } = await import(`${text}/../light/result.js`);
+  const { parameterWithText } = await import(`${text}/../../client/light/result.js`);
   assert.equal(format.localeNeutral('Call “1,125 EUR”'), 'Call “1,125 EUR”');
   const amounts = ['1250000000', '1125000', '125000', '1250125000', '1000000000000'];
   const shown = () => amounts.map((each) => format.inUnits(each, alt));

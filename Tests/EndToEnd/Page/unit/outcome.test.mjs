@@ -3,7 +3,7 @@ import test from 'node:test';
 import { module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { client } = await module('client/node');
+const { client } = await module('model/node');
 const { bytesOf } = await module('client/wire');
 const { broadcast, claimedOutcome, outcomeOfHash } = client.transactions;
 

@@ -3,7 +3,7 @@ import test from 'node:test';
 import { module } from '../support/app.mjs';
 
 const { withOwnTexts } = await module('components/say');
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 
 test('a parameter change is shown in its own unit, whatever unit the node reports', () => {
   for (const [name, unit, text] of [

@@ -5,14 +5,14 @@ import test from 'node:test';
 import { fullText, mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { markRead, unreadReplies } = await module('client/governance/replies');
-const { pendingActions, pendingMilestone } = await module('client/governance/roles');
-const { setMuted } = await module('client/governance/thread');
-const { renameKey } = await module('client/keys');
-const session = await module('client/session');
+const { markRead, unreadReplies } = await module('model/governance/replies');
+const { pendingActions, pendingMilestone } = await module('model/governance/roles');
+const { setMuted } = await module('model/governance/thread');
+const { renameKey } = await module('model/keys');
+const session = await module('model/session');
 const { actorFor, trustedMemberships } = session;
-const { beginScreen, shownAddresses } = await module('client/text/labels');
-const { claimsOf } = await module('client/transactions/pending');
+const { beginScreen, shownAddresses } = await module('model/text/labels');
+const { claimsOf } = await module('model/transactions/pending');
 const { loadPayees, loadDirectory, matchingPeople, rankedPeople } =
   await module('components/people');
 const search = await module('screens/search');

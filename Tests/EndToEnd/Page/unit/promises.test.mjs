@@ -5,14 +5,14 @@ import test from 'node:test';
 import { fullText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
-const { date } = await module('client/text/format');
-const { chain } = await module('client/session');
+const { date } = await module('model/text/format');
+const { chain } = await module('model/session');
 const { exclusionText, openingNotices } = await module('components/proposals');
 const { particulars } = await module('components/say');
 const deeds = await module('screens/deeds');
-const { stakeVotes } = await module('client/governance/governance');
+const { stakeVotes } = await module('model/governance/governance');
 const { safety } = await module('components/rights');
-const { blockTime } = (await module('client/node')).client.transactions;
+const { blockTime } = (await module('model/node')).client.transactions;
 
 const DAY = 86_400_000;
 const NOW = Date.UTC(2027, 0, 1);

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, mainText, markup, module, responses } from '../support/app.mjs';
 
-const { searchProposals } = await module('client/governance/proposals');
-const { verdict } = await module('client/governance/tally');
+const { searchProposals } = await module('model/governance/proposals');
+const { verdict } = await module('model/governance/tally');
 const { proposalTypes } = await module('components/proposal-types');
 const { results } = await module('components/results');
 const { view } = await module('screens/proposals');

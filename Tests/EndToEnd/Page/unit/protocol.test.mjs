@@ -6,9 +6,9 @@ import { module, fullText as text } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { concat, digest, fromHex, integer, toHex } = await module('client/bytes');
-const { roundedStake } = await module('client/text/format');
-const { chain } = await module('client/session');
-const { verdict } = await module('client/governance/tally');
+const { roundedStake } = await module('model/text/format');
+const { chain } = await module('model/session');
+const { verdict } = await module('model/governance/tally');
 const { read } = await module('components/forms');
 const { secondCallNotice } = await module('components/proposals');
 const { effects, eventText } = await module('components/say');

@@ -6,9 +6,9 @@ import { module } from '../support/app.mjs';
 import { sender } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
 
-const { client, contact, get, post } = await module('client/node');
-const { REFRESH_INTERVAL_MS, RefreshSchedule } = await module('client/refresh');
-const { plan } = await module('client/transactions/transaction');
+const { client, contact, get, post } = await module('model/node');
+const { REFRESH_INTERVAL_MS, RefreshSchedule } = await module('model/refresh');
+const { plan } = await module('model/transactions/transaction');
 
 /**
  * Refuses requests as a proxy does, and collects the client's waits.

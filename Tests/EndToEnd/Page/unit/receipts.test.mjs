@@ -11,9 +11,9 @@ import { blockProof, finalize } from '../support/prover.mjs';
 const { concat, integer } = await module('client/bytes');
 const { ProvenState } = await module('client/light/blocks');
 const { receiptsRoot } = await module('client/light/receipts');
-const { provenOutcome } = (await module('client/node')).client.transactions;
+const { provenOutcome } = (await module('model/node')).client.transactions;
 const { bytesOf } = await module('client/wire');
-const { plan } = await module('client/transactions/transaction');
+const { plan } = await module('model/transactions/transaction');
 
 test('another lane expires by its state at the last valid height', async (context) => {
   const { transaction } = await plan(sender, [{ type: 'claimStake' }]);

@@ -6,13 +6,13 @@ import { mainText, markup, module, responses } from '../support/app.mjs';
 import { blockProof } from '../support/prover.mjs';
 
 const { checkCode, hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
-  await module('client/accounts/authority');
+  await module('model/accounts/authority');
 const { alone } = await module('client/accounts/signers');
 const { addressText } = await module('client/address');
 const { toHex } = await module('client/bytes');
-const { keepKey } = await module('client/keys');
-const session = await module('client/session');
-const { plan } = await module('client/transactions/transaction');
+const { keepKey } = await module('model/keys');
+const session = await module('model/session');
+const { plan } = await module('model/transactions/transaction');
 const { taskList } = await module('components/tasks');
 const { askGuardians, hasOtherRequest, requesterOf, view } = await module('screens/recovery');
 
@@ -154,7 +154,7 @@ test('Home follows a requested recovery instead of asking for tokens', async () 
 });
 
 async function provenAccount(change) {
-  const { proven } = await module('client/light/seal');
+  const { proven } = await module('model/light/seal');
   const account = { address: me.address, authority: foreign, balances: [], ...change };
   responses.proven = { ...account, proof: await blockProof() };
   return proven('proven', {}, () => account, { awaitsVerdict: true });

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 
-const { loadReport, monthlyFlow } = await module('client/treasury/report');
-const { isInCategory } = await module('client/treasury/statements');
+const { loadReport, monthlyFlow } = await module('model/treasury/report');
+const { isInCategory } = await module('model/treasury/statements');
 const { view } = await module('screens/report');
 
 const line = (category, name, amount, day) => ({
@@ -114,8 +114,8 @@ test('a period without records shows no balances', async () => {
 });
 
 test('a node cannot keep a report, a statement or a list paging forever', async () => {
-  const { list } = await module('client/node');
-  const { CONSOLIDATED, Statement } = await module('client/treasury/statements');
+  const { list } = await module('model/node');
+  const { CONSOLIDATED, Statement } = await module('model/treasury/statements');
   const endless = ({ cursor = 0 }) => ({
     assets: [],
     missing: [],

@@ -16,23 +16,23 @@ import { blockProof, finalize, trustChain } from '../support/prover.mjs';
 import { signed as sign } from '../support/signing.mjs';
 
 const { Writer, digest, fromHex, toHex } = await module('client/bytes');
-const { parseInvitation } = await module('client/accounts/invitations');
-const { openInvitations } = await module('client/bulk/guests');
-const { isUnfinished, newRun, rowsOf, savedRun, savedRuns } = await module('client/bulk/journal');
+const { parseInvitation } = await module('model/accounts/invitations');
+const { openInvitations } = await module('model/bulk/guests');
+const { isUnfinished, newRun, rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
-  await module('client/bulk/sender');
-const { settleAllRuns } = await module('client/bulk/status');
+  await module('model/bulk/sender');
+const { settleAllRuns } = await module('model/bulk/status');
 const { ProvenState, hashOf } = await module('client/light/blocks');
 const { fromGenesis } = await module('client/light/chain');
 const { describeRestart, readAncestry } = await module('client/light/genesis');
-const { sequenceAtRestart } = (await module('client/node')).client.transactions;
+const { sequenceAtRestart } = (await module('model/node')).client.transactions;
 const { digits } = await module('client/light/result');
-const { chain } = await module('client/session');
-const { loadRecords, updateRecord } = await module('client/storage');
+const { chain } = await module('model/session');
+const { loadRecords, updateRecord } = await module('model/storage');
 const { earlierAttempt, recordAttempt, resendAttempt } = await module(
-  'client/transactions/attempts',
+  'model/transactions/attempts',
 );
-const { plan } = await module('client/transactions/transaction');
+const { plan } = await module('model/transactions/transaction');
 const { attemptNotice, resumeButton } = await module('components/outcome');
 const { eventText } = await module('components/say');
 const screen = await module('screens/restart');

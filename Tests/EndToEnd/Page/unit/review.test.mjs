@@ -8,7 +8,7 @@ import { fullText, mainText, module, responses } from '../support/app.mjs';
 
 const { addressText } = await module('client/address');
 const { concat, fromHex, toBase64, toHex, utf8 } = await module('client/bytes');
-const { chain } = await module('client/session');
+const { chain } = await module('model/session');
 const { userText } = await module('components/parts');
 const wire = await module('client/wire');
 const { encoded } = await module('client/codec');

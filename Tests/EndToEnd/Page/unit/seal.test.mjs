@@ -33,7 +33,7 @@ const kept = new Map();
 Object.defineProperty(globalThis, 'localStorage', { value: {
   getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
 } });
-const { client } = await import('../../../../Sources/Client/JavaScript/node.js');
+const { client } = await import('../../../../Sources/Client/PageFiles/www/js/model/node.js');
 client.node.url = 'http://node.test/';
 globalThis.fetch = async ({ pathname }) => {
   const answer = node[pathname.slice(1)];
@@ -41,8 +41,8 @@ globalThis.fetch = async ({ pathname }) => {
 };
 
 const { addressNamed, begin } =
-  await import('../../../../Sources/Client/JavaScript/session.js');
-const seal = await import('../../../../Sources/Client/JavaScript/light/seal.js');
+  await import('../../../../Sources/Client/PageFiles/www/js/model/session.js');
+const seal = await import('../../../../Sources/Client/PageFiles/www/js/model/light/seal.js');
 const { seal: footer, sure } =
   await import('../../../../Sources/Client/PageFiles/www/js/components/verification.js');
 const { Lie, resultOf } =
@@ -110,7 +110,7 @@ test('a token passes only with its number and its decimals', async () => {
 });
 
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
-  const { provenStream } = await import('../../../../Sources/Client/JavaScript/light/seal.js');
+  const { provenStream } = await import('../../../../Sources/Client/PageFiles/www/js/model/light/seal.js');
   node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
   const stream = await provenStream(1);
   await until(() => seal.verdictOf(stream) !== 'pending');

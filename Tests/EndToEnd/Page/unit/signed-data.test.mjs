@@ -11,9 +11,9 @@ const vectors = JSON.parse(
   readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
 );
 const { fromHex } = await module('client/bytes');
-const { keepKey } = await module('client/keys');
+const { keepKey } = await module('model/keys');
 const { ProvenState } = await module('client/light/blocks');
-const session = await module('client/session');
+const session = await module('model/session');
 
 const canned = fetch;
 globalThis.fetch = async (url) => {
@@ -42,7 +42,7 @@ test('native decimals come from the genesis that signatures commit to', async ()
   for (const visit of ['first', 'cached']) {
     await session.begin();
     assert.equal((await send({ to: address, amount: '5' })).action.amount, '5000000', visit);
-    assert.equal((await module('client/lists/entries')).nativeAsset().decimals, 6);
+    assert.equal((await module('model/lists/entries')).nativeAsset().decimals, 6);
   }
 });
 
@@ -56,7 +56,7 @@ test('a key form has the proven keys, however slow the check', async (context) =
 });
 
 test('an expired batch is signed again only if its sequence is proven unused', async (context) => {
-  const { statusOf } = await module('client/bulk/status');
+  const { statusOf } = await module('model/bulk/status');
   const { fileText } = await module('client/accounts/signers');
   const { bytesOf } = await module('client/wire');
   const fields = { chainID: 'test', sender: address, maxFee: 1, gasLimit: 1, memo: '' };
@@ -112,7 +112,7 @@ test('a review says that it replaces the representatives that a node hides', asy
 
 test('before version 3, a token transfer warns of its storage deposit', async () => {
   const [{ send }, { units }] = await Promise.all(
-    ['screens/deeds', 'client/light/seal'].map(module),
+    ['screens/deeds', 'model/light/seal'].map(module),
   );
   units.set(9, { symbol: 'usd', decimals: 2 });
   responses[`accounts/${address}`] = account;

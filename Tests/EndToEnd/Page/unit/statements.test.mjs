@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 
-const { quoted } = await module('client/lists/csv');
-const { statementCSV } = await module('client/treasury/statement-csv');
-const { CONSOLIDATED, Statement, periodOf } = await module('client/treasury/statements');
+const { quoted } = await module('model/lists/csv');
+const { statementCSV } = await module('model/treasury/statement-csv');
+const { CONSOLIDATED, Statement, periodOf } = await module('model/treasury/statements');
 const { loadRewards, rewardHistory } = await module('components/statements');
 const { load, view } = await module('screens/statement');
 
@@ -160,7 +160,7 @@ test('a consolidated statement names each entry’s account, and needs a newer n
 });
 
 test('yearly totals count rewards once, and leave out moves between balance and stake', async () => {
-  const { yearlyTotals } = await module('client/treasury/statements');
+  const { yearlyTotals } = await module('model/treasury/statements');
   const entries = [
     ['2026-12-31T23:59Z', 'reward', 0, 3],
     ['2027-01-01', 'transfer', 9, 0],
@@ -239,7 +239,7 @@ test('totals name the refunds of invitations', () => {
 
 test('totals separate received from paid, and budgets from grants and vesting', async () => {
   const { addressText, numberedAccount } = await module('client/address');
-  const { loadLabels } = await module('client/text/labels');
+  const { loadLabels } = await module('model/text/labels');
   const items = await Promise.all(
     ['Budget', 'Grant', 'Vesting', 'Unknown'].map(async (name, stream) => {
       const address = addressText(await numberedAccount(6, stream), 'alth');

@@ -5,9 +5,9 @@ import test, { beforeEach } from 'node:test';
 import { clearSiteData, module, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 
-const { keepKey } = await module('client/keys');
-const session = await module('client/session');
-const { loadRecords, migrateRecords, readRecord, updateRecord } = await module('client/storage');
+const { keepKey } = await module('model/keys');
+const session = await module('model/session');
+const { loadRecords, migrateRecords, readRecord, updateRecord } = await module('model/storage');
 
 const unsaved = { code: 'page.storage' };
 const seed = (byte) => new Uint8Array(32).fill(byte);

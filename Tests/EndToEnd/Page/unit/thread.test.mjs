@@ -8,9 +8,9 @@ import { recorded } from '../support/recorded.mjs';
 const { addressText } = await module('client/address');
 const { digest, toHex, utf8 } = await module('client/bytes');
 const { address, bytes, encoded, optional, struct, u64 } = await module('client/codec');
-const { chain } = await module('client/session');
-const { loadRecords } = await module('client/storage');
-const { Thread, setMuted, threaded } = await module('client/governance/thread');
+const { chain } = await module('model/session');
+const { loadRecords } = await module('model/storage');
+const { Thread, setMuted, threaded } = await module('model/governance/thread');
 const { discussion } = await module('components/comments');
 
 chain.parameters = [{ name: 'gov.secondCall', value: 1 }];

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { fullText, mainText, markup, module, responses } from '../support/app.mjs';
 
-const { cashFlow, outflowsOf, remainingLimit } = await module('client/treasury/treasury');
+const { cashFlow, outflowsOf, remainingLimit } = await module('model/treasury/treasury');
 const { cashFlowCharts } = await module('components/cash-flow');
 const { load, view } = await module('screens/treasury');
 

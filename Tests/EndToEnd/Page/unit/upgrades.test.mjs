@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, module, responses } from '../support/app.mjs';
 
-const { contact, get } = await module('client/node');
+const { contact, get } = await module('model/node');
 const { loadUpgradePreviews, upgradePreview } = await module('components/upgrades');
 const network = await module('screens/network');
 

@@ -52,7 +52,7 @@ test('an error keeps its advice, without CLI commands', async () => {
 
 test('months stay months, and activity names actions in words', async () => {
   const [{ exactDuration }, { parsePeriod }, { happened }] =
-    await Promise.all(['client/text/format', 'client/text/numbers', 'components/say'].map(module));
+    await Promise.all(['model/text/format', 'client/text/numbers', 'components/say'].map(module));
   for (const text of ['13 months', '1 month', '365 days', '395 days 9 hours']) {
     assert.equal(exactDuration(parsePeriod(text)), text);
   }

@@ -2,15 +2,15 @@
 // says about itself.
 
 import { Problem, hasCommittees, hasCommunity, short, sleep } from './client/index.js';
-import { chainNow, syncClock } from './client/clock.js';
-import { date, duration, useReaderLocale } from './client/text/format.js';
-import { beginScreen, loadShown } from './client/text/labels.js';
-import { beginSeal, lie } from './client/light/seal.js';
-import { client, contact, follow, get, pageProblem } from './client/node.js';
-import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './client/refresh.js';
+import { chainNow, syncClock } from './model/clock.js';
+import { date, duration, useReaderLocale } from './model/text/format.js';
+import { beginScreen, loadShown } from './model/text/labels.js';
+import { beginSeal, lie } from './model/light/seal.js';
+import { client, contact, follow, get, pageProblem } from './model/node.js';
+import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './model/refresh.js';
 import { accounts, actAs, begin, chain, community, me, nameOf, offeredMemberships,
-  refreshActiveAccount, refreshParameters } from './client/session.js';
-import { migrateRecords } from './client/storage.js';
+  refreshActiveAccount, refreshParameters } from './model/session.js';
+import { migrateRecords } from './model/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
 import { bdi, button, caution, heading, icon, identicon, link, paragraph, paragraphs, trouble }

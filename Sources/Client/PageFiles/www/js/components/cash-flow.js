@@ -1,14 +1,14 @@
 // Charts of the treasury's balance, income and spending. Labels are HTML, so that they keep their
 // size on a phone, and a table repeats every value.
 
-import { capital, inUnits, part, rounded } from '../client/text/format.js';
+import { capital, inUnits, part, rounded } from '../model/text/format.js';
 import { html } from './dom.js';
 import { bold, figures, folded, table } from './parts.js';
 import { sure } from './verification.js';
 
-/** @typedef {import('../client/text/numbers.js').Unit} Unit */
+/** @typedef {import('../client/index.js').Unit} Unit */
 
-/** @typedef {import('../client/treasury/treasury.js').CashFlow} CashFlow */
+/** @typedef {import('../model/treasury/treasury.js').CashFlow} CashFlow */
 
 /** @typedef {Record<'income' | 'spending', string>} Names */
 

@@ -2,10 +2,10 @@
 // keeps each proposal's unsent text until it is posted.
 
 import { hasCommunity, utf8 } from '../client/index.js';
-import { COMMENT_BYTES_MAX, commentCharge } from '../client/governance/governance.js';
-import { firstPages, groupCollapsed, setMuted, threaded } from '../client/governance/thread.js';
-import { chain, isMine, me } from '../client/session.js';
-import { grouped } from '../client/text/format.js';
+import { COMMENT_BYTES_MAX, commentCharge } from '../model/governance/governance.js';
+import { firstPages, groupCollapsed, setMuted, threaded } from '../model/governance/thread.js';
+import { chain, isMine, me } from '../model/session.js';
+import { grouped } from '../model/text/format.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, reading } from './forms.js';
@@ -85,7 +85,7 @@ function commentForm(page) {
       <p class="row"><button class="button plain">Review comment</button>
       ${replyTo && button('Cancel reply', () => startReply(page, null))}</p></div></form>`;
 }
-/** @import { Post } from '../client/governance/thread.js' */
+/** @import { Post } from '../model/governance/thread.js' */
 
 const COLLAPSED_AUTHORS = {
   unstaked: 'accounts without stake',

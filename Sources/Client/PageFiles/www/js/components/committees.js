@@ -1,8 +1,8 @@
 // A committee's standing, and the form for its members.
 
 import { hasRule } from '../client/index.js';
-import { chain } from '../client/session.js';
-import { date } from '../client/text/format.js';
+import { chain } from '../model/session.js';
+import { date } from '../model/text/format.js';
 import { Mistake, inputs, read, reading } from './forms.js';
 import { form } from './parts.js';
 

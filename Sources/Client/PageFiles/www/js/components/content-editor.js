@@ -13,10 +13,10 @@ import {
   toHex,
   writeContent,
 } from '../client/index.js';
-import { isDraftable } from '../client/governance/governance.js';
-import { pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { capital } from '../client/text/format.js';
+import { isDraftable } from '../model/governance/governance.js';
+import { pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { capital } from '../model/text/format.js';
 import { html } from './dom.js';
 import { Mistake, inputs, read } from './forms.js';
 import { button, field, select, small } from './parts.js';

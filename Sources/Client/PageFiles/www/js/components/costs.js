@@ -1,12 +1,12 @@
 // States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
 
 import { atPrice, hasRule } from '../client/index.js';
-import { get } from '../client/node.js';
-import { chain, me, membershipIn, nativeOf, whoText } from '../client/session.js';
-import { duration } from '../client/text/format.js';
-import { labelOf } from '../client/text/labels.js';
+import { get } from '../model/node.js';
+import { chain, me, membershipIn, nativeOf, whoText } from '../model/session.js';
+import { duration } from '../model/text/format.js';
+import { labelOf } from '../model/text/labels.js';
 import { bold, caution, paragraph, small } from './parts.js';
-import { withoutStreamTransfers } from '../client/treasury/streams.js';
+import { withoutStreamTransfers } from '../model/treasury/streams.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**

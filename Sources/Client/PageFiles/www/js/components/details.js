@@ -10,7 +10,7 @@ import {
   optionList,
   struct,
 } from '../client/index.js';
-import { chain } from '../client/session.js';
+import { chain } from '../model/session.js';
 import { html } from './dom.js';
 import { caution, folded, mono, small } from './parts.js';
 

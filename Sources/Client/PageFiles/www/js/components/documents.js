@@ -1,8 +1,8 @@
 // The documents of a proposal. They are checked and saved, never shown: strangers wrote them.
 
 import { hasCrypto, rootOf } from '../client/index.js';
-import { held, uploadMatching } from '../client/governance/attachments.js';
-import { getBytes, pageProblem } from '../client/node.js';
+import { held, uploadMatching } from '../model/governance/attachments.js';
+import { getBytes, pageProblem } from '../model/node.js';
 import { html } from './dom.js';
 import { bdi, button, listed, save, section, trouble } from './parts.js';
 

@@ -1,12 +1,12 @@
 // Download buttons that read from the node first, and report their progress or failure.
 
-import { unitOf } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
-import { publicNames } from '../client/text/export.js';
-import { grouped } from '../client/text/format.js';
-import { DECLARED_KINDS, labelOf } from '../client/text/labels.js';
-import { statementCSV } from '../client/treasury/statement-csv.js';
-import { CONSOLIDATED, Statement } from '../client/treasury/statements.js';
+import { unitOf } from '../model/light/seal.js';
+import { chain } from '../model/session.js';
+import { publicNames } from '../model/text/export.js';
+import { grouped } from '../model/text/format.js';
+import { DECLARED_KINDS, labelOf } from '../model/text/labels.js';
+import { statementCSV } from '../model/treasury/statement-csv.js';
+import { CONSOLIDATED, Statement } from '../model/treasury/statements.js';
 import { html } from './dom.js';
 import { button, paragraph, save, small, trouble } from './parts.js';
 

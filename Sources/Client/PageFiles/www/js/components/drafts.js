@@ -1,6 +1,6 @@
 // Keeps what the user has typed on a screen in this tab, until its transaction succeeds.
 
-import { me } from '../client/session.js';
+import { me } from '../model/session.js';
 
 /** @typedef {Record<string, any>} Fields */
 

@@ -16,12 +16,12 @@ import {
   minimumDeposit,
   spreadWarning,
   withBallot,
-} from '../client/governance/election.js';
-import { candidacyOf, isLive } from '../client/governance/governance.js';
-import { verdict } from '../client/governance/tally.js';
-import { proven, verified } from '../client/light/seal.js';
-import { chain, me } from '../client/session.js';
-import { date, part, percent } from '../client/text/format.js';
+} from '../model/governance/election.js';
+import { candidacyOf, isLive } from '../model/governance/governance.js';
+import { verdict } from '../model/governance/tally.js';
+import { proven, verified } from '../model/light/seal.js';
+import { chain, me } from '../model/session.js';
+import { date, part, percent } from '../model/text/format.js';
 import { costNotice } from './costs.js';
 import { html } from './dom.js';
 import { Mistake, handOver, inputs, read, reading } from './forms.js';

@@ -3,9 +3,9 @@
 
 import { NumberError, addressBytes, inputText, parseAmount, parseInteger, parsePeriod, parseRatio,
   utf8 } from '../client/index.js';
-import { capital, localized } from '../client/text/format.js';
-import { pageProblem } from '../client/node.js';
-import { addressNamed, chain } from '../client/session.js';
+import { capital, localized } from '../model/text/format.js';
+import { pageProblem } from '../model/node.js';
+import { addressNamed, chain } from '../model/session.js';
 import { html } from './dom.js';
 import { button, field as line, select } from './parts.js';
 

@@ -2,10 +2,10 @@
 
 import { compacted, contentHash, fileText, isRanked, isSameSet, rankingProblem, toBase64, utf8 }
   from '../client/index.js';
-import { exactDuration, inUnits } from '../client/text/format.js';
-import { get, list } from '../client/node.js';
-import { accounts, book, chain, resembles } from '../client/session.js';
-import { answerText } from '../client/governance/tally.js';
+import { exactDuration, inUnits } from '../model/text/format.js';
+import { get, list } from '../model/node.js';
+import { accounts, book, chain, resembles } from '../model/session.js';
+import { answerText } from '../model/governance/tally.js';
 import { proposalText } from './markdown.js';
 import { optionCards, rankingRows } from './options.js';
 import { caution, inFull, mono, paragraph, paragraphs, plainText, rankingText, untranslated,

@@ -1,9 +1,9 @@
 // The terms that a new member reads before accepting an invitation.
 
 import { feeCeiling } from '../client/index.js';
-import { eligibleVotes } from '../client/governance/governance.js';
-import { chain } from '../client/session.js';
-import { duration } from '../client/text/format.js';
+import { eligibleVotes } from '../model/governance/governance.js';
+import { chain } from '../model/session.js';
+import { duration } from '../model/text/format.js';
 import { splitStorageCosts } from './costs.js';
 import { bold, inFull, terms, untranslated, userText } from './parts.js';
 import { sure } from './verification.js';

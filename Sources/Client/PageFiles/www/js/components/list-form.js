@@ -1,15 +1,15 @@
 // The form fields and errors of a CSV list.
 
 import { Problem } from '../client/index.js';
-import { actionsOf, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
-import { AccountList } from '../client/lists/account-list.js';
-import { assignColumns } from '../client/lists/columns.js';
-import { ListError, listFileText, trimInvisible } from '../client/lists/csv.js';
-import { refuseAliases } from '../client/lists/entries.js';
-import { findTable } from '../client/lists/layout.js';
-import { membershipIn } from '../client/session.js';
-import { loadRecords } from '../client/storage.js';
-import { capital } from '../client/text/format.js';
+import { actionsOf, isStarted, rowsOf, savedRuns } from '../model/bulk/journal.js';
+import { AccountList } from '../model/lists/account-list.js';
+import { assignColumns } from '../model/lists/columns.js';
+import { ListError, listFileText, trimInvisible } from '../model/lists/csv.js';
+import { refuseAliases } from '../model/lists/entries.js';
+import { findTable } from '../model/lists/layout.js';
+import { membershipIn } from '../model/session.js';
+import { loadRecords } from '../model/storage.js';
+import { capital } from '../model/text/format.js';
 import { draw, html } from './dom.js';
 import {
   caution,

@@ -4,7 +4,7 @@ import { html } from './dom.js';
 import { bdi, icon, inFull, listed, section, untranslated, userText } from './parts.js';
 import { amountOf } from './say.js';
 
-/** @import { BulkRow } from '../client/bulk/journal.js' */
+/** @import { BulkRow } from '../model/bulk/journal.js' */
 
 const LARGEST_SHOWN = 3;
 /** A payment of at least this many times the median is flagged. */

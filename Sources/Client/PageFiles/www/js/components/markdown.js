@@ -1,10 +1,10 @@
 // Renders a proposal's description. The text only fills the slots of these fixed templates, inside
 // a labelled frame, so it cannot become markup or pass for the app's verified content.
 
-import { parseMarkdown } from '../client/text/markdown.js';
+import { parseMarkdown } from '../model/text/markdown.js';
 import { html } from './dom.js';
 
-/** @typedef {import('../client/text/markdown.js').Element} Element */
+/** @typedef {import('../model/text/markdown.js').Element} Element */
 
 /** @type {Record<string, (content: unknown[], element: Element) => unknown>} */
 const TEMPLATES = {

@@ -1,13 +1,13 @@
 // The review of a motion's actions, wherever a member approves or executes them.
 
 import { Problem, motionContent, motionHash } from '../client/index.js';
-import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../client/light/seal.js';
-import { get, pageProblem } from '../client/node.js';
-import { date } from '../client/text/format.js';
-import { simulateMotion } from '../client/transactions/transaction.js';
-import { chain } from '../client/session.js';
+import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../model/light/seal.js';
+import { get, pageProblem } from '../model/node.js';
+import { date } from '../model/text/format.js';
+import { simulateMotion } from '../model/transactions/transaction.js';
+import { chain } from '../model/session.js';
 import { splitStorageCosts } from './costs.js';
-import { withoutStreamTransfers } from '../client/treasury/streams.js';
+import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
 import { intents, labelledRanking, likenesses, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';

@@ -1,9 +1,9 @@
 // Shows a transaction's status or receipt, with advice on what to do next.
 
 import { readJournalFile, toBase64, utf8 } from '../client/index.js';
-import { lie } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
-import { localized } from '../client/text/format.js';
+import { lie } from '../model/light/seal.js';
+import { chain } from '../model/session.js';
+import { localized } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
   bold,

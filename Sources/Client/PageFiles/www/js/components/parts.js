@@ -1,10 +1,10 @@
 // Parts that pages have in common.
 
 import { rankGroups, short, sleep } from '../client/index.js';
-import { date, localized, moment } from '../client/text/format.js';
-import { labelOf } from '../client/text/labels.js';
-import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../client/session.js';
-import { answerText, mainAnswer } from '../client/governance/tally.js';
+import { date, localized, moment } from '../model/text/format.js';
+import { labelOf } from '../model/text/labels.js';
+import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../model/session.js';
+import { answerText, mainAnswer } from '../model/governance/tally.js';
 import { html, live } from './dom.js';
 
 const ring = (radius) => `M10 ${10 - radius}a${radius} ${radius} 0 1 0 .01 0z`;
@@ -30,7 +30,7 @@ export const more = (path, { next }, text = 'More', query = {}) =>
 export const asked = (path, query) => `${path}?${new URLSearchParams(query)}`;
 export const goTo = (path, query) => { location.hash = `#/${asked(path, query)}`; };
 
-/** @typedef {import('../client/session.js').Identity} Identity */
+/** @typedef {import('../model/session.js').Identity} Identity */
 
 /**
  * A mirrored 5 × 5 pattern from the address's FNV-1a hash. It aids recognition but proves nothing.
@@ -368,7 +368,7 @@ export function bar(parts, threshold) {
 export const act = (text, path, about) =>
   link(path, html`${text}<span class="hear"> ${about}</span>`, 'button plain slim');
 
-/** @param {import('../client/accounts/staking.js').Validator} validator */
+/** @param {import('../model/accounts/staking.js').Validator} validator */
 export function validatorChoice(validator) {
   const [operator, name] = validatorOption(validator);
   const standing = validator.status === 'active' ? '' : ', not elected';

@@ -2,8 +2,8 @@
 // the node learns neither the address book nor what the user types into a form.
 
 import { hasCommittees, hasCommunity } from '../client/index.js';
-import { DELEGATES_MAX, listDelegates } from '../client/governance/delegates.js';
-import { list } from '../client/node.js';
+import { DELEGATES_MAX, listDelegates } from '../model/governance/delegates.js';
+import { list } from '../model/node.js';
 import {
   accounts,
   book,
@@ -14,13 +14,13 @@ import {
   memberships,
   monikers,
   offeredMemberships,
-} from '../client/session.js';
-import { DECLARED_KINDS, labelOf, loadLabels } from '../client/text/labels.js';
-import { nameKey } from '../client/text/lookalikes.js';
+} from '../model/session.js';
+import { DECLARED_KINDS, labelOf, loadLabels } from '../model/text/labels.js';
+import { nameKey } from '../model/text/lookalikes.js';
 import { payeesOf } from './intents.js';
 
 /**
- * @typedef {import('../client/session.js').Identity & {role: string, names: string[]}} Person
+ * @typedef {import('../model/session.js').Identity & {role: string, names: string[]}} Person
  * @typedef {{payees?: string[], profiles?: Map<string, string>, committees?: Record<string, any>[],
  *   isPartial?: boolean}} Sources
  */

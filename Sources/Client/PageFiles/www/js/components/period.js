@@ -1,8 +1,8 @@
 // The period and asset of a statement or report, as kept in its link.
 
-import { chainNow } from '../client/clock.js';
-import { learnUnit, units } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
+import { chainNow } from '../model/clock.js';
+import { learnUnit, units } from '../model/light/seal.js';
+import { chain } from '../model/session.js';
 import { html } from './dom.js';
 import { asked, field, form, goTo, link, select } from './parts.js';
 

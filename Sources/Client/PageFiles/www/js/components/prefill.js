@@ -1,8 +1,8 @@
 // Turns an action back into the texts of its form: the inverse of `read` in forms.js.
 
 import { inputText } from '../client/index.js';
-import { chain } from '../client/session.js';
-import { spanText } from '../client/text/format.js';
+import { chain } from '../model/session.js';
+import { spanText } from '../model/text/format.js';
 
 /** @typedef {Record<string, any>} Fields */
 

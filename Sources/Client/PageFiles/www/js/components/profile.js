@@ -1,14 +1,14 @@
 // Self-declared profiles. A name never appears without its address.
 
 import { short } from '../client/index.js';
-import { declaredIdentity, identityOf } from '../client/session.js';
-import { rememberProfileName } from '../client/text/labels.js';
+import { declaredIdentity, identityOf } from '../model/session.js';
+import { rememberProfileName } from '../model/text/labels.js';
 import { html } from './dom.js';
 import { accountTag } from './parts.js';
 import { sure } from './verification.js';
 
-/** @typedef {import('../client/light/seal.js').Profile} Profile */
-/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
+/** @typedef {import('../model/light/seal.js').Profile} Profile */
+/** @typedef {import('../model/governance/delegates.js').Delegate} Delegate */
 
 /**
  * Prefers the profile's name to a contact name, because the profile is the subject.

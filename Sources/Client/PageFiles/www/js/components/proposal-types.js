@@ -2,7 +2,7 @@
 // users. A type or field that is not listed here keeps the node's description.
 
 import { hasCommunity, hasRule } from '../client/index.js';
-import { chain } from '../client/session.js';
+import { chain } from '../model/session.js';
 
 /** @typedef {{name: string, fields?: Field[]} & Record<string, unknown>} Field */
 /** @typedef {{kind: string, action?: string, summary?: string, fields: Field[]}} Kind */

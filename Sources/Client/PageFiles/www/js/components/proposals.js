@@ -1,16 +1,16 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
 import { hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
-import { chainNow } from '../client/clock.js';
+import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, ratioPercent }
-  from '../client/text/format.js';
+  from '../model/text/format.js';
 import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isSeating, outflowWaitEnd,
-  seatsOf } from '../client/governance/governance.js';
-import { units } from '../client/light/seal.js';
-import { get, list } from '../client/node.js';
-import { accounts, chain, me } from '../client/session.js';
-import { streamFundings } from '../client/treasury/streams.js';
-import { answerText, verdict } from '../client/governance/tally.js';
+  seatsOf } from '../model/governance/governance.js';
+import { units } from '../model/light/seal.js';
+import { get, list } from '../model/node.js';
+import { accounts, chain, me } from '../model/session.js';
+import { streamFundings } from '../model/treasury/streams.js';
+import { answerText, verdict } from '../model/governance/tally.js';
 import { html } from './dom.js';
 import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWarnings,
   paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }

@@ -1,6 +1,6 @@
 // Warns voters about payments to contracts, which a plain transfer does not notify.
 
-import { get, list } from '../client/node.js';
+import { get, list } from '../model/node.js';
 import { caution, inFull, paragraphs } from './parts.js';
 
 /** With more recipients, listing all contracts takes fewer requests than querying each account. */

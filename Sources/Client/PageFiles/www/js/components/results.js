@@ -1,9 +1,9 @@
 // A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
 
 import { hasPart, rankedResult, rankedTie, winnerOf } from '../client/index.js';
-import { verdict } from '../client/governance/tally.js';
-import { chain } from '../client/session.js';
-import { capital, grouped, part, percent } from '../client/text/format.js';
+import { verdict } from '../model/governance/tally.js';
+import { chain } from '../model/session.js';
+import { capital, grouped, part, percent } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
   bar,

@@ -1,8 +1,8 @@
 // A draft's revision history, with a comparison of any two revisions.
 
 import { hasPart, isRanked, optionsOf } from '../client/index.js';
-import { diff, textDiff } from '../client/text/diff.js';
-import { date, grouped } from '../client/text/format.js';
+import { diff, textDiff } from '../model/text/diff.js';
+import { date, grouped } from '../model/text/format.js';
 import { proposalDetails } from './details.js';
 import { html } from './dom.js';
 import { actionSentences } from './options.js';

@@ -1,12 +1,12 @@
 // Who may sign for an account, and what is about to change that.
 
 import { among, keyText, signersOf } from '../client/index.js';
-import { originalAccount } from '../client/accounts/authority.js';
-import { chainNow } from '../client/clock.js';
-import { date, exactDuration } from '../client/text/format.js';
-import { lookUp } from '../client/text/labels.js';
-import { isProven } from '../client/light/seal.js';
-import { chain, isMine, keyring, nameOf, whoText } from '../client/session.js';
+import { originalAccount } from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
+import { date, exactDuration } from '../model/text/format.js';
+import { lookUp } from '../model/text/labels.js';
+import { isProven } from '../model/light/seal.js';
+import { chain, isMine, keyring, nameOf, whoText } from '../model/session.js';
 import { html, live } from './dom.js';
 import { handOver } from './forms.js';
 import { bdi, bold, button, caution, inFull, link, mono, paragraph, paragraphs, small, who }
@@ -78,7 +78,7 @@ export function formerKeyWarning(multisigs = []) {
     paragraphs(multisigs.map(({ address }) => who(address))));
 }
 
-/** @param {import('../client/accounts/authority.js').RecoveryProgress} progress */
+/** @param {import('../model/accounts/authority.js').RecoveryProgress} progress */
 export function recoveryText({ stage, approvals, hasRival, needed, atMs }) {
   if (stage === 'done') return 'The new key controls the account.';
   if (stage === 'agreed') return `The new key takes control on ${date(atMs)}.`;

@@ -3,11 +3,11 @@
 
 import { addressBytes, argumentsIn, contractText, hasPart, hasRule, isRanked, parameterUnit, short,
   winnerOf } from '../client/index.js';
-import { capital, date, exactDuration, grouped, inUnits } from '../client/text/format.js';
-import { labelOf, loadLabels, lookUp } from '../client/text/labels.js';
-import { descriptions, learnCode, learnUnit, units } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
-import { withoutStreamTransfers } from '../client/treasury/streams.js';
+import { capital, date, exactDuration, grouped, inUnits } from '../model/text/format.js';
+import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
+import { descriptions, learnCode, learnUnit, units } from '../model/light/seal.js';
+import { chain } from '../model/session.js';
+import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html, live } from './dom.js';
 import { bdi, folded, inFull, link, mono, numbered, paragraph, paragraphs, quiet, shell, small,
   soft, untranslated, userText, who } from './parts.js';

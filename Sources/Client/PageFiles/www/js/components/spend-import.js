@@ -1,8 +1,8 @@
 // Fills a treasury payment proposal from a CSV list.
 
-import { chunked } from '../client/bulk/journal.js';
-import { ListError } from '../client/lists/csv.js';
-import { listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
+import { chunked } from '../model/bulk/journal.js';
+import { ListError } from '../model/lists/csv.js';
+import { listPayments, listSummary, nativeAsset } from '../model/lists/entries.js';
 import { chosenList, listFields, reportingList } from './list-form.js';
 import { bold, button, column, folded, note, paragraph, small } from './parts.js';
 import { totals } from './say.js';

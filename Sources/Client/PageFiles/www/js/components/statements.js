@@ -1,8 +1,8 @@
 // Views that statements and the report share: ledgers, missing blocks and compounded rewards.
 
-import { chainNow } from '../client/clock.js';
-import { chain } from '../client/session.js';
-import { exact } from '../client/text/format.js';
+import { chainNow } from '../model/clock.js';
+import { chain } from '../model/session.js';
+import { exact } from '../model/text/format.js';
 import {
   DAY_MS,
   Statement,
@@ -10,7 +10,7 @@ import {
   gapText,
   periodOf,
   utcDay,
-} from '../client/treasury/statements.js';
+} from '../model/treasury/statements.js';
 import { html } from './dom.js';
 import {
   asked,

@@ -1,12 +1,12 @@
 // What a stream's manager or recipient can do with it. Each action opens the review.
 
 import { parsePositiveAmount } from '../client/index.js';
-import { chainNow } from '../client/clock.js';
-import { findPending, pendingMilestone } from '../client/governance/roles.js';
-import { canActAs, chain, me } from '../client/session.js';
-import { asTyped, date, inUnits } from '../client/text/format.js';
-import { labelOf } from '../client/text/labels.js';
-import { budgetShortfall, milestonesOf, streamKind } from '../client/treasury/streams.js';
+import { chainNow } from '../model/clock.js';
+import { findPending, pendingMilestone } from '../model/governance/roles.js';
+import { canActAs, chain, me } from '../model/session.js';
+import { asTyped, date, inUnits } from '../model/text/format.js';
+import { labelOf } from '../model/text/labels.js';
+import { budgetShortfall, milestonesOf, streamKind } from '../model/treasury/streams.js';
 import { costNotice } from './costs.js';
 import { Mistake, handOver, parseField, readScalar, reading } from './forms.js';
 import {
@@ -26,9 +26,9 @@ import {
 } from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
-/** @typedef {import('../client/text/numbers.js').Unit} Unit */
-/** @typedef {import('../client/accounts/staking.js').Validator} Validator */
+/** @typedef {import('../model/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../client/index.js').Unit} Unit */
+/** @typedef {import('../model/accounts/staking.js').Validator} Validator */
 
 /** @type {(stream: Stream, draft: Fields, action: Fields) => void} */
 const review = (stream, draft, action) => {

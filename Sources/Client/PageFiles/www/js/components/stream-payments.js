@@ -1,9 +1,9 @@
 // The payments of a budget, grant or stream, read from its account's statement.
 
-import { chain } from '../client/session.js';
-import { grouped } from '../client/text/format.js';
-import { Statement } from '../client/treasury/statements.js';
-import { totalAmount } from '../client/treasury/streams.js';
+import { chain } from '../model/session.js';
+import { grouped } from '../model/text/format.js';
+import { Statement } from '../model/treasury/statements.js';
+import { totalAmount } from '../model/treasury/streams.js';
 import { html } from './dom.js';
 import { statementDownloads } from './downloads.js';
 import {

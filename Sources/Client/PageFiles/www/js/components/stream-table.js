@@ -1,13 +1,13 @@
 // A table of budgets, grants, vesting streams and ordinary streams.
 
-import { percent } from '../client/text/format.js';
-import { loadLabels, lookUp } from '../client/text/labels.js';
-import { streamKind } from '../client/treasury/streams.js';
+import { percent } from '../model/text/format.js';
+import { loadLabels, lookUp } from '../model/text/labels.js';
+import { streamKind } from '../model/treasury/streams.js';
 import { link, streamName, table, who } from './parts.js';
 import { roundedAmount } from './say.js';
 import { sure } from './verification.js';
 
-/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../model/treasury/streams.js').Stream} Stream */
 
 /** @param {Stream} stream */
 export const unpaid = ({ total, claimed }) => BigInt(total) - BigInt(claimed);

@@ -6,13 +6,13 @@ import {
   recoveryProgress,
   requestedRecovery,
   rightsOf,
-} from '../client/accounts/authority.js';
-import { chainNow } from '../client/clock.js';
-import { candidacyOf, isSeating, stakeVotes } from '../client/governance/governance.js';
-import { markRead, unreadReplies } from '../client/governance/replies.js';
-import { motionsFor, pendingActions, pendingMilestone } from '../client/governance/roles.js';
-import { proven } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
+} from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
+import { candidacyOf, isSeating, stakeVotes } from '../model/governance/governance.js';
+import { markRead, unreadReplies } from '../model/governance/replies.js';
+import { motionsFor, pendingActions, pendingMilestone } from '../model/governance/roles.js';
+import { proven } from '../model/light/seal.js';
+import { gather, get, list } from '../model/node.js';
 import {
   accounts,
   actAs,
@@ -25,9 +25,9 @@ import {
   nativeOf,
   personalAddress,
   trustedMemberships,
-} from '../client/session.js';
-import { date, left } from '../client/text/format.js';
-import { claimsOf, dueMilestones, wardsOf } from '../client/transactions/pending.js';
+} from '../model/session.js';
+import { date, left } from '../model/text/format.js';
+import { claimsOf, dueMilestones, wardsOf } from '../model/transactions/pending.js';
 import { html } from './dom.js';
 import {
   act,
@@ -282,7 +282,7 @@ const milestoneTasks = ({ wallet, pending }) =>
     .filter(({ stream }) => !pendingMilestone(pending ?? [], stream))
     .map(milestoneTask);
 
-/** @type {(address: string, replies: import('../client/governance/replies.js').Replies) => Task} */
+/** @type {(address: string, replies: import('../model/governance/replies.js').Replies) => Task} */
 function replyTask(address, replies) {
   const { proposal, numbers } = replies;
   return [
@@ -310,7 +310,7 @@ function stakeClaims(stake) {
 /** @type {(agenda: Agenda) => Task[]} */
 function claimTasks(agenda) {
   if (!agenda.wallet) return [];
-  /** @type {import('../client/transactions/pending.js').Claim[]} */
+  /** @type {import('../model/transactions/pending.js').Claim[]} */
   const claims = agenda.wallet.claims;
   /** @type {Task[]} */
   const tasks = claims

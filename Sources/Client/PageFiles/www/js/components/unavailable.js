@@ -1,8 +1,8 @@
 // Stands in for a form that the chain or this browser cannot use.
 
 import { RULES, hasRule } from '../client/index.js';
-import { pageProblem } from '../client/node.js';
-import { chain, me } from '../client/session.js';
+import { pageProblem } from '../model/node.js';
+import { chain, me } from '../model/session.js';
 import { heading, link, paragraph } from './parts.js';
 
 export const needsWallet = () =>

@@ -1,7 +1,7 @@
 // What a proposed protocol version changes. The node's binary supplies this, so it has no proof.
 
-import { get } from '../client/node.js';
-import { percent } from '../client/text/format.js';
+import { get } from '../model/node.js';
+import { percent } from '../model/text/format.js';
 import { html } from './dom.js';
 import { bdi, caution, listed, section, small, table, who } from './parts.js';
 import { sure } from './verification.js';

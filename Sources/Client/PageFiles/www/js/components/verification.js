@@ -1,10 +1,10 @@
 // Shows what the light client has verified, and marks every value that it has not.
 
 import { hasCrypto, hasPart } from '../client/index.js';
-import { found, isProven, lie, verdictOf } from '../client/light/seal.js';
+import { found, isProven, lie, verdictOf } from '../model/light/seal.js';
 import { html } from './dom.js';
 import { bold, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
-import { client } from '../client/node.js';
+import { client } from '../model/node.js';
 
 /** @type {{hasMarks: boolean} | null} the section that `markedOnce` is rendering */
 let group = null;

@@ -2,15 +2,15 @@
 
 import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText }
   from '../client/index.js';
-import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../client/accounts/authority.js';
-import { chainNow } from '../client/clock.js';
-import { date, duration, inUnits } from '../client/text/format.js';
-import { labelOf } from '../client/text/labels.js';
-import { profileOf, proven, provenList } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
-import { claimsOf, watched } from '../client/transactions/pending.js';
+import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
+import { date, duration, inUnits } from '../model/text/format.js';
+import { labelOf } from '../model/text/labels.js';
+import { profileOf, proven, provenList } from '../model/light/seal.js';
+import { gather, get, list } from '../model/node.js';
+import { claimsOf, watched } from '../model/transactions/pending.js';
 import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
-  whoText } from '../client/session.js';
+  whoText } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { reading, unused } from '../components/forms.js';
 import { act, answered, avatarAndName, bold, button, column, copy, field, figures,
@@ -28,7 +28,7 @@ import { sure } from '../components/verification.js';
 
 export const title = ({ id }) => whoText(id);
 
-/** @param {import('../client/transactions/pending.js').Claim[] | null} claims null if loading failed */
+/** @param {import('../model/transactions/pending.js').Claim[] | null} claims null if loading failed */
 function claimList(claims) {
   if (!claims) return soft('Could not check for stream payments and deposit refunds.');
   return claims.length > 0 && section('claims', 'Ready to claim', listed('voices', claims,

@@ -1,8 +1,8 @@
 // Everything that accounts can have here, and one of it.
 
 import { check } from '../client/index.js';
-import { exact } from '../client/text/format.js';
-import { proven } from '../client/light/seal.js';
+import { exact } from '../model/text/format.js';
+import { proven } from '../model/light/seal.js';
 import { html } from '../components/dom.js';
 import { bdi, heading, link, more, numbered, quiet, table, terminal, terms, who }
   from '../components/parts.js';

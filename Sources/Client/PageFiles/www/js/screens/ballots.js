@@ -1,13 +1,13 @@
 // All ballots of a proposal, for the minutes, and their CSV export.
 
 import { answers, hasPart, isRanked } from '../client/index.js';
-import { ballotCSV } from '../client/governance/ballot-csv.js';
-import { listBallots, provenProposal } from '../client/governance/proposals.js';
-import { lie } from '../client/light/seal.js';
-import { pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { publicNames } from '../client/text/export.js';
-import { grouped } from '../client/text/format.js';
+import { ballotCSV } from '../model/governance/ballot-csv.js';
+import { listBallots, provenProposal } from '../model/governance/proposals.js';
+import { lie } from '../model/light/seal.js';
+import { pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { publicNames } from '../model/text/export.js';
+import { grouped } from '../model/text/format.js';
 import { html } from '../components/dom.js';
 import { exclusively, taskStatus } from '../components/downloads.js';
 import {

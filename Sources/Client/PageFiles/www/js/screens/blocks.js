@@ -1,8 +1,8 @@
 // The newest blocks, with the way to all else that an explorer shows; and one block.
 
-import { capital, grouped, percent } from '../client/text/format.js';
-import { get, list } from '../client/node.js';
-import { chain, learnValidators } from '../client/session.js';
+import { capital, grouped, percent } from '../model/text/format.js';
+import { get, list } from '../model/node.js';
+import { chain, learnValidators } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { goTo, heading, instant, link, listed, mono, more, paragraphs, quiet, section, table,
   terminal, terms, whoAt } from '../components/parts.js';

@@ -1,6 +1,6 @@
 // One's own names for addresses.
 
-import { book, callIt } from '../client/session.js';
+import { book, callIt } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { inputs, read, reading, unused } from '../components/forms.js';
 import { bdi, bold, button, form, heading, identicon, link, listed, mono }

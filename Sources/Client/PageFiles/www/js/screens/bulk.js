@@ -1,18 +1,18 @@
 // Reviews and sends a list of payments or invitations, in as many transactions as it needs.
 
 import { Problem, feeCeiling, toBase64, utf8, wire } from '../client/index.js';
-import { actionsOf, attemptOf, isInviting, isStarted, rowsOf } from '../client/bulk/journal.js';
-import { refuseRepeats, unfinishedBeside } from '../client/bulk/overlap.js';
-import { abandonAttempt, planBatch, runStatus, sendBatch } from '../client/bulk/sender.js';
-import { lie, unitOf } from '../client/light/seal.js';
-import { writeCSV } from '../client/lists/csv.js';
-import { contact, get, pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { withStorageLock } from '../client/storage.js';
-import { exactDuration, inUnits } from '../client/text/format.js';
-import { loadLabels } from '../client/text/labels.js';
+import { actionsOf, attemptOf, isInviting, isStarted, rowsOf } from '../model/bulk/journal.js';
+import { refuseRepeats, unfinishedBeside } from '../model/bulk/overlap.js';
+import { abandonAttempt, planBatch, runStatus, sendBatch } from '../model/bulk/sender.js';
+import { lie, unitOf } from '../model/light/seal.js';
+import { writeCSV } from '../model/lists/csv.js';
+import { contact, get, pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { withStorageLock } from '../model/storage.js';
+import { exactDuration, inUnits } from '../model/text/format.js';
+import { loadLabels } from '../model/text/labels.js';
 import { explainShortfall, splitStorageCosts } from '../components/costs.js';
-import { budgetShortfall, totalAmount } from '../client/treasury/streams.js';
+import { budgetShortfall, totalAmount } from '../model/treasury/streams.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { clearDraft } from '../components/drafts.js';
@@ -51,10 +51,10 @@ import { contractWarning } from '../components/recipients.js';
 import { totals } from '../components/say.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/bulk/journal.js').Run} Run */
-/** @typedef {import('../client/bulk/journal.js').Batch} Batch */
+/** @typedef {import('../model/bulk/journal.js').Run} Run */
+/** @typedef {import('../model/bulk/journal.js').Batch} Batch */
 
-/** @typedef {import('../client/bulk/status.js').BatchStatus} BatchStatus */
+/** @typedef {import('../model/bulk/status.js').BatchStatus} BatchStatus */
 /** @typedef {Fields & {run: Run, statuses: BatchStatus[], plans: Fields[]}} Data */
 /** @typedef {Fields & {data: Data}} Page */
 

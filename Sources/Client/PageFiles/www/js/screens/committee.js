@@ -1,9 +1,9 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
 import { checkStream, committees } from '../client/index.js';
-import { rightsOf } from '../client/accounts/authority.js';
-import { committeeOf, proven, provenList } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
+import { rightsOf } from '../model/accounts/authority.js';
+import { committeeOf, proven, provenList } from '../model/light/seal.js';
+import { gather, get, list } from '../model/node.js';
 import {
   actAs,
   chain,
@@ -11,9 +11,9 @@ import {
   identityOf,
   learnCommittees,
   membershipIn,
-} from '../client/session.js';
-import { capital, date, inUnits, left } from '../client/text/format.js';
-import { streamKind } from '../client/treasury/streams.js';
+} from '../model/session.js';
+import { capital, date, inUnits, left } from '../model/text/format.js';
+import { streamKind } from '../model/treasury/streams.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
@@ -283,7 +283,7 @@ function funds({ committee, account, streams }) {
 
 /**
  * A budget is not part of the committee's balance, so the wallet's Send form cannot spend it.
- * @param {import('../client/treasury/streams.js').Stream[]} streams
+ * @param {import('../model/treasury/streams.js').Stream[]} streams
  */
 const budgetButtons = (streams) =>
   streams

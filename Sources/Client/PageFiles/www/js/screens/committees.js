@@ -1,9 +1,9 @@
 // Lists committees, and creates a self-governed one at `?new`.
 
 import { committees as readers } from '../client/index.js';
-import { proven } from '../client/light/seal.js';
-import { gather } from '../client/node.js';
-import { learnCommittees, memberships, personalAddress } from '../client/session.js';
+import { proven } from '../model/light/seal.js';
+import { gather } from '../model/node.js';
+import { learnCommittees, memberships, personalAddress } from '../model/session.js';
 import { rosterFlags, rosterForm, termText } from '../components/committees.js';
 import { costNotice, storageCost } from '../components/costs.js';
 import { Mistake, handOver } from '../components/forms.js';

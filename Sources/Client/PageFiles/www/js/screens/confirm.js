@@ -1,8 +1,8 @@
 // The screen of `do/…` links: builds the transaction that a link describes, and shows its review.
 
 import { hasCrypto } from '../client/index.js';
-import { pageProblem } from '../client/node.js';
-import { me, refreshParameters } from '../client/session.js';
+import { pageProblem } from '../model/node.js';
+import { me, refreshParameters } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { heading, link, nodeWarnings, terms } from '../components/parts.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';

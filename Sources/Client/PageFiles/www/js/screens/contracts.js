@@ -2,11 +2,11 @@
 
 import { Reader, addressText, check, fromHex, inputText, parseAmount, parseDuration, parseInteger,
   splitAmount } from '../client/index.js';
-import { rightsOf } from '../client/accounts/authority.js';
-import { date, inUnits, part, readable } from '../client/text/format.js';
-import { isProven, proven, unitOf } from '../client/light/seal.js';
-import { client, gather, get, list, post } from '../client/node.js';
-import { chain, me } from '../client/session.js';
+import { rightsOf } from '../model/accounts/authority.js';
+import { date, inUnits, part, readable } from '../model/text/format.js';
+import { isProven, proven, unitOf } from '../model/light/seal.js';
+import { client, gather, get, list, post } from '../model/node.js';
+import { chain, me } from '../model/session.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading } from '../components/forms.js';

@@ -4,16 +4,16 @@
 import { NumberError, addressBytes, allocationProblem, answers, argumentBytes, candidatesHash,
   compacted, contentHash, decimal, hasRule, isRanked, parseInteger, parsePositiveAmount,
   rankArgument, rankingProblem, toHex, utf8 } from '../client/index.js';
-import { held } from '../client/governance/attachments.js';
-import { learnKeys } from '../client/accounts/authority.js';
-import { asTyped, capital, date, inUnits, ratioPercent } from '../client/text/format.js';
+import { held } from '../model/governance/attachments.js';
+import { learnKeys } from '../model/accounts/authority.js';
+import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, eligibleVotes, withdrawalCost }
-  from '../client/governance/governance.js';
-import { learnCode, unitOf } from '../client/light/seal.js';
-import { get, list, pageProblem } from '../client/node.js';
+  from '../model/governance/governance.js';
+import { learnCode, unitOf } from '../model/light/seal.js';
+import { get, list, pageProblem } from '../model/node.js';
 import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
-  from '../client/session.js';
-import { ballot, verdict } from '../client/governance/tally.js';
+  from '../model/session.js';
+import { ballot, verdict } from '../model/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
@@ -357,7 +357,7 @@ export const rank = about('castRanking', async (proposal, { id, as, ranks: text 
 
 export const elect = about('castAllocation', async (proposal, { id, as, shares: text = '' }) => {
   const { candidateIdentity, sharesText, spreadWarning } =
-    await import('../client/governance/election.js');
+    await import('../model/governance/election.js');
   const shares = text.split(',').map((each) => each.split('-')).map(([candidate, weight]) =>
     ({ candidate, weight: Number(parseQuery('ballot', weight, parseInteger)) }));
   const problem = allocationProblem(proposal, shares);

@@ -6,10 +6,10 @@ import {
   delegatePower,
   listDelegates,
   representEverywhere,
-} from '../client/governance/delegates.js';
-import { profileOf } from '../client/light/seal.js';
-import { gather, list } from '../client/node.js';
-import { chain, me, nameOf, whoText } from '../client/session.js';
+} from '../model/governance/delegates.js';
+import { profileOf } from '../model/light/seal.js';
+import { gather, list } from '../model/node.js';
+import { chain, me, nameOf, whoText } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
 import {
@@ -36,7 +36,7 @@ import { requireCommunity } from '../components/unavailable.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
+/** @typedef {import('../model/governance/delegates.js').Delegate} Delegate */
 
 /** Each entry takes two requests. */
 const PAGE_SIZE = 10;

@@ -1,9 +1,9 @@
 // What only a development chain has: funds for everybody, and faults on demand.
 
 import { addressOfKey, addressText, keyFrom, toHex } from '../client/index.js';
-import { get } from '../client/node.js';
-import { chain, common, me, nativeOf } from '../client/session.js';
-import { submit } from '../client/transactions/transaction.js';
+import { get } from '../model/node.js';
+import { chain, common, me, nativeOf } from '../model/session.js';
+import { submit } from '../model/transactions/transaction.js';
 import { html } from '../components/dom.js';
 import { bdi, button, heading, link, mono, section, shell, table, trouble, who }
   from '../components/parts.js';

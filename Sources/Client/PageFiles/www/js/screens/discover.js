@@ -11,11 +11,11 @@ import {
   signersOf,
   stake as checkStake,
 } from '../client/index.js';
-import { rightsOf } from '../client/accounts/authority.js';
-import { profileOf, proven, verified } from '../client/light/seal.js';
-import { get } from '../client/node.js';
-import { addressNamed, chain, isMine, keyring, nativeOf } from '../client/session.js';
-import { date } from '../client/text/format.js';
+import { rightsOf } from '../model/accounts/authority.js';
+import { profileOf, proven, verified } from '../model/light/seal.js';
+import { get } from '../model/node.js';
+import { addressNamed, chain, isMine, keyring, nativeOf } from '../model/session.js';
+import { date } from '../model/text/format.js';
 import { html } from '../components/dom.js';
 import {
   asked,

@@ -1,6 +1,6 @@
 // An epoch: a run of blocks with one set of validators.
 
-import { get } from '../client/node.js';
+import { get } from '../model/node.js';
 import { html } from '../components/dom.js';
 import { heading, link, mono, terms } from '../components/parts.js';
 

@@ -1,12 +1,12 @@
 // The visitor's tasks and the open votes, then the state of the DAO and the network.
 
 import { check, hasCommunity, pace } from '../client/index.js';
-import { duration, percent } from '../client/text/format.js';
-import { profileOf, proven } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
-import { listProposals } from '../client/governance/proposals.js';
+import { duration, percent } from '../model/text/format.js';
+import { profileOf, proven } from '../model/light/seal.js';
+import { gather, get, list } from '../model/node.js';
+import { listProposals } from '../model/governance/proposals.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
-  from '../client/session.js';
+  from '../model/session.js';
 import { draw, html } from '../components/dom.js';
 import { bar, bdi, figures, foldedSection, heading, link, more, quiet, section, soft }
   from '../components/parts.js';

@@ -1,15 +1,15 @@
 // Creates, lists and cancels an organizer's invitations.
 
 import { checkInvitation, parseInteger, parsePositiveAmount } from '../client/index.js';
-import { endedInvitations, invitationURL } from '../client/accounts/invitations.js';
-import { openInvitations } from '../client/bulk/guests.js';
-import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../client/bulk/journal.js';
-import { provenList } from '../client/light/seal.js';
-import { listGuests, listSummary } from '../client/lists/entries.js';
-import { gather, get } from '../client/node.js';
-import { chain, me, whoText } from '../client/session.js';
-import { loadRecords } from '../client/storage.js';
-import { date, grouped } from '../client/text/format.js';
+import { endedInvitations, invitationURL } from '../model/accounts/invitations.js';
+import { openInvitations } from '../model/bulk/guests.js';
+import { BULK_ROWS_MAX, isStarted, rowsOf, savedRuns } from '../model/bulk/journal.js';
+import { provenList } from '../model/light/seal.js';
+import { listGuests, listSummary } from '../model/lists/entries.js';
+import { gather, get } from '../model/node.js';
+import { chain, me, whoText } from '../model/session.js';
+import { loadRecords } from '../model/storage.js';
+import { date, grouped } from '../model/text/format.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
@@ -56,7 +56,7 @@ export function load({ recall }) {
 /**
  * @param {FormData} typed
  * @param {HTMLFormElement} element
- * @returns {Promise<import('../client/bulk/guests.js').GuestList>}
+ * @returns {Promise<import('../model/bulk/guests.js').GuestList>}
  */
 async function guestsIn(typed, element) {
   const members = await chosenList(element, me.address);

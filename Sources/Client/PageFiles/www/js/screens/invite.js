@@ -12,14 +12,14 @@ import {
   utf8,
   wire,
 } from '../client/index.js';
-import { findInvitation, parseInvitation } from '../client/accounts/invitations.js';
-import { invitationStake, planAcceptance } from '../client/accounts/joining.js';
-import { validatorsWithCapacity } from '../client/accounts/staking.js';
-import { listDelegates } from '../client/governance/delegates.js';
-import { eligibleVotes } from '../client/governance/governance.js';
-import { canKeepKeys, keepKey } from '../client/keys.js';
-import { lie, profileOf, verified } from '../client/light/seal.js';
-import { client, get, pageProblem } from '../client/node.js';
+import { findInvitation, parseInvitation } from '../model/accounts/invitations.js';
+import { invitationStake, planAcceptance } from '../model/accounts/joining.js';
+import { validatorsWithCapacity } from '../model/accounts/staking.js';
+import { listDelegates } from '../model/governance/delegates.js';
+import { eligibleVotes } from '../model/governance/governance.js';
+import { canKeepKeys, keepKey } from '../model/keys.js';
+import { lie, profileOf, verified } from '../model/light/seal.js';
+import { client, get, pageProblem } from '../model/node.js';
 import {
   accounts,
   actAs,
@@ -30,7 +30,7 @@ import {
   isMine,
   learnValidators,
   me,
-} from '../client/session.js';
+} from '../model/session.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { acceptanceTerms } from '../components/invitation-review.js';
@@ -62,7 +62,7 @@ import {
 } from '../components/recovery-phrase.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/governance/delegates.js').Delegate} Delegate */
+/** @typedef {import('../model/governance/delegates.js').Delegate} Delegate */
 
 const NAME_BYTES_MAX = 64;
 

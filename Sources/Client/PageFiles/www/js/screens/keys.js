@@ -2,17 +2,17 @@
 
 import { addressBytes, among, idOf, inputText, keyOf, keyText, random, signersOf, toHex }
   from '../client/index.js';
-import { hashOf, homes, learnKeys, ownersOf, rightsOf } from '../client/accounts/authority.js';
-import { defaultAllowance } from '../client/governance/governance.js';
-import { asTyped, spanText } from '../client/text/format.js';
-import { renameKey } from '../client/keys.js';
-import { loadLabels } from '../client/text/labels.js';
-import { unitOf, verified } from '../client/light/seal.js';
-import { client, get, pageProblem } from '../client/node.js';
+import { hashOf, homes, learnKeys, ownersOf, rightsOf } from '../model/accounts/authority.js';
+import { defaultAllowance } from '../model/governance/governance.js';
+import { asTyped, spanText } from '../model/text/format.js';
+import { renameKey } from '../model/keys.js';
+import { loadLabels } from '../model/text/labels.js';
+import { unitOf, verified } from '../model/light/seal.js';
+import { client, get, pageProblem } from '../model/node.js';
 import { confirmPasskey, keepPasskey, makePasskey, reach, signWithPasskey }
-  from '../client/accounts/passkeys.js';
+  from '../model/accounts/passkeys.js';
 import { accounts, actAs, addressNamed, chain, keyring, me, nameOf, whoText }
-  from '../client/session.js';
+  from '../model/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, reading, unused } from '../components/forms.js';

@@ -1,8 +1,8 @@
 // A form for stake that leaves a validator: to another one, or back to its owner.
 
 import { parsePositiveAmount } from '../client/index.js';
-import { gather, get } from '../client/node.js';
-import { chain, learnValidators, whoText } from '../client/session.js';
+import { gather, get } from '../model/node.js';
+import { chain, learnValidators, whoText } from '../model/session.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';

@@ -1,10 +1,10 @@
 // A motion. For a member, the screen is also the review of the next step, so one tap signs it.
 
 import { decoded, encoded, motionContent, toHex, traitsOf } from '../client/index.js';
-import { isProven, motionOf } from '../client/light/seal.js';
-import { get } from '../client/node.js';
-import { accounts, actAs, chain, personalAddress, refreshParameters } from '../client/session.js';
-import { capital, date } from '../client/text/format.js';
+import { isProven, motionOf } from '../model/light/seal.js';
+import { get } from '../model/node.js';
+import { accounts, actAs, chain, personalAddress, refreshParameters } from '../model/session.js';
+import { capital, date } from '../model/text/format.js';
 import { describeEnded, reviewMotion, unverifiedProblem } from '../components/motions.js';
 import {
   bdi,

@@ -1,9 +1,9 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
 import { Problem, Refusal, hasCrypto, protocolVersion } from '../client/index.js';
-import { date, duration } from '../client/text/format.js';
-import { client, gather, get, list } from '../client/node.js';
-import { chain, refreshParameters } from '../client/session.js';
+import { date, duration } from '../model/text/format.js';
+import { client, gather, get, list } from '../model/node.js';
+import { chain, refreshParameters } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { bdi, caution, field, form, heading, link, mono, numbered, section, table, terminal,
   terms } from '../components/parts.js';

@@ -1,9 +1,9 @@
 // What holders may change, with what each of it does.
 
 import { check, hasRule } from '../client/index.js';
-import { exactDuration, grouped } from '../client/text/format.js';
-import { proven } from '../client/light/seal.js';
-import { chain } from '../client/session.js';
+import { exactDuration, grouped } from '../model/text/format.js';
+import { proven } from '../model/light/seal.js';
+import { chain } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { act, heading, small, table, terminal } from '../components/parts.js';
 import { settingText, trackName } from '../components/say.js';

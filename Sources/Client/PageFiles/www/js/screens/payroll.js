@@ -1,13 +1,13 @@
 // A form to pay a CSV list from the user's account, the committee in `?as=` or the budget in
 // `?stream=`.
 
-import { rightsOf } from '../client/accounts/authority.js';
-import { openRun } from '../client/bulk/sender.js';
-import { provenStream, unitOf, verified } from '../client/light/seal.js';
-import { listNames, listPayments, listSummary, nativeAsset } from '../client/lists/entries.js';
-import { pageProblem } from '../client/node.js';
-import { actorFor, me } from '../client/session.js';
-import { loadRecords } from '../client/storage.js';
+import { rightsOf } from '../model/accounts/authority.js';
+import { openRun } from '../model/bulk/sender.js';
+import { provenStream, unitOf, verified } from '../model/light/seal.js';
+import { listNames, listPayments, listSummary, nativeAsset } from '../model/lists/entries.js';
+import { pageProblem } from '../model/node.js';
+import { actorFor, me } from '../model/session.js';
+import { loadRecords } from '../model/storage.js';
 import { costNotice } from '../components/costs.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
 import { chosenList, listFields, reportingList, unfinishedRuns } from '../components/list-form.js';

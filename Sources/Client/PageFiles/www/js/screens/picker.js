@@ -1,7 +1,7 @@
 // The suggestion list of address fields, loaded when one is first used. Only an explicit choice
 // fills in an address: nothing is preselected, and leaving the field chooses nothing.
 
-import { chain } from '../client/session.js';
+import { chain } from '../model/session.js';
 import { draw, html } from '../components/dom.js';
 import { accountTag, small } from '../components/parts.js';
 import { loadPayees, loadDirectory, matchingPeople, rankedPeople } from '../components/people.js';

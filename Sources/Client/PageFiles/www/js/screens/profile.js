@@ -1,7 +1,7 @@
 // A form to publish, change or remove the user's public profile.
 
-import { profileOf, verified } from '../client/light/seal.js';
-import { me } from '../client/session.js';
+import { profileOf, verified } from '../model/light/seal.js';
+import { me } from '../model/session.js';
 import { costNotice, storageCost } from '../components/costs.js';
 import { handOver, inputs, read, reading } from '../components/forms.js';
 import { asking, quoted, small } from '../components/parts.js';

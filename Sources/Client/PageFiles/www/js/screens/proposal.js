@@ -1,19 +1,19 @@
 // One proposal: what it asks and what the reader can do, then its results and discussion.
 
 import { answers, hasCrypto, hasPart, isRanked, signersOf, slatesIn } from '../client/index.js';
-import { held } from '../client/governance/attachments.js';
-import { rightsOf } from '../client/accounts/authority.js';
-import { chainNow } from '../client/clock.js';
-import { date, duration, left, ratioPercent } from '../client/text/format.js';
+import { held } from '../model/governance/attachments.js';
+import { rightsOf } from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
+import { date, duration, left, ratioPercent } from '../model/text/format.js';
 import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, isLive,
   isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
-  from '../client/governance/governance.js';
-import { gather, get } from '../client/node.js';
-import { listBallots, provenProposal } from '../client/governance/proposals.js';
-import { ballotCacheMs } from '../client/refresh.js';
-import { actorFor, chain, me } from '../client/session.js';
-import { verdict } from '../client/governance/tally.js';
-import { Thread, mutedAuthors } from '../client/governance/thread.js';
+  from '../model/governance/governance.js';
+import { gather, get } from '../model/node.js';
+import { listBallots, provenProposal } from '../model/governance/proposals.js';
+import { ballotCacheMs } from '../model/refresh.js';
+import { actorFor, chain, me } from '../model/session.js';
+import { verdict } from '../model/governance/tally.js';
+import { Thread, mutedAuthors } from '../model/governance/thread.js';
 import { discussion } from '../components/comments.js';
 import { costNotice } from '../components/costs.js';
 import { proposalDetails } from '../components/details.js';

@@ -2,11 +2,11 @@
 // `?subscribe` shows the feed and the calendar instead.
 
 import { hasCommunity, hasPart } from '../client/index.js';
-import { expectsSecondCall } from '../client/governance/governance.js';
-import { searchProposals } from '../client/governance/proposals.js';
-import { verdict } from '../client/governance/tally.js';
-import { chain } from '../client/session.js';
-import { left } from '../client/text/format.js';
+import { expectsSecondCall } from '../model/governance/governance.js';
+import { searchProposals } from '../model/governance/proposals.js';
+import { verdict } from '../model/governance/tally.js';
+import { chain } from '../model/session.js';
+import { left } from '../model/text/format.js';
 import { html } from '../components/dom.js';
 import { asked, column, copy, goTo, heading, icon, link, listed, mono, more, paragraph, small, soft,
   terms, time, who } from '../components/parts.js';

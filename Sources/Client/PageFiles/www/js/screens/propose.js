@@ -2,15 +2,15 @@
 
 import { check, hasAction, hasCommittees, hasCommunity, hasCrypto, hasRule, parsePeriod }
   from '../client/index.js';
-import { attach, isLoaded, requireLoaded } from '../client/governance/attachments.js';
-import { chainNow } from '../client/clock.js';
+import { attach, isLoaded, requireLoaded } from '../model/governance/attachments.js';
+import { chainNow } from '../model/clock.js';
 import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
-  from '../client/governance/governance.js';
-import { duration, grouped } from '../client/text/format.js';
-import { get, list, pageProblem } from '../client/node.js';
-import { profileOf, proven, verified } from '../client/light/seal.js';
-import { provenProposal } from '../client/governance/proposals.js';
-import { canActAs, chain, refreshParameters } from '../client/session.js';
+  from '../model/governance/governance.js';
+import { duration, grouped } from '../model/text/format.js';
+import { get, list, pageProblem } from '../model/node.js';
+import { profileOf, proven, verified } from '../model/light/seal.js';
+import { provenProposal } from '../model/governance/proposals.js';
+import { canActAs, chain, refreshParameters } from '../model/session.js';
 import { conditionEditor, emptyChoice, optionEditor, readContent, revisionForm }
   from '../components/content-editor.js';
 import { costNotice } from '../components/costs.js';

@@ -9,10 +9,10 @@ import {
   requestRecovery,
   requestedRecovery,
   rightsOf,
-} from '../client/accounts/authority.js';
-import { verified } from '../client/light/seal.js';
-import { get, pageProblem } from '../client/node.js';
-import { accounts, chain, isMine, keyring, me, personalAddress } from '../client/session.js';
+} from '../model/accounts/authority.js';
+import { verified } from '../model/light/seal.js';
+import { get, pageProblem } from '../model/node.js';
+import { accounts, chain, isMine, keyring, me, personalAddress } from '../model/session.js';
 import { Mistake, inputs, read, reading } from '../components/forms.js';
 import {
   asked,

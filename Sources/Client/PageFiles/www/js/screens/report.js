@@ -1,10 +1,10 @@
 // The treasurer's report for a period, for the screen and for print.
 
-import { chainNow } from '../client/clock.js';
-import { unitOf } from '../client/light/seal.js';
-import { inUnits, percent } from '../client/text/format.js';
-import { linesOf, loadReport, monthEnd, monthlyFlow, total } from '../client/treasury/report.js';
-import { CONSOLIDATED, periodOf, utcDay } from '../client/treasury/statements.js';
+import { chainNow } from '../model/clock.js';
+import { unitOf } from '../model/light/seal.js';
+import { inUnits, percent } from '../model/text/format.js';
+import { linesOf, loadReport, monthEnd, monthlyFlow, total } from '../model/treasury/report.js';
+import { CONSOLIDATED, periodOf, utcDay } from '../model/treasury/statements.js';
 import { cashFlowPlots } from '../components/cash-flow.js';
 import { html } from '../components/dom.js';
 import {

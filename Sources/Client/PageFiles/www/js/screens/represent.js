@@ -1,8 +1,8 @@
 // A form to choose who votes with one's stake on a topic.
 
 import { about, inputText, parseBasisPoints, representativeTable } from '../client/index.js';
-import { proven, verified } from '../client/light/seal.js';
-import { lentFor, me } from '../client/session.js';
+import { proven, verified } from '../model/light/seal.js';
+import { lentFor, me } from '../model/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { parseField, readScalar, reading } from '../components/forms.js';

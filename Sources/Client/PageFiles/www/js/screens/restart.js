@@ -2,10 +2,10 @@
 // only what that hash covers: any other text from the node could suggest the hash.
 
 import { Problem, Refusal, describeRestart, readIdentity } from '../client/index.js';
-import { settleAllRuns } from '../client/bulk/status.js';
-import { client, getBytes, pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { grouped, percent } from '../client/text/format.js';
+import { settleAllRuns } from '../model/bulk/status.js';
+import { client, getBytes, pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { grouped, percent } from '../model/text/format.js';
 import {
   caution,
   column,

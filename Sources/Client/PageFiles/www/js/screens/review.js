@@ -2,20 +2,20 @@
 // dry run and the raw fields are folded below it.
 
 import { Problem, feeCeiling, wire } from '../client/index.js';
-import { lacksOwnKey } from '../client/accounts/authority.js';
-import { chainNow } from '../client/clock.js';
-import { upload } from '../client/governance/attachments.js';
+import { lacksOwnKey } from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
+import { upload } from '../model/governance/attachments.js';
 import { earlierAttempt, isRepeatable, recordAttempt, recordResult, resendAttempt,
-  rethrowAsRepetition, signsExactly } from '../client/transactions/attempts.js';
+  rethrowAsRepetition, signsExactly } from '../model/transactions/attempts.js';
 import { explainShortfall, splitStorageCosts } from '../components/costs.js';
-import { date, localeNeutral } from '../client/text/format.js';
-import { lie } from '../client/light/seal.js';
-import { contact, pageProblem } from '../client/node.js';
+import { date, localeNeutral } from '../model/text/format.js';
+import { lie } from '../model/light/seal.js';
+import { contact, pageProblem } from '../model/node.js';
 import { accounts, actAs, chain, learnCommittees, me, membershipIn }
-  from '../client/session.js';
-import { withStorageLock } from '../client/storage.js';
+  from '../model/session.js';
+import { withStorageLock } from '../model/storage.js';
 import { executeAtOnce, hasMotionChanged, openedMotion, plan, submit }
-  from '../client/transactions/transaction.js';
+  from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
@@ -91,7 +91,7 @@ function confirmUnchanged(reviewed, fresh) {
 /**
  * Never throws: the proposal exists, so a failure must not lead back to the sign button.
  * @param {{set: (change: object) => void}} page
- * @param {import('../client/governance/attachments.js').Attachment[]} documents
+ * @param {import('../model/governance/attachments.js').Attachment[]} documents
  */
 async function uploadAttachments(page, documents) {
   const report = (uploadNotice) => page.set({ uploadNotice });

@@ -1,7 +1,7 @@
 // Searches people, committees, proposals and the chain.
 
 import { addressBytes } from '../client/index.js';
-import { get } from '../client/node.js';
+import { get } from '../model/node.js';
 import { html } from '../components/dom.js';
 import { accountTag, bdi, goTo, heading, link, listed, paragraph, prose, section, soft, whoAt }
   from '../components/parts.js';

@@ -1,9 +1,9 @@
 // A form to send tokens, from the user's account or from the committee in `?as=`.
 
 import { parsePositiveAmount } from '../client/index.js';
-import { inUnits } from '../client/text/format.js';
-import { get } from '../client/node.js';
-import { actorFor, chain, me } from '../client/session.js';
+import { inUnits } from '../model/text/format.js';
+import { get } from '../model/node.js';
+import { actorFor, chain, me } from '../model/session.js';
 import { costNotice } from '../components/costs.js';
 import { parseField, readScalar, reading } from '../components/forms.js';
 import { asked, column, field, form, goTo, heading, link, select, who }

@@ -2,13 +2,13 @@
 // Reload and Back never offer to sign again.
 
 import { Problem, readJournalFile, wire } from '../client/index.js';
-import { client, get, pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { attemptStatus, resendAttempt } from '../client/transactions/attempts.js';
+import { client, get, pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { attemptStatus, resendAttempt } from '../model/transactions/attempts.js';
 import { allFields } from '../components/details.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { column, heading, link, paragraph, small, trouble, who } from '../components/parts.js';
-import { shown } from '../client/transactions/transaction.js';
+import { shown } from '../model/transactions/transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
 

@@ -3,14 +3,14 @@
 
 import { Problem, among, atPrice, bytesOf, choose, fileText, fromBase64, fromHex, hasCrypto,
   isGenuine, messageOf, readFile, useful, wire, withSignatures } from '../client/index.js';
-import { ownersOf, learnKeys, rightsOf } from '../client/accounts/authority.js';
+import { ownersOf, learnKeys, rightsOf } from '../model/accounts/authority.js';
 import { explainShortfall, splitStorageCosts } from '../components/costs.js';
-import { date } from '../client/text/format.js';
-import { isProven, lie } from '../client/light/seal.js';
-import { client, contact, get, pageProblem } from '../client/node.js';
-import { chain, keyring } from '../client/session.js';
-import { withStorageLock } from '../client/storage.js';
-import { resend, signerOf } from '../client/transactions/transaction.js';
+import { date } from '../model/text/format.js';
+import { isProven, lie } from '../model/light/seal.js';
+import { client, contact, get, pageProblem } from '../model/node.js';
+import { chain, keyring } from '../model/session.js';
+import { withStorageLock } from '../model/storage.js';
+import { resend, signerOf } from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }

@@ -1,18 +1,18 @@
 // An account's or the treasury's statement for a period, and its CSV export.
 
 import { addressBytes } from '../client/index.js';
-import { unitOf } from '../client/light/seal.js';
-import { pageProblem } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { capital, exact, inUnits } from '../client/text/format.js';
-import { labelOf, markShown } from '../client/text/labels.js';
+import { unitOf } from '../model/light/seal.js';
+import { pageProblem } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { capital, exact, inUnits } from '../model/text/format.js';
+import { labelOf, markShown } from '../model/text/labels.js';
 import {
   CONSOLIDATED,
   Statement,
   isInCategory,
   periodOf,
   yearlyTotals,
-} from '../client/treasury/statements.js';
+} from '../model/treasury/statements.js';
 import { html } from '../components/dom.js';
 import { exclusively, statementDownloads, taskStatus } from '../components/downloads.js';
 import {
@@ -47,7 +47,7 @@ import { gapNotice, ledger, ledgerAmount, ledgerRow } from '../components/statem
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/text/numbers.js').Unit} Unit */
+/** @typedef {import('../client/index.js').Unit} Unit */
 
 /** Read before the first draw. */
 const PAGES_FIRST = 3;

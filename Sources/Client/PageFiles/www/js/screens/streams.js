@@ -1,14 +1,14 @@
 // The list of treasury streams, and the page of one.
 
 import { checkStream, vestedAt } from '../client/index.js';
-import { validatorsWithCapacity } from '../client/accounts/staking.js';
-import { chainNow } from '../client/clock.js';
-import { pendingActions } from '../client/governance/roles.js';
-import { provenList, provenStream, unitOf } from '../client/light/seal.js';
-import { canActAs, learnValidators, membershipIn } from '../client/session.js';
-import { capital } from '../client/text/format.js';
-import { labelOf, loadLabels } from '../client/text/labels.js';
-import { milestonesOf, streamKind } from '../client/treasury/streams.js';
+import { validatorsWithCapacity } from '../model/accounts/staking.js';
+import { chainNow } from '../model/clock.js';
+import { pendingActions } from '../model/governance/roles.js';
+import { provenList, provenStream, unitOf } from '../model/light/seal.js';
+import { canActAs, learnValidators, membershipIn } from '../model/session.js';
+import { capital } from '../model/text/format.js';
+import { labelOf, loadLabels } from '../model/text/labels.js';
+import { milestonesOf, streamKind } from '../model/treasury/streams.js';
 import { html } from '../components/dom.js';
 import {
   bold,
@@ -33,7 +33,7 @@ import { streamTable } from '../components/stream-table.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../model/treasury/streams.js').Stream} Stream */
 
 /** @param {Fields} page */
 export const load = ({ query, recall }) =>

@@ -1,16 +1,16 @@
 // The review of a new proposal or a revision.
 
 import { isRanked, optionsOf } from '../client/index.js';
-import { requireLoaded } from '../client/governance/attachments.js';
-import { proposalFile } from '../client/governance/draft.js';
+import { requireLoaded } from '../model/governance/attachments.js';
+import { proposalFile } from '../model/governance/draft.js';
 import {
   REVISIONS_MAX,
   depositTopUp,
   isSeating,
   mayGetSecondCall,
-} from '../client/governance/governance.js';
-import { learnCode, unitOf } from '../client/light/seal.js';
-import { chain, me } from '../client/session.js';
+} from '../model/governance/governance.js';
+import { learnCode, unitOf } from '../model/light/seal.js';
+import { chain, me } from '../model/session.js';
 import {
   date,
   duration,
@@ -18,8 +18,8 @@ import {
   grouped,
   ratioPercent,
   spanText,
-} from '../client/text/format.js';
-import { plan } from '../client/transactions/transaction.js';
+} from '../model/text/format.js';
+import { plan } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';

@@ -1,9 +1,9 @@
 // One transaction: what was asked for, and what became of it.
 
-import { date } from '../client/text/format.js';
-import { client, get } from '../client/node.js';
-import { chain } from '../client/session.js';
-import { withoutStreamTransfers } from '../client/treasury/streams.js';
+import { date } from '../model/text/format.js';
+import { client, get } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html } from '../components/dom.js';
 import { outcomeNotice, states } from '../components/outcome.js';
 import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, trouble,

@@ -1,16 +1,16 @@
 // The treasury's balances, cash flow, commitments and outflow limits.
 
 import { check, checkStream, hasCommittees, hasCommunity, hasPart } from '../client/index.js';
-import { chainNow } from '../client/clock.js';
-import { date, rounded } from '../client/text/format.js';
-import { outflowWaitEnd } from '../client/governance/governance.js';
-import { proven, provenList, unitOf } from '../client/light/seal.js';
-import { gather, get, list } from '../client/node.js';
-import { listProposals } from '../client/governance/proposals.js';
-import { chain } from '../client/session.js';
-import { utcDay } from '../client/treasury/statements.js';
-import { streamKind } from '../client/treasury/streams.js';
-import { cashFlow, outflowsOf, remainingLimit, sumByAsset } from '../client/treasury/treasury.js';
+import { chainNow } from '../model/clock.js';
+import { date, rounded } from '../model/text/format.js';
+import { outflowWaitEnd } from '../model/governance/governance.js';
+import { proven, provenList, unitOf } from '../model/light/seal.js';
+import { gather, get, list } from '../model/node.js';
+import { listProposals } from '../model/governance/proposals.js';
+import { chain } from '../model/session.js';
+import { utcDay } from '../model/treasury/statements.js';
+import { streamKind } from '../model/treasury/streams.js';
+import { cashFlow, outflowsOf, remainingLimit, sumByAsset } from '../model/treasury/treasury.js';
 import { cashFlowCharts } from '../components/cash-flow.js';
 import { html } from '../components/dom.js';
 import {
@@ -35,8 +35,8 @@ import { streamTable, unpaid } from '../components/stream-table.js';
 import { markedOnce, sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {import('../client/treasury/streams.js').Stream} Stream */
-/** @typedef {import('../client/text/numbers.js').Unit} Unit */
+/** @typedef {import('../model/treasury/streams.js').Stream} Stream */
+/** @typedef {import('../client/index.js').Unit} Unit */
 
 /** By their length in days. */
 const PERIODS = new Map([

@@ -2,13 +2,13 @@
 // it, what it did, and whether stake is safe there.
 
 import { check, parsePositiveAmount, rankArgument } from '../client/index.js';
-import { chainNow } from '../client/clock.js';
-import { duration, part, percent } from '../client/text/format.js';
-import { eligibleVotes, stakeVotes } from '../client/governance/governance.js';
-import { proven } from '../client/light/seal.js';
-import { gather, get } from '../client/node.js';
-import { chain, declaredIdentity, learnValidators, me } from '../client/session.js';
-import { answerText, mainAnswer } from '../client/governance/tally.js';
+import { chainNow } from '../model/clock.js';
+import { duration, part, percent } from '../model/text/format.js';
+import { eligibleVotes, stakeVotes } from '../model/governance/governance.js';
+import { proven } from '../model/light/seal.js';
+import { gather, get } from '../model/node.js';
+import { chain, declaredIdentity, learnValidators, me } from '../model/session.js';
+import { answerText, mainAnswer } from '../model/governance/tally.js';
 import { costNotice } from '../components/costs.js';
 import { html, printable } from '../components/dom.js';
 import { parseField, reading } from '../components/forms.js';

@@ -3,10 +3,10 @@
 // leaves the page.
 
 import { fromHex, hasCrypto, phrases, short } from '../client/index.js';
-import { isKeyReplaced, rightsOf } from '../client/accounts/authority.js';
+import { isKeyReplaced, rightsOf } from '../model/accounts/authority.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
-  from '../client/keys.js';
-import { accounts, actAs, keyring, me, nativeOf, openAccounts } from '../client/session.js';
+  from '../model/keys.js';
+import { accounts, actAs, keyring, me, nativeOf, openAccounts } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { asked, bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon,
   identicon, link, listed, paragraph, save, section, shell, small, soft, trouble }

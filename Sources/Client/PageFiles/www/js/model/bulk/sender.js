@@ -1,0 +1,157 @@
+// Sends a run's batches so that each executes at most once.
+
+import {
+  Problem,
+  encoded,
+  feeCeiling,
+  fileText,
+  readFile,
+  toHex,
+  wire,
+  withSignatures,
+} from '../../client/index.js';
+import { pageProblem } from '../node.js';
+import { chain } from '../session.js';
+import { withStorageLock } from '../storage.js';
+import {
+  executeAtOnce,
+  hasMotionChanged,
+  openedMotion,
+  plan,
+  resend,
+  submit,
+} from '../transactions/transaction.js';
+import {
+  actionsOf,
+  attemptOf,
+  isStarted,
+  recordOutcome,
+  newRun,
+  rowsOf,
+  saveRuns,
+  savedRun,
+  savedRuns,
+  slotOf,
+  slotsOf,
+} from './journal.js';
+import { refuseRepeats, takeOver } from './overlap.js';
+import { proveBatch, statusOf } from './status.js';
+
+/** @typedef {Record<string, any>} Fields */
+/** @import { Batch, BulkRow, List, Run } from './journal.js' */
+/** @import { BatchStatus } from './status.js' */
+
+/**
+ * Records a list of payments, unless it is already under way.
+ * @param {List & {rows: BulkRow[]}} list
+ * @returns {Promise<string>} the run's ID
+ */
+export const openRun = (list) =>
+  withStorageLock(async () => {
+    const run = await newRun(list);
+    if (!savedRuns().some(({ id, batches }) => id === run.id && batches.some(isStarted))) {
+      await refuseRepeats(run, list.rows);
+      await saveRuns(run);
+    }
+    return run.id;
+  });
+
+/** @type {(id: string) => Promise<{run: Run, statuses: BatchStatus[]}>} */
+export const runStatus = (id) =>
+  withStorageLock(async () => {
+    const run = savedRun(id);
+    const statuses = [];
+    for (const batch of run.batches) statuses.push(await statusOf(run, batch));
+    return { run, statuses };
+  });
+
+/** @type {(run: Run, batch: Batch) => Promise<Fields>} */
+export const planBatch = ({ sender, memo }, batch) => plan(sender, actionsOf([batch]), { memo });
+
+const changedProblem = () =>
+  pageProblem(
+    'changed',
+    'The rows, fee, signers or status of a transaction have changed.',
+    'Check the review again, then continue.',
+  );
+
+/** @param {Fields} transaction */
+const actionsHex = ({ actions }) => toHex(encoded(wire.actions, actions));
+
+/** @type {(fresh: Fields, reviewed?: Fields) => void} */
+function confirmBatch(fresh, reviewed) {
+  if (
+    !reviewed ||
+    hasMotionChanged(fresh, reviewed) ||
+    reviewed.isWhole !== fresh.isWhole ||
+    fresh.transaction.maxFee > feeCeiling(reviewed.transaction) ||
+    actionsHex(fresh.transaction) !== actionsHex(reviewed.transaction)
+  ) {
+    throw changedProblem();
+  }
+}
+
+/** @type {(run: Run, batch: Batch, reviewed?: Fields) => Promise<Fields | undefined>} */
+async function submitBatch(run, batch, reviewed) {
+  await refuseRepeats(run, rowsOf([batch]));
+  const trimmed = await takeOver(run);
+  /** @param {Fields} signed */
+  function journal({ transaction, signatures, isWhole }) {
+    const file = fileText(chain.genesisHash, wire.bytesOf(transaction), signatures);
+    Object.assign(batch, {
+      file,
+      slots: [...slotsOf(run, batch), slotOf(file)],
+      restart: undefined,
+    });
+    Object.assign(batch, { isShared: !isWhole, paidBy: undefined, motion: undefined });
+    Object.assign(batch, { isAbandoned: undefined, isProven: undefined });
+    return saveRuns(...trimmed, run);
+  }
+  /** @param {Fields} fresh */
+  const confirm = (fresh) => confirmBatch(fresh, reviewed);
+  return (await submit(run.sender, actionsOf([batch]), { memo: run.memo, confirm, journal }))
+    .result;
+}
+
+/** @param {Batch} batch */
+function resendBatch({ file, isShared }) {
+  if (isShared) return undefined;
+  const { transaction, signatures } = readFile(file, chain);
+  return resend(transaction, withSignatures(wire.bytesOf(transaction), signatures));
+}
+
+/**
+ * Records the user's choice to trust the node that one attempt, from `attemptOf`, paid nothing.
+ * @type {(id: string, attempt: string | undefined) => Promise<void>}
+ */
+export const abandonAttempt = (id, attempt) =>
+  withStorageLock(async () => {
+    const run = savedRun(id);
+    const batch = run.batches.find((each) => attemptOf(each) === attempt);
+    if (!batch) throw changedProblem();
+    batch.isAbandoned = true;
+    await saveRuns(run);
+  });
+
+/**
+ * Pays one batch, or prepares its file if others must sign too.
+ * @param {string} id
+ * @param {number} index
+ * @param {Fields} [reviewed] the plan that the user saw, if the batch was unsigned
+ */
+export const sendBatch = (id, index, reviewed) =>
+  withStorageLock(async () => {
+    const run = savedRun(id);
+    const batch = run.batches[index];
+    if (!batch) throw changedProblem();
+    const { stage } = await statusOf(run, batch);
+    if (stage === 'paid' || stage === 'blocked') return;
+    const result = await (stage === 'unsigned'
+      ? submitBatch(run, batch, reviewed)
+      : resendBatch(batch));
+    if (!result) return;
+    if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
+    await recordOutcome(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
+    await proveBatch(run, batch, result.hash);
+    await executeAtOnce(reviewed?.motion, result.provenMotion);
+  });

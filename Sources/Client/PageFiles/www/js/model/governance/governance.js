@@ -1,0 +1,228 @@
+// Governance rules that the web app derives from API responses.
+
+import { hasCommunity, hasRule } from '../../client/index.js';
+import { chainNow } from '../clock.js';
+import { chain } from '../session.js';
+import { date, duration } from '../text/format.js';
+
+/** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
+
+/**
+ * Whether a petition may reopen the vote during the proposal's timelock. On the fast track that
+ * depends on the vote's emergency flag, which is set when the vote passes. The light client
+ * verifies `open` against that flag.
+ * @param {{track: string, petitions: {reopened: boolean, reopen: {open: boolean}}}} proposal
+ * @returns {boolean}
+ */
+export const isReopenable = ({ track, petitions }) =>
+  track === 'fast' ? petitions.reopen.open : !petitions.reopened;
+
+/**
+ * When a spend is expected to fit the treasury's outflow limit.
+ * @param {{history: Step[]}} proposal
+ * @returns {number | null} milliseconds since the Unix epoch, or null if the spend need not wait
+ */
+export function outflowWaitEnd({ history }) {
+  const step = history.at(-1);
+  return step?.code === 'gov.outflow_wait' ? Number(step.facts?.until?.value) || null : null;
+}
+
+/**
+ * Describes the votes in which a change of stake or representatives counts. The warm-up is
+ * approximate because it starts at the end of the current epoch.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{nextElection: {expected: {atMs: number}}}} staking
+ * @returns {string}
+ */
+export function eligibleVotes(chain, { nextElection }) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  if (!warmUpMs) return 'votes that open from now on';
+  const from = date(nextElection.expected.atMs + warmUpMs);
+  return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
+}
+
+/**
+ * Says when bonded stake can vote.
+ * @param {{parameter: (name: string) => unknown}} chain
+ */
+export function stakeVotes(chain) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  return warmUpMs ? `votes after a warm-up of ${duration(warmUpMs)}` : 'votes';
+}
+
+/** Matches `CommitteeStructure.handoverPeriod`. */
+const HANDOVER_MS = 90 * 86_400_000;
+
+/**
+ * Without a recorded number, resignations may have left fewer members than the threshold.
+ * @param {Record<string, any>} committee
+ */
+export const seatsOf = ({ seats, members, threshold }) =>
+  seats ?? Math.max(members.length, threshold);
+
+/**
+ * Whether an election that opens now restructures a committee (“Restructuring” in the manual).
+ * @type {(committee: Record<string, any>,
+ *   plan: {seats: number, threshold: number, term?: number}) => boolean}
+ */
+export function isRestructuredBy({ seats, members, threshold, appointed, termEndMs }, plan) {
+  const rest = termEndMs == null ? Infinity : termEndMs - chainNow();
+  const cutsTerm = (plan.term || Infinity) < Math.min(rest, HANDOVER_MS);
+  const keepsSeats = seats == null ? plan.seats >= members.length : plan.seats === seats;
+  const endsAppointment = Boolean(appointed) && rest > HANDOVER_MS;
+  return !keepsSeats || plan.threshold !== threshold || cutsTerm || endsAppointment;
+}
+
+/**
+ * Whether an appointment fills a vacancy (“Competing votes” in the manual).
+ * @type {(committee: Record<string, any>, roster: {members: string[], threshold: number}) =>
+ *   boolean}
+ */
+export function hasVacancyFilledBy({ seats, members, threshold, appointed }, roster) {
+  const sitting = [...members].map(({ account }) => account);
+  const newcomers = roster.members.filter((each) => !sitting.includes(each)).length;
+  const size = roster.members.length;
+  const fits =
+    sitting.length <= size && size <= (seats ?? Math.max(sitting.length, 2 * threshold - 1));
+  const isMinor = newcomers > 0 && 2 * newcomers < size;
+  return !appointed && roster.threshold === threshold && fits && isMinor;
+}
+
+/** @param {Record<string, any>} action */
+export const isSeating = ({ type }) => type === 'electCommittee' || type === 'appointCommittee';
+
+/** @param {Record<string, any>} proposal */
+export const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
+
+/**
+ * @type {(proposal: Record<string, any>, address?: string) => Record<string, any> | undefined}
+ */
+export const candidacyOf = ({ election }, address) =>
+  [...(election?.candidates ?? [])].find(({ account }) => account === address);
+
+/**
+ * The candidate's deposit that an account can claim now.
+ * @type {(proposal: Record<string, any>, address?: string) => bigint}
+ */
+export const candidateRefund = (proposal, address) =>
+  isLive(proposal) ? 0n : BigInt(candidacyOf(proposal, address)?.deposit ?? 0);
+
+/**
+ * What one `claimDeposit` pays an account, as a depositor and as a candidate.
+ * @type {(proposal: Record<string, any>, address: string,
+ *   listDeposits: (path: string) => Promise<Record<string, any>[]>) => Promise<bigint>}
+ */
+export async function depositRefund(proposal, address, listDeposits) {
+  const fifths = { all: 5n, fourFifths: 4n }[String(proposal.deposit.refund)] ?? 0n;
+  const deposits = fifths ? await listDeposits(`gov/proposals/${proposal.id}/deposits`) : [];
+  const own = BigInt(deposits.find(({ account }) => account === address)?.amount ?? 0);
+  return (own * fifths) / 5n + candidateRefund(proposal, address);
+}
+
+/** How many refunds one transaction claims. */
+export const REFUNDS_MAX = 16;
+
+/**
+ * Whether the vote would get a second call if it ended now.
+ * @param {{passing: boolean, secondCall?: {met: boolean}}} tally
+ */
+export const expectsSecondCall = ({ passing, secondCall }) => !passing && Boolean(secondCall?.met);
+
+const SPENDS = ['spend', 'stream', 'budget', 'grant', 'vesting', 'recallStream'];
+/** Protocol version 3 lists exclusions instead. */
+const NEEDS_FULL_QUORUM = [
+  'returnStake',
+  'createContract',
+  'callContract',
+  'migrateContract',
+  'setKeeper',
+];
+
+/**
+ * Rules out a second call for a proposal that is not submitted yet. The ledger decides at the
+ * opening.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
+ */
+export function mayGetSecondCall(chain, { track, actions }) {
+  if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
+  if (hasRule(chain, 'restrictsSecondCalls')) {
+    const isLow = track === 'spend-S' || track === 'spend-M';
+    return actions.every(({ type }) => type === 'upgrade' || (isLow && SPENDS.includes(type)));
+  }
+  return actions.every(({ type, name = '', value }) => {
+    if (track === 'constitution')
+      return /^gov\.(?!fast|constitution)\w+(Quorum|MinYes)$/.test(name);
+    if (name === 'staking.minSelfBond') return Number(value) <= Number(chain.parameter(name));
+    return !NEEDS_FULL_QUORUM.includes(type);
+  });
+}
+
+/**
+ * Whether the ledger accepts an account's ballot. One without power can still override the
+ * account's representatives.
+ * @param {{power: string, ballot?: object | null, lent: {power: string}[]}} weight
+ */
+export const canCastBallot = ({ power, ballot, lent }) =>
+  power !== '0' || (!ballot && lent.some((part) => part.power !== '0'));
+
+/**
+ * What withdrawing a proposal costs its proposer now.
+ * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{status: string, deposit: {missing: string}, history?: Step[],
+ *   revisions?: object, election?: object}} proposal
+ */
+export function withdrawalCost(chain, { status, deposit, history, revisions, election }) {
+  const fifth = 'A fifth of your deposit goes to the treasury';
+  if (status === 'draft') return `${fifth}. You can claim the rest.`;
+  if (status === 'deposit' && deposit.missing === '0') {
+    const now = revisions
+      ? `${fifth}, because it began as a draft.`
+      : 'You can claim your deposit.';
+    const later = election ? 'you cannot withdraw it' : 'withdrawing costs your whole deposit';
+    return `${now} Once the vote opens, ${later}.`;
+  }
+  return hasRule(chain, 'refundsRaisedDeposits') && history?.at(-1)?.code === 'gov.deposit_rose'
+    ? 'You can claim your whole deposit, because the required amount rose after it was met.'
+    : 'Your own deposit goes to the treasury.';
+}
+
+// MARK: Drafts and comments
+
+/** @typedef {Record<string, any>} Fields */
+
+export const COMMENT_BYTES_MAX = 4_096;
+/** The original and eight changes. */
+export const REVISIONS_MAX = 9;
+
+/** @param {number} byteCount */
+export const commentCharge = (byteCount) =>
+  ((BigInt(chain.parameter('gov.depositBase')) + 9_999n) / 10_000n) *
+  BigInt(Math.ceil(byteCount / 1_024));
+
+/** A session key's default daily limit: fees, plus 20 KiB of comments. */
+export const defaultAllowance = () =>
+  10n ** BigInt(Math.max(0, chain.decimals - 1)) +
+  (hasCommunity(chain) ? commentCharge(20 * 1_024) : 0n);
+
+/** @param {Fields} proposal */
+export const isRevisable = ({ status, discussion, revisions, election }) =>
+  status === 'draft' &&
+  !election &&
+  chainNow() < discussion.revisableUntilMs &&
+  revisions.count < REVISIONS_MAX;
+
+/**
+ * What a proposer must add to reach the full deposit, or its minimum of a fifth.
+ * @type {(required: bigint, deposited: bigint, isMinimum: boolean) => bigint}
+ */
+export function depositTopUp(required, deposited, isMinimum) {
+  const target = isMinimum ? (required + 4n) / 5n : required;
+  return target > deposited ? target - deposited : 0n;
+}
+
+/**
+ * Fast-track actions and slashing refunds cannot be drafts or ranked options.
+ * @param {Fields} kind from `/v1/gov/kinds`
+ */
+export const isDraftable = ({ track, action }) => track !== 'fast' && action !== 'returnStake';

@@ -1,0 +1,73 @@
+// Lists and searches proposals. The node filters by status, and the client by text.
+
+import { checkProposal, checkProposals, checkVotes, numbered } from '../../client/index.js';
+import { proven } from '../light/seal.js';
+import { get, list } from '../node.js';
+import { me, nameOf } from '../session.js';
+import { labelOf, loadLabels } from '../text/labels.js';
+
+/** @typedef {Record<string, any>} Proposal */
+/** @typedef {{items: Proposal[], next?: string | null}} Page */
+/** @typedef {{status?: string | null, cursor?: string | null, limit?: number}} Query */
+
+const PAGE_SIZE = 20;
+/** Keeps one search within the node's rate limit. Its cursor continues from there. */
+const SCANS_MAX = 20;
+const SCAN_SIZE = 100;
+
+/** @type {(query: Query) => Promise<Page>} */
+export const listProposals = (query) =>
+  proven('gov/proposals', { limit: PAGE_SIZE, voter: me?.address, ...query }, checkProposals);
+
+/** @type {(id: string | number) => Promise<Proposal>} */
+export const provenProposal = (id) =>
+  proven(`gov/proposals/${id}`, {}, numbered('proposal', id, checkProposal));
+
+/**
+ * A pruned proposal's ballots come from the node's archive, which has no proofs.
+ * @type {(proposal: Proposal, limit: number) => Promise<Record<string, any>[]>}
+ */
+export const listBallots = ({ id, isReceipt }, limit) =>
+  list(`gov/proposals/${id}/votes`, {}, limit, (path, query) =>
+    isReceipt ? get(path, query) : proven(path, query, checkVotes(id)),
+  );
+
+/** @param {string} text */
+const withoutAccents = (text) => text.normalize('NFKD').replace(/[\u0300-\u036f]/g, '');
+
+/** @type {(proposal: Proposal, words: string[]) => boolean} */
+function matches({ id, title, proposer }, words) {
+  const text = withoutAccents(
+    [title, nameOf(proposer), labelOf(proposer)?.name].join(' '),
+  ).toLowerCase();
+  return words.every((word) => text.includes(word) || [`${id}`, `#${id}`, proposer].includes(word));
+}
+
+/**
+ * Scans without proofs, which contain every description, and then verifies only the matches.
+ * @param {string} text words that must all occur in the title, number or proposer
+ * @param {Query} query
+ * @returns {Promise<Page>}
+ */
+export async function searchProposals(text, { status, cursor }) {
+  const words = withoutAccents(text).toLowerCase().match(/\S+/g);
+  if (!words) return listProposals({ status, cursor });
+  const ids = [];
+  let next = cursor;
+  for (let scans = 0; scans < SCANS_MAX && ids.length <= PAGE_SIZE; scans += 1) {
+    /** @type {Page} */
+    const page = await get('gov/proposals', { status, cursor: next, limit: SCAN_SIZE });
+    await loadLabels(page.items.map(({ proposer }) => proposer));
+    ids.push(...page.items.filter((each) => matches(each, words)).map(({ id }) => id));
+    next = page.next;
+    if (!next) break;
+  }
+  // The cursor is an exclusive proposal number. Only the list route includes the user's vote.
+  const pages = await Promise.all(
+    ids.slice(0, PAGE_SIZE).map((id) => listProposals({ cursor: `${id + 1}`, limit: 1 })),
+  );
+  return {
+    items: pages.flatMap(({ items }) => items),
+    next: ids.length > PAGE_SIZE ? `${ids[PAGE_SIZE - 1]}` : next,
+  };
+}

@@ -1,0 +1,120 @@
+// How a vote stands against the four lines that it has to pass, also with an answer that nobody has
+// given yet. The ledger counts in the same way (“Thresholds” in the page “Governance”).
+
+import { answers, byAnswer, countElection, countVote } from '../../client/index.js';
+import { capital, percent, ratioPercent } from '../text/format.js';
+import { expectsSecondCall } from './governance.js';
+import { chain } from '../session.js';
+
+const amounts = (source) => byAnswer((answer) => BigInt(source[answer]));
+
+/** What of a weight falls to each answer; shares are in basis points. */
+const split = (power, weights) =>
+  byAnswer((answer) => (BigInt(power) * BigInt(weights[answer])) / 10_000n);
+
+/** The tally if an account gave this answer now: its part leaves those who voted with it. */
+function tallyWith({ tally }, weight, answer) {
+  const votes = amounts(tally);
+  if (!answer) return votes;
+  const before = weight.ballot
+    ? [amounts(weight.ballot.amounts)]
+    : weight.lent.filter(({ votes: cast }) => cast).map((part) => split(part.power, part.votes));
+  for (const cast of before) for (const each of answers) {
+    // A representative's ballot may be capped below the delegated part.
+    votes[each] -= cast[each] < votes[each] ? cast[each] : votes[each];
+  }
+  votes[answer] += BigInt(weight.cappedPower ?? weight.power);
+  return votes;
+}
+
+/**
+ * The four lines: what each is about, where it stands as a part of 1, what it needs, whether that
+ * is reached, and what is missing. With `isReduced`, the two lines of a second call instead.
+ * An election adds its mandate.
+ */
+function linesOf(proposal, votes, isReduced) {
+  const { totalPower, rules, election } = proposal;
+  const total = BigInt(totalPower ?? 0);
+  const voiced = votes.yes + votes.no + votes.veto;
+  const line = (id, name, value, whole, ratio = rules[id]) => {
+    const { numerator, denominator } = ratio;
+    const [n, d] = [BigInt(numerator), BigInt(denominator)];
+    const isApproval = id === 'approve' || id === 'support';
+    const isMet = id === 'approve' ? value * d > whole * n : whole > 0n && value * d >= whole * n;
+    const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} short`;
+    return {
+      id, name, isMet, needed: numerator / denominator,
+      share: percent(value, whole), of: isApproval ? 'non-abstaining votes' : 'eligible stake',
+      threshold: `${id === 'approve' ? 'more than ' : ''}${ratioPercent(ratio)} required`,
+      state: isMet ? '' : !isApproval ? lacks() : 'Too few Yes votes',
+    };
+  };
+  if (isReduced) {
+    const { quorum, approve } = rules;
+    return [
+      line('minYes', 'Reduced quorum', votes.yes, total,
+        { ...quorum, denominator: 3 * quorum.denominator }),
+      5 * approve.numerator >= 4 * approve.denominator
+        ? line('approve', 'Approval', votes.yes, voiced)
+        : line('support', 'Approval', votes.yes, voiced, { numerator: 4, denominator: 5 }),
+    ];
+  }
+  const mandateLine = ({ mandate }) => ({
+    ...line('mandate', 'Winners’ support', mandate ?? 0n, total, rules.minYes),
+    ...mandate === null && { isMet: false, state: 'Too few candidates have enough votes' },
+  });
+  return [
+    line('quorum', 'Quorum', voiced + votes.abstain, total),
+    line('approve', 'Approval', votes.yes, voiced),
+    line('minYes', 'Minimum support', votes.yes, total),
+    {
+      id: 'veto', name: 'Veto limit', isMet: 3n * votes.veto <= voiced,
+      share: percent(votes.veto, voiced), of: 'non-abstaining votes',
+      threshold: 'at most a third allowed', state: 'Exceeded',
+    },
+    ...election?.seats ? [mandateLine(countElection(proposal))] : [],
+  ];
+}
+
+/** Whether it would pass, and the first reason why not. */
+export function verdict(proposal, weight, given) {
+  const votes = tallyWith(proposal, weight, given);
+  const { rules, totalPower, tally: { secondCall } } = proposal;
+  const count = countVote({ tally: votes, rules, totalPower: BigInt(totalPower ?? 0),
+    allowsSecondCall: Boolean(secondCall), isSecondCall: secondCall?.started });
+  const isReduced = Boolean(secondCall?.started) && (count.secondCall.decisive || !count.passing);
+  const lines = linesOf(proposal, votes, isReduced);
+  const failing = lines.find(({ isMet }) => !isMet);
+  if (expectsSecondCall(count)) {
+    return { votes, lines, failing, brief: 'Second call expected', fact: given
+      ? `With your ${capital(given)} vote, it would pass at a second call unless opposed.`
+      : 'Will pass at a second call unless opposed.' };
+  }
+  const hasVotes = answers.some((answer) => votes[answer]);
+  const facts = {
+    quorum: hasVotes ? 'Quorum not reached yet.' : 'No votes yet.',
+    approve: 'Not passing: approval is too low.',
+    support: 'Not passing: approval is too low.',
+    minYes: 'Not passing yet: too little stake has voted Yes.',
+    veto: 'Not passing: more than a third voted Veto.',
+    mandate: 'Not passing yet: the leading candidates have too little support.',
+  };
+  const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
+    : facts[failing?.id] ?? 'Currently passing.';
+  const brief = !failing ? 'Passing' : hasVotes ? 'Not passing yet' : 'No votes yet';
+  return { votes, lines, fact, failing, isReduced,
+    brief: secondCall?.started ? `Second call: ${failing ? 'not ' : ''}passing` : brief };
+}
+
+export const ballot = (answer) => byAnswer((each) => (each === answer ? 10_000 : 0));
+
+/** `yes`, or `60% yes, 40% no` of a ballot that is split. */
+export const answerText = (weights) => {
+  const given = answers.filter((answer) => weights[answer]);
+  return given.length === 1 ? capital(given[0])
+    : given.map((answer) => `${weights[answer] / 100}% ${capital(answer)}`).join(', ');
+};
+
+/** The answer with the greatest part, which gives a ballot its colour. */
+export const mainAnswer = (weights) =>
+  answers.reduce((best, answer) => (weights[answer] > weights[best] ? answer : best));

@@ -1,0 +1,194 @@
+// Requests proofs from the node, and records which responses are verified.
+
+import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
+  numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
+import { inUnits } from '../text/format.js';
+import { client, get, list, pageProblem } from '../node.js';
+import { chain, whoText } from '../session.js';
+
+/**
+ * The first value that contradicted its proof. It stays until the tab reloads.
+ * @type {any}
+ */
+export let lie = null;
+/**
+ * The current screen's verified block, and why anything on it is unverified.
+ * @type {Record<string, any>}
+ */
+export let found = {};
+let tell = () => {};
+/** @type {WeakMap<object, 'pending' | 'passed' | 'failed'>} for responses and their items */
+const verdicts = new WeakMap();
+const completed = new WeakSet();
+/** @type {WeakMap<object, Promise<void>>} */
+const checks = new WeakMap();
+
+/** Another page is shown; `change` is called when something was found out late. */
+export function beginSeal(change) {
+  found = {};
+  tell = change;
+}
+
+const mark = (answer, verdict) =>
+  [answer, ...(answer.items ?? [])].forEach((each) => verdicts.set(each, verdict));
+
+/**
+ * Replaces a response's fields with the verified result. A screen may already hold the response or
+ * its items and have added fields of its own, so they change in place.
+ * @type {(answer: any, received: any, result: any) => void}
+ */
+function replace(answer, received, result) {
+  const { items } = answer;
+  for (const name of Object.keys(received)) delete answer[name];
+  Object.assign(answer, result, result.items && { items: items ?? [] });
+}
+
+/** A forged balance is shown with the account's name and the reader's digit groups. */
+const inOwnWords = ({ address, sums, balance }) => sums && { what: `${whoText(address)} has`,
+  said: inUnits(sums[0], balance), signed: inUnits(sums[1], balance) };
+
+async function judge(answer, compare, page) {
+  try {
+    const items = [...answer.items ?? []];
+    const received = { ...structuredClone({ ...answer, proof: null }), proof: answer.proof };
+    refuseUnless(answer.proof, 'The node sent no proof.');
+    const { header, signed } = await client.light.blockOf(answer.proof);
+    page.block = { height: header.height, ...signed };
+    const state = client.light.stateOf(header.stateRoot, answer.proof.records);
+    const result = await resultOf(compare, received, state, header);
+    replace(answer, received, result);
+    result.items?.forEach((item, index) => replace(items[index], received.items[index], item));
+    completed.add(answer);
+    mark(answer, 'passed');
+  } catch (error) {
+    if (error instanceof Lie) lie ??= { ...error, ...inOwnWords(error), ...page.block };
+    page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
+      : 'The proof has an unsupported format.';
+    mark(answer, 'failed');
+  }
+}
+
+/** A new visitor has all epochs to follow, which nobody should wait for. */
+const patience = 800;
+
+/**
+ * Asks for an answer with its proof.
+ *
+ * @param compare derives the result from the proof; see `result.js`.
+ * @param {{awaitsVerdict?: boolean}} [options] by default, a slow check finishes in the background
+ */
+export async function proven(path, query, compare, { awaitsVerdict } = {}) {
+  if (!hasCrypto) return get(path, query);
+  const answer = await get(path, { ...query, proof: 1 });
+  mark(answer, 'pending');
+  let isLate = false;
+  const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
+  checks.set(answer, verdict);
+  await (awaitsVerdict ? verdict : Promise.race([verdict, sleep(patience)]));
+  isLate = true;
+  return answer;
+}
+
+/**
+ * For data that goes into a signature. Until its check has passed, a response is the node's own.
+ * @param {Promise<any>} request from `proven`
+ */
+export async function verified(request) {
+  const answer = await request;
+  await checks.get(answer);
+  // Without cryptography, nothing can be signed either.
+  if (!hasCrypto || isProven(answer)) return answer;
+  throw pageProblem('unverified', 'Cannot verify the data that you would sign.',
+    'Reload, or use another node.');
+}
+
+/** Symbol and decimals of the assets that are checked; they never change. */
+export const units = new Map();
+
+/** Asks once a visit. It gives the page no seal, which would speak for its numbers. */
+export function learnUnit(id) {
+  found[id] ??= get(`assets/${id}`, { proof: 1 }).then(async (answer) => {
+    if (hasCrypto) await judge(answer, asset, {});
+    if (!hasCrypto || isProven(answer)) units.set(answer.asset, answer);
+    tell();
+  }, () => {});
+  return found[id];
+}
+
+/** What each code says about its methods, which nothing proves. */
+export const descriptions = {};
+
+export function learnCode({ code }) {
+  found[code] ??= code && (descriptions[code] ?? get(`codes/${code}`).then(({ methods }) => {
+    descriptions[code] = methods;
+    tell();
+  }, () => {}));
+  return found[code];
+}
+
+/** Nobody signs an amount of an asset that is not checked. */
+export async function unitOf(id) {
+  if (id) await learnUnit(id);
+  if (id && !units.has(id)) {
+    throw pageProblem('asset', `Cannot verify asset ${id}.`,
+      'Check its number, or use another node.');
+  }
+  return units.get(id) ?? chain;
+}
+
+/** @param {object | null} answer a response from `proven`, or one of its items */
+export const verdictOf = (answer) => verdicts.get(answer);
+
+/**
+ * Whether a whole response has passed its check. This is false for the items of a list.
+ * @param {object} answer
+ */
+export const isProven = (answer) => completed.has(answer);
+
+/** @param {Lie} error a contradiction of data that is already proven */
+export function reportLie(error) {
+  lie ??= { ...error, ...found.block };
+}
+
+// MARK: Reads that several screens share
+
+/** @import {Fields, Read} from '../../client/index.js' */
+/** @typedef {{name: string, statement: string, link: string}} Profile */
+
+/**
+ * @param {string} owner the treasury, for the community's profile
+ * @returns {Promise<Profile>}
+ */
+export const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
+
+/** @param {string | number} id */
+export const provenStream = (id) =>
+  proven(`streams/${id}`, {}, numbered('stream', id, checkStream));
+
+/**
+ * Lists streams, motions or invitations. Each must belong to the account in the request, if any.
+ * @type {(path: string, query: {recipient?: string | null}, limit: number, read: Read) =>
+ *   Promise<any[]>}
+ */
+export function provenList(path, query, limit, read) {
+  const owner = (query.recipient ?? path.split('/')[1])?.toLowerCase();
+  const readPage = pageOf(async (...input) => {
+    const item = await read(...input);
+    const parties = [item.recipient, item.managed?.manager, item.funder];
+    refuseUnless(!owner || parties.includes(owner), 'The list is another account’s.');
+    return item;
+  });
+  return list(path, query, limit, (_, pageQuery) => proven(path, pageQuery, readPage));
+}
+
+/** @type {(account: string) => Promise<Fields>} */
+export const committeeOf = (account) =>
+  proven(`committees/${account}`, {}, about(account, committees.checkCommittee), {
+    awaitsVerdict: true,
+  });
+
+/** @type {(id: string | number) => Promise<Fields>} */
+export const motionOf = (id) =>
+  proven(`motions/${id}`, {}, numbered('motion', id, committees.motionWithActions), {
+    awaitsVerdict: true,
+  });
