@@ -30,8 +30,20 @@ struct PageRoutesTests {
         #expect(Set(PageRoutes.files.keys) == Set(files.keys.map { "/" + $0 } + ["/"]))
         for (path, text) in files {
             let kept = try #require(PageRoutes.files["/" + path])
-            #expect(String(buffer: kept.bytes) == text, "\(path)")
+            let served = path.hasSuffix(".js") ? ScriptComments.removed(from: text) : text
+            #expect(String(buffer: kept.bytes) == served, "\(path)")
         }
+    }
+
+    @Test(arguments: [
+        ("// a\n  // b\nf(); // c\n", "\n\nf(); // c\n"),
+        ("/** a */\n/**\n * b\n */\nf();", "\n\n\n\nf();"),
+        ("  /** @type {A} */ (a) */\n  * b", "  /** @type {A} */ (a) */\n  * b"),
+        ("/** a\n */ f();\n// b", "/** a\n */ f();\n"),
+        ("/** a\n// b */\nf();", "\n\nf();"),
+    ])
+    func `only lines without code are emptied`(source: String, served: String) {
+        #expect(ScriptComments.removed(from: source) == served)
     }
 
     @Test func `the page names no other host`() throws {

@@ -22,7 +22,9 @@ struct PageRoutes {
         var files: [String: KeptBytes] = [:]
         for file in UnsafeBufferPointer(start: pageFiles, count: pageFileCount) {
             let path = String(cString: file.path)
-            files["/" + path] = KeptBytes(ByteBuffer(string: String(cString: file.text)))
+            let text = String(cString: file.text)
+            let served = path.hasSuffix(".js") ? ScriptComments.removed(from: text) : text
+            files["/" + path] = KeptBytes(ByteBuffer(string: served))
         }
         files["/"] = files["/index.html"]
         return files
