@@ -6,4 +6,5 @@ import './reads.test.mjs';
 import './signing.test.mjs';
 import './committees.test.mjs';
 import './payments.test.mjs';
+import './source.test.mjs';
 import './restart.test.mjs';

@@ -143,7 +143,8 @@ test('a node cannot obtain a ballot with forged content, fee or expiry', async (
     ['proof.invalid', 'gov/proposals/1', set({ title: 'Harmless' })],
     ['proof.invalid', 'gov/proposals/1', set({ contentHash: seed(0) })],
     ['proof.invalid', 'gov/proposals/1', substitute],
-    ['wallet.fee_limit', 'txs/simulate', set({ gasUsed: 1e9 })],
+    ['wallet.fee_limit', 'txs/simulate', set({ gasUsed: 1e7, pool: { leastFee: '900000' } })],
+    ['node.bad_response', 'txs/simulate', set({ gasUsed: 1e9 })],
     ['node.bad_response', 'txs/simulate', set({ gasUsed: 'plenty' })],
     ['node.bad_response', 'status', set({ height: 1e6 })],
   ]) {
@@ -178,12 +179,13 @@ test('a lost response pays once, and an error after sending has the hash', async
   for (const [code, edit] of [
     ['wallet.unconfirmed', (_, response) => response.destroy()],
     ['wallet.unconfirmed', set({ hash: seed(0) })],
-    ['bank.insufficient_funds', set({ code: 'bank.insufficient_funds' })],
   ]) {
     mock.edits.txs = edit;
     const { hash } = await fails(code, () => wallet.transfer(address, 1, { timeoutMs: 1 }));
     assert.equal((await client.get('/v1/txs/{hash}/status', { hash })).status, 'succeeded');
   }
+  mock.edits.txs = set({ code: 'bank.insufficient_funds' });
+  assert.equal((await wallet.transfer(address, 1)).code, 'ok', 'the proof refutes the failure');
 });
 
 test('trust expires even if the node claims a dev chain, and a checkpoint renews it', async (t) => {

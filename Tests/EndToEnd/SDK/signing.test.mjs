@@ -180,6 +180,12 @@ test('contracts are queried and called by their descriptions', async () => {
     );
   }
 
+  const mints = Array(20).fill(contract.action('mint', piece));
+  assert.ok(
+    Number((await v2.submit(mints)).gasUsed) > 10_000_000,
+    'more than the first dry run has',
+  );
+
   const mock = await mockNode(main);
   const victim = await open(mock);
   await fails('contract.changed', () => victim.contract(address, { code: prices.code }));

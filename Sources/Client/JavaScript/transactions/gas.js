@@ -1,7 +1,7 @@
 // Estimates a transaction's gas and fee, as `GasTrial.swift` does.
 
 import { concat } from '../bytes.js';
-import { Problem } from '../connection.js';
+import { Problem, clientProblem } from '../connection.js';
 import { bytesOf, hasTrait } from '../wire.js';
 import { atPrice, automaticFee } from './fees.js';
 
@@ -68,6 +68,12 @@ export async function estimate(client, draft) {
   const { code, error, gasUsed, pool, congestion } = simulation;
   if (code !== 'ok') throw new Problem({ ...simulation, detail: error }, 422);
   if (pool && !pool.leastFee) throw new Problem({ ...pool, detail: pool.error }, 503);
+  if (!(Number(gasUsed) <= limit))
+    throw clientProblem(
+      'bad_response',
+      'The dry run used more gas than it had.',
+      'Use another node.',
+    );
   const spare = draft.actions.some(hasTrait('hasVaryingGas')) ? SPARE_GAS : 0;
   const gasLimit = Math.min(plusQuarter(Number(gasUsed) + SIGNATURE_GAS) + spare, blockLimit);
   const admission = pool?.leastFee ? { numerator: pool.leastFee, denominator: limit } : undefined;

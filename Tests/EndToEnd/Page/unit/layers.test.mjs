@@ -1,14 +1,19 @@
 // The module structure. This file must not import app.mjs, which installs browser globals.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'node:test';
 
 /** A module may import from its own layer and from earlier ones. */
 const LAYERS = ['client', 'model', 'components', 'screens', 'app.js', 'load-failure.js'];
-/** Each module takes a request on every visit, even if the browser has cached it. */
-const MODULES_PER_SCREEN_MAX = 76;
+/**
+ * Each module takes a request on every visit, even if the browser has cached it. The app's limit
+ * counts what a screen may load later, too. Every screen loads the client's core.
+ */
+const MODULES_MAX = { app: 42, core: 24 };
+const PARSE = 'for (const text of JSON.parse(fs.readFileSync(0))) new vm.SourceTextModule(text)';
 
 const root = new URL('../../../../Sources/Client/PageFiles/www/js/', import.meta.url);
 const listing = (path) =>
@@ -65,8 +70,37 @@ test('the client and the model load without a DOM and never use one', async () =
 });
 
 test('a first visit to any screen loads a bounded number of modules', () => {
-  for (const file of files) {
-    const count = dependencies('app.js', file).add('app.js').add(file).size;
-    assert.ok(count <= MODULES_PER_SCREEN_MAX, `${file} loads ${count} modules`);
+  for (const file of files.filter((each) => layerOf(each) > 0)) {
+    const all = dependencies('app.js', file).add('app.js').add(file);
+    const count = [...all].filter((each) => layerOf(each) > 0).length;
+    assert.ok(count <= MODULES_MAX.app, `${file} loads ${count} modules`);
   }
+  const core = new Set(['client/index.js']);
+  for (const file of core)
+    for (const [, path] of codeOf(file).matchAll(/from '(.*)'/g))
+      core.add(join(dirname(file), path));
+  assert.ok(core.size <= MODULES_MAX.core, `the client loads ${core.size} modules at once`);
+});
+
+test('every imported name and every protocol rule exists', async () => {
+  const client = await import(new URL('client/index.js', root));
+  for (const file of files) {
+    for (const [, names] of codeOf(file).matchAll(/import \{([^}]*)\}\s+from '[^']*index.js'/g))
+      for (const [name] of names.matchAll(/(?<!as )\b(?!as\b)\w+/g))
+        assert.ok(name in client, name);
+    for (const [, rule] of codeOf(file).matchAll(/hasRule\([\w.]+, '(\w+)'/g))
+      assert.ok(rule in client.RULES, `${file}: add ${rule} to Tools/generate`);
+  }
+});
+
+test('no line of a template looks like a comment, which nodes would not serve', () => {
+  // The marker is a comment in code, and a syntax error in a template.
+  const marked = (source) => source.replace(/^(?=\s*\/[/*])/gm, '/*$'.concat('{*/'));
+  const parse = (sources) =>
+    execFileSync(process.execPath, ['--experimental-vm-modules', '-e', PARSE], {
+      input: JSON.stringify(sources.map(marked)),
+      stdio: 'pipe',
+    });
+  parse(files.map((file) => readFileSync(new URL(file, root), 'utf8')));
+  assert.throws(() => parse(['`\n// text\n`']), /SyntaxError/);
 });

@@ -1,0 +1,52 @@
+import Foundation
+import Testing
+
+/// The JavaScript client is a library: self-contained, without global state, with one entry point.
+@Suite struct JavaScriptTests {
+    private static let library = "Sources/Client/JavaScript"
+    /// Each has a link `client` to the library.
+    private static let users = ["Sources/Client/PageFiles/www/js", "Tools/sdk/src"]
+
+    /// What a file does wrong, also in its type annotations.
+    private static func violations(in path: String, _ text: String) -> [String] {
+        let home = ([library] + users).first { path.hasPrefix($0 + "/") } ?? ""
+        let imports = text.matches(of: /(?:from|import)[ (]+'(\.[^']*)'/).map { match in
+            URL(fileURLWithPath: "/\(path)/../\(match.1)").standardized.path.dropFirst()
+        }
+        let forbidden = imports.filter {
+            !$0.hasPrefix(home + "/")
+                || $0.hasPrefix(home + "/client/") && $0 != home + "/client/index.js"
+        }
+        let globals = text.matches(
+            of:
+                /\n(?:export )?(?:let|var) \w+|\b(?:document|window|location|localStorage|indexedDB)\??\.\w+/
+        )
+        return forbidden.map { "\(path) imports \($0)" }
+            + (home == library ? globals.map { "\(path) has \($0.0)" } : [])
+    }
+
+    @Test(arguments: [library] + users) func `the imports respect the library`(path: String) throws
+    {
+        let directory = SourceText.packageFolder.appendingPathComponent(path)
+        let files = try FileManager.default.subpathsOfDirectory(atPath: directory.path)
+            .filter { $0.hasSuffix(".js") || $0.hasSuffix(".ts") }
+        try #require(files.count > 10)
+        for file in files {
+            let text = try String(
+                contentsOf: directory.appendingPathComponent(file), encoding: .utf8)
+            #expect(Self.violations(in: "\(path)/\(file)", text) == [])
+        }
+    }
+
+    @Test(arguments: [
+        ("Tools/sdk/src/a.js", "import { a } from './client/bytes.js';"),
+        ("Tools/sdk/src/a.js", "import { a } from '../../../Sources/Client/JavaScript/index.js';"),
+        ("Sources/Client/PageFiles/www/js/screens/a.js", "await import('../client/wire.js');"),
+        ("Sources/Client/JavaScript/a.js", "import { a } from '../PageFiles/www/js/app.js';"),
+        ("Sources/Client/JavaScript/a.js", "\nexport let chain;"),
+        ("Sources/Client/JavaScript/a.js", "localStorage.getItem('chain')"),
+    ])
+    func `a planted violation is found`(path: String, text: String) {
+        #expect(Self.violations(in: path, text).count == 1)
+    }
+}
