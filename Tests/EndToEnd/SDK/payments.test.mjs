@@ -104,7 +104,13 @@ test('no verdict is final before a verified block supports it', async () => {
     const error = await fails('wallet.unconfirmed', () => own.broadcast(signed, { timeoutMs: 1 }));
     assert.equal(error.signed, signed);
   }
+  mock.edits[`accounts/${wallet.address}`] = set({ proof: undefined });
+  assert.equal(await statusOf(signed, own), 'pending', 'withholding the proof changes nothing');
   assert.equal((await client.broadcast(signed)).code, 'ok');
+  delete mock.edits['txs/status'];
+  const { hash } = await client.transactionStatus(signed);
+  mock.replies[`txs/${hash}/proof`] = (response) => response.writeHead(503).end('{}');
+  assert.equal((await own.transactionStatus(signed)).verified, false);
 });
 
 test('the recipe stops if a node executes a payment and denies it', async () => {

@@ -116,6 +116,8 @@ export async function planOptions({ verifier, key }) {
     );
     return status;
   });
+  // The client awaits it only after its modules have loaded.
+  head.catch(() => {});
   return { keys: [key], head, isSponsored: true };
 }
 

@@ -129,14 +129,16 @@ async function provenSlot(client, transaction) {
 }
 
 /**
- * Whether a proof shows that a transaction is still valid. Another lane can restart at 0, which
- * makes a replaced transaction valid again.
+ * True unless a proof shows that a transaction is no longer valid. Another lane can restart at 0,
+ * which makes a replaced transaction valid again.
  * @type {(client: Client, transaction: Transaction) => Promise<boolean>}
  */
 export async function canExecute(client, transaction) {
-  const slot = await provenSlot(client, transaction).catch(unproven);
-  if (!slot || isExpired(transaction, slot)) return false;
-  return transaction.lane !== 0 || slot.next <= BigInt(transaction.sequence);
+  const { sender, lane, sequence } = transaction;
+  const head = await provenAccount(client, sender).catch(unproven);
+  if (!head || isExpired(transaction, head)) return !head;
+  const next = lane ? 0n : await nextSequence(head.state, transaction, 0).catch(unproven);
+  return (next ?? 0n) <= BigInt(sequence);
 }
 
 /**

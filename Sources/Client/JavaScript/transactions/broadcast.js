@@ -41,10 +41,11 @@ export async function outcomeOf(client, subject, reported) {
   }
   const claim = reported ?? (await claimedOutcome(client, transaction, bytes));
   if (claim.state === 'unsent' || claim.state === 'queued') return claim;
-  const proven = await provenOutcome(client, transaction, claim.hash);
+  const hasEnded = claim.state === 'expired' || claim.state === 'replaced';
+  const proof = provenOutcome(client, transaction, claim.hash);
+  const proven = await (hasEnded ? proof : proof.catch(() => null));
   const detail = proven?.state === claim.state ? claim.detail : undefined;
   if (proven) return { ...proven, detail, isVerified: true };
-  const hasEnded = claim.state === 'expired' || claim.state === 'replaced';
   return hasEnded && (await canExecute(client, transaction)) ? { state: 'pending' } : claim;
 }
 

@@ -41,7 +41,9 @@ for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'u
     assert.deepEqual(await outcomeOfHash('bb'), expected);
     responses['txs/aa'] = { hash: 'aa', code: state };
     const isFinal = state === 'succeeded' || state === 'failed';
-    const shown = isFinal ? { ...responses['txs/aa'], receipt: undefined } : expected;
+    // Without a proof that it is no longer valid, it can still execute.
+    const open = state === 'expired' || state === 'replaced' ? { state: 'pending' } : expected;
+    const shown = isFinal ? { ...responses['txs/aa'], receipt: undefined } : open;
     assert.deepEqual(await afterRejection(context, 'tx.sequence_too_low', false), shown);
     assert.deepEqual(await afterRejection(context, 'tx.superseded', true), shown);
   });

@@ -335,7 +335,7 @@ test('a payment that release 0.4 signed again does not hide the first', async ()
   await updateRecord(`payments.${B}`, () => [second]);
   responses['txs/status'] = { status: 'expired' };
   const { state, previous } = await earlierAttempt(intent);
-  assert.deepEqual([state, previous[0]?.state], ['expired', 'unsettled']);
+  assert.deepEqual([state, previous[0]?.state], ['pending', 'unsettled']);
 });
 
 test('an invitation is not replaced again if the restart has undone its refund', async () => {

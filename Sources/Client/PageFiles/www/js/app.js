@@ -358,9 +358,9 @@ for (const type of ['pointerdown', 'focusin']) {
 }
 places.switcher.addEventListener('keydown', ({ key }) => key === 'Escape' && closeSwitcher());
 
-// Any control that saves something can fail, and not every screen has a place to say so.
+// Any control that saves or loads something can fail, and not every screen has a place to say so.
 addEventListener('unhandledrejection', (event) => {
-  if (event.reason?.code !== 'page.storage') return;
+  if (!['page.storage', 'client.load_failed'].includes(event.reason?.code)) return;
   event.preventDefault();
   visit.unsaved = event.reason;
   showFrame();

@@ -63,6 +63,7 @@ export async function prepareReview(outline, query) {
   const longest = { reason: ' '.repeat(deed.reason ?? 0),
     title: membershipIn(deed.sender ?? me.address) && '-'.repeat(TITLE_BYTES_MAX) };
   const trial = await plan(...requestOf(deed, longest)).catch((problem) => ({ problem }));
+  if (trial.problem?.code === 'client.load_failed') throw trial.problem;
   // Actions that cannot be encoded have no journal entry, and the dry run has said why.
   const intent = intentOf(deed);
   const isMalformed = trial.problem && !(trial.problem instanceof Problem);
@@ -202,8 +203,9 @@ function repetition(page) {
   const isShown = state.signed || signsExactly(earlier.attempt, shownActions(page), deed.feePayer);
   const resend = isShown ? () => act(page, new FormData(), true) : null;
   const noun = paymentsIn(intent.actions).length && !motion ? 'payment' : 'transaction';
+  const isRefused = ['unsent', 'queued'].includes(state.problem?.outcome?.state ?? 'unsent');
   return html`<div id="result" class="stack" tabindex="-1">
-    ${state.problem && !state.problem.outcome && trouble(state.problem)}
+    ${state.problem && isRefused && trouble(state.problem)}
     ${attemptNotice(earlier, noun)}</div>
     <p class="row">${resumeButton(earlier, state.step, resend)
       ?? link(`accounts/${intent.sender}`, 'See the account’s history', 'button')}
