@@ -33,14 +33,8 @@ test('the library’s README pays, with a proof', async () => {
   const [, code] = (await readFile(`${directory}/README.md`, 'utf8')).match(
     /```js\n.*?\n(.*?)```/s,
   );
-  const { address: sender, secret, publicKey } = await newWallet();
-  const key = await library.keyFrom(library.fromHex(secret));
-  const sign = async (message) => ({
-    ...signer,
-    signature: library.toHex(await library.signWithKey(key, message)),
-  });
-  const signer = { kind: 'ed25519', publicKey, sign };
-  const variables = { ...library, sender, signer, recipient: v1.address };
+  const seed = library.fromHex((await newWallet()).secret);
+  const variables = { althing: library, seed, recipient: v1.address };
   const body = `${code.replace('http://127.0.0.1:7070', main.url)}; return result;`;
   const run = new (async () => {}).constructor(...Object.keys(variables), body);
   assert.equal((await run(...Object.values(variables))).receipt.isOK, true);
