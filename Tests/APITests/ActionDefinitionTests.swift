@@ -6,7 +6,7 @@ import Testing
 
 @testable import API
 
-/// The table of actions against the hand-written codecs, which the golden vectors pin, and the JSON.
+/// Compares the table of actions with the JSON and the hand-written codecs.
 @Suite struct ActionDefinitionTests {
     private static let chain = ChainDescription(
         chainID: FakeChain().transfer().transaction.chainID, genesisHash: .zero, kind: "main",

@@ -17,10 +17,9 @@ import Testing
             !$0.hasPrefix(home + "/")
                 || $0.hasPrefix(home + "/client/") && $0 != home + "/client/index.js"
         }
-        let globals = text.matches(
-            of:
-                /\n(?:export )?(?:let|var) \w+|\b(?:document|window|location|localStorage|indexedDB)\??\.\w+/
-        )
+        let globals =
+            text.matches(of: /\n(?:export )?(?:let|var) \w+/)
+            + text.matches(of: /\b(?:document|window|location|localStorage|indexedDB)\??\.\w+/)
         return forbidden.map { "\(path) imports \($0)" }
             + (home == library ? globals.map { "\(path) has \($0.0)" } : [])
     }

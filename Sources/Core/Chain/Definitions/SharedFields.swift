@@ -120,7 +120,8 @@ extension ActionFieldType {
         "milestones",
         .list(
             .record(
-                .funds(after: ["label": .text(max: Milestone.labelBytesMax)]).then(["after": .u64])),
+                .funds(after: ["label": .text(max: Milestone.labelBytesMax)])
+                    .then(["after": .u64])),
             max: StreamSchedule.tranchesMax))
 
     static let schedule = named(
