@@ -259,6 +259,7 @@ let tests: [Target] = [
         name: "LightClientTests",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "LightClient",
+            "AlthingClient",
         ],
         exclude: ["Vectors"]),
     .testTarget(name: "DiscoveryTests", dependencies: ["Codec", "Cryptography", "Discovery"]),

@@ -95,6 +95,13 @@ public struct LightClient: Hashable, Sendable {
     /// The first epoch whose proof the client needs to go on.
     public var nextEpoch: Epoch { beginning.epoch }
 
+    var trustingPeriod: UInt64 { unbonding / 3 * 2 }
+
+    /// Whether its validators' stake has been at risk ever since its origin.
+    public func isTrusted(at now: Timestamp) -> Bool {
+        !isForgeable && now <= time.advanced(by: trustingPeriod)
+    }
+
     // MARK: Following
 
     /// Takes in the proofs of epochs, in order from `nextEpoch` on.
@@ -141,7 +148,7 @@ public struct LightClient: Hashable, Sendable {
         }
         let power = try checkedPower(of: proof.finalization, for: last, signatures)
         // A validator whose stake is free has nothing to lose.
-        if now > time.advanced(by: unbonding / 3 * 2) { isForgeable = true }
+        isForgeable = !isTrusted(at: now)
         if proof.header.height > height {
             height = proof.header.height
             time = proof.header.timestamp

@@ -5,7 +5,7 @@ import Cryptography
 public indirect enum LightClientError: Error, Hashable, Sendable {
     /// Nobody's fault: the client has to follow the epochs from this one on first.
     case needsEpochs(from: Epoch)
-    /// The client has forgotten the validators of so old a block.
+    /// The client does not know, or no longer trusts, the validators of so old a block.
     case forgottenEpoch(Header)
     case invalidGenesis
     /// The checkpoint's epoch ends with another block here, or has not ended.

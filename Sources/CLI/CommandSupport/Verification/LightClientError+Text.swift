@@ -7,7 +7,7 @@ extension LightClientError {
         switch self {
         case .needsEpochs(let epoch): "the validator set of epoch \(epoch) is missing"
         case .forgottenEpoch(let header):
-            "block \(header.height) is older than the light client's stored epochs"
+            "block \(header.height) is beyond the trusting period, and its validators have left"
         case .invalidGenesis: "its genesis is invalid, or of a newer protocol version"
         case .otherCheckpoint(.none): "the checkpoint's epoch has not ended on that node"
         case .otherCheckpoint(.some): "the node's history does not match the checkpoint"
@@ -27,7 +27,8 @@ extension LightClientError {
     var advice: String {
         switch self {
         case .fromFuture: "check this machine's clock"
-        case .forgottenEpoch, .needsEpochs, .otherCheckpoint:
+        case .forgottenEpoch: "use --no-verify with a node that you trust"
+        case .needsEpochs, .otherCheckpoint:
             "use another node, or pass a newer --checkpoint"
         case .otherChain, .otherValidators:
             "use another node. To trust a different chain with this ID, delete its file from "

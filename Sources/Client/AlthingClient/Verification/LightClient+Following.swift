@@ -30,10 +30,41 @@ extension LightClient {
                 self = next
                 return checked
             } catch {
+                if case .forgottenEpoch(let header) = error {
+                    let past = try await next.traceBack(to: header, at: now, proofs: proofs)
+                    let checked = try next.check(block, in: past, at: now)
+                    self = next
+                    return checked
+                }
                 guard case .needsEpochs(let epoch) = error, !isComplete else { throw error }
                 let proofs = try await proofs(epoch)
                 isComplete = try proofs.isEmpty || !next.follow(proofs)
             }
+        }
+    }
+
+    /// Walks back to a header's epoch, with one page of proofs in memory at a time.
+    private func traceBack(
+        to header: Header, at now: Timestamp, proofs: (Epoch) async throws -> [EpochProof]
+    ) async throws -> PastEpoch {
+        var past: PastEpoch?
+        while true {
+            let later = past?.epoch ?? nextEpoch
+            let first = max(header.epoch, later.lowered(by: UInt64(EpochProofs.countMax)))
+            let count = Int(later.value - first.value)
+            let page = Array(try await proofs(first).prefix(count))
+            guard count > 0, page.count == count else {
+                throw LightClientError.needsEpochs(from: first)
+            }
+            // A restarted chain's first epoch has no predecessor either.
+            let earlier = first == .zero ? nil : try? await proofs(first.lowered(by: 1)).first
+            for (proof, previous) in zip(page, [earlier] + page).reversed() {
+                let base = previous?.end?.header
+                past = try epoch(
+                    before: past, proof, base: base?.genesisHash == genesisHash ? base?.hash : nil,
+                    at: now)
+            }
+            if let past, past.epoch <= header.epoch { return past }
         }
     }
 }
