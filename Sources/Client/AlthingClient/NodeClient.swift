@@ -22,9 +22,10 @@ public enum NodeClientError: Error, Sendable {
     case wouldFail(SimulationJSON)
     /// The node asks for more than the limit.
     case feeTooHigh(Amount)
-    /// The node has built another transaction than the one that was asked for.
+    /// The node built another transaction than requested, or one with an implausible sequence or
+    /// expiry.
     case otherTransaction
-    /// The node's proof says nothing of a key.
+    /// The node's proof is missing or incomplete. After a submission, the outcome is unknown.
     case unproven
 }
 
@@ -37,6 +38,8 @@ public final class NodeClient: Sendable {
     let genesisHash: Digest
     let connection: NodeConnection
     let followed: Mutex<LightClient>
+    /// How long the chain has stood still, which turns its deadlines into dates.
+    let stood = Mutex<UInt64>(0)
 
     /// Fetches the genesis.
     ///

@@ -13,9 +13,20 @@ extension NodeClient {
     public func send(
         _ actions: [Action], signedBy key: borrowing SigningKey, feeLimit: Amount, memo: String = ""
     ) async throws -> TransactionJSON {
+        try await send(actions, signedBy: key, feeLimit: feeLimit, memo: memo) { _ in }
+    }
+
+    /// - Parameter onSigned: runs before the transaction is sent. Keep it, to `submit` it again
+    ///   after an error.
+    public func send(
+        _ actions: [Action], signedBy key: borrowing SigningKey, feeLimit: Amount,
+        memo: String = "", onSigned: (SignedTransaction) async throws -> Void
+    ) async throws -> TransactionJSON {
         let transaction = try await prepare(
             actions, from: Address(key.publicKey), feeLimit: feeLimit, memo: memo)
-        return try await submit(sign(transaction, with: key))
+        let signed = sign(transaction, with: key)
+        try await onSigned(signed)
+        return try await submit(signed)
     }
 
     /// Has the node find sequence, gas and fee for actions, and try them.
@@ -52,6 +63,7 @@ extension NodeClient {
             rightsVersion: rightsVersion)
         var request = try connection.request(Routes.build)
         request.post(API.json(intent), as: "application/json")
+        async let proven = provenSlot(of: intent.sender, lane: lane)
         let built: BuildJSON = try await answer(to: request)
         guard built.simulation.code == ReceiptStatus.ok.code else {
             throw NodeClientError.wouldFail(built.simulation)
@@ -64,7 +76,23 @@ extension NodeClient {
         wanted.rightsVersion = intent.rightsVersion
         guard built.unsigned == wanted.encoded().hex else { throw NodeClientError.otherTransaction }
         guard wanted.maxFee <= feeLimit else { throw NodeClientError.feeTooHigh(wanted.maxFee) }
+        guard let (next, height) = try await proven else { return wanted }
+        guard let sequence = NodeProposal.sequence(wanted.sequence, proven: next),
+            NodeProposal.isValidity(wanted.validUntil, after: height)
+        else { throw NodeClientError.otherTransaction }
+        wanted.sequence = sequence
         return wanted
+    }
+
+    private func provenSlot(of sender: String, lane: UInt16) async throws -> (UInt64, Height)? {
+        guard canVerify else { return nil }
+        if lane == 0 {
+            let account = try await verified(Routes.account, sender)
+            return (account.value.sequence.value, account.header.height)
+        }
+        let lanes = try await verified(Routes.lanes, sender, query: [("limit", "100")])
+        let next = lanes.value.items.first { $0.lane == lane }?.sequence.value
+        return (next ?? 0, lanes.header.height)
     }
 
     /// - Parameter isVerified: false for `prepare`, which must work without a current checkpoint.
@@ -127,9 +155,12 @@ extension NodeClient {
 
     /// Sends a transaction and waits until it is final. The same one happens once however often it
     /// is sent, so that after any error it can be sent again.
+    ///
+    /// - Throws: `NodeClientError.unproven` if the node reports a result without its proof.
     public func submit(_ transaction: SignedTransaction) async throws -> TransactionJSON {
-        try await answer(
-            to: connection.request(Routes.submit, carrying: transaction, [("wait", "final")]))
+        let request = try connection.request(
+            Routes.submit, carrying: transaction, [("wait", "final")])
+        return try await confirm(try await answer(to: request), of: transaction.id)
     }
 
     /// What became of a transaction, whichever keys signed it. Ask before you repeat a payment.

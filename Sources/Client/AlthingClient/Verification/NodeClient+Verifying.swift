@@ -71,6 +71,31 @@ extension NodeClient {
         return receipt
     }
 
+    /// False once the trusting period has expired. Sending then takes the node's word.
+    public var canVerify: Bool { isDevnet || light.isTrusted(at: Self.now) }
+
+    /// The proven result of a transaction that the node reports as finalized.
+    func confirm(_ claimed: TransactionJSON, of hash: Digest) async throws -> TransactionJSON {
+        guard canVerify else { return claimed }
+        // Its proof also includes the chain's clock.
+        async let version = verified(Routes.upgrade).value.version
+        var proven: VerifiedReceipt?
+        // The node announces a block just before it has stored it.
+        for pause in [0, 100, 500] where proven == nil {
+            try await Task.sleep(for: .milliseconds(pause))
+            proven = try? await verifiedReceipt(of: hash)
+        }
+        let revision = (try? await version).flatMap(Revision.init(version:))
+        guard let proven else {
+            guard revision?.servesReceiptProofs == false else { throw NodeClientError.unproven }
+            return claimed
+        }
+        return TransactionJSON(
+            proven.signed, proven.receipt,
+            at: TransactionPlace(height: proven.header.height, index: proven.index),
+            ChainDescription(genesis), DeadlineDates(stood: stood.withLock { $0 }))
+    }
+
     /// The validators as far as they were followed, for the next run.
     public var light: LightClient { followed.withLock { $0 } }
 
@@ -130,6 +155,9 @@ extension NodeClient {
             throw BlockTrustError.trustingPeriodExpired
         }
         let state = try light.state(of: try proof.stateRecords(), after: block)
+        if let clock = state.proven(.chainClock, as: ChainClock.self) {
+            stood.withLock { $0 = max($0, clock.stood) }
+        }
         // Another request may have come further meanwhile.
         followed.withLock { if light.height >= $0.height { $0 = light } }
         return (state, block.header)
