@@ -1,6 +1,7 @@
 """Account keys in a real ssh-agent, from key files and from SoftHSM."""
 
 import os
+import re
 import socket
 import socketserver
 import struct
@@ -105,8 +106,14 @@ class HardwareKeys(unittest.TestCase):
         net.expect_error("account authority --keys card --from holder", "confirm.required")
         Path("tokens").rename("unplugged")
         self.assertNotIn("may need a touch", run("send bob 1alt --from holder").stderr)
+        pay = "send bob 1alt --from holder --key card"
+        run(pay, code=6)
+        Path("unplugged").rename("tokens")
+        for command in re.findall(r"`(.*?)`", run(pay, code=6).stderr):
+            self.tool(command.replace("DRIVER", DRIVER))
+        run(pay)
         self.stop_agent()
-        net.expect_error("send bob 1alt --from holder --key card", "agent.unreachable")
+        net.expect_error(pay, "agent.unreachable")
 
     def test_an_ed25519_key_among_several_signs_a_file(self):
         self.start_agent("several")

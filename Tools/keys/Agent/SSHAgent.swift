@@ -17,7 +17,13 @@ public struct SSHAgent: Sendable {
     public init(socket: String) { self.socket = socket }
 
     /// Without the variable, ssh-add would give the key to the user's login agent.
-    var addCommand: String { "SSH_AUTH_SOCK=\(Shell.quoted(socket)) ssh-add -s DRIVER" }
+    private var sshAdd: String { "SSH_AUTH_SOCK=\(Shell.quoted(socket)) ssh-add" }
+    var addCommand: String { "\(sshAdd) -s DRIVER" }
+
+    /// OpenSSH keeps an unplugged card's dead session, and refuses to load its driver twice.
+    private var reloadHint: String {
+        "connect the device, and reload its driver: `\(sshAdd) -e DRIVER`, then `\(addCommand)`"
+    }
 
     /// The keys that the ledger accepts.
     func identities() throws -> [SSHIdentity] {
@@ -36,7 +42,7 @@ public struct SSHAgent: Sendable {
         guard let identity = try identities().first(where: { $0.key == key }) else {
             throw CommandError(
                 "agent.key_missing", "the agent at \(socket) does not have the key \(key.text)",
-                hint: "connect the device, and run `\(addCommand)`", exit: .refused)
+                hint: reloadHint, exit: .refused)
         }
         Console.note("signing with \(identity.fingerprint); the device may need a touch")
         let fields = SSHFields.string(identity.blob) + SSHFields.string(message)
@@ -64,7 +70,7 @@ public struct SSHAgent: Sendable {
         guard reply[0] == type else {
             throw CommandError(
                 "agent.refused", "the agent at \(socket) refused the request",
-                hint: "connect and unlock the device, or select another key with --key",
+                hint: reloadHint + ". Or select another key with --key",
                 exit: .refused)
         }
         return SSHFields(Array(reply.dropFirst()))
@@ -109,11 +115,17 @@ public struct SSHAgent: Sendable {
     }
 
     private func unreachable(_ code: Int32) -> CommandError {
-        CommandError(
+        // A killed agent leaves its socket behind, where no new one can listen.
+        var file = stat()
+        let isStale =
+            code == ECONNREFUSED && lstat(socket, &file) == 0 && file.st_mode & S_IFMT == S_IFSOCK
+        let removal = isStale ? "rm \(Shell.quoted(socket)); " : ""
+        return CommandError(
             "agent.unreachable",
             "cannot reach an SSH agent at \(socket): \(String(cString: strerror(code)))",
             hint:
-                "start it with `ssh-agent -a \(Shell.quoted(socket))`, then run `\(addCommand)`",
+                "start it with `\(removal)ssh-agent -a \(Shell.quoted(socket))`, "
+                + "then run `\(addCommand)`",
             exit: .refused)
     }
 
