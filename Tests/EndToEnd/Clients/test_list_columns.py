@@ -20,14 +20,14 @@ class ColumnTests(unittest.TestCase):
         self.assertNotIn("paid twice", pay("old", "due"))
         self.assertIn("bulk.already_paid", pay(1, 4, code=6))
         self.assertIn("pays accounts again", pay("old", "score", "--dry-run"))
-        self.assertIn("line 2 may be paid twice", pay("new", "due", "--dry-run"))
+        self.assertIn("line 2 may be paid twice", pay("new", "due", code=6))
 
     def test_another_name_column_of_an_invited_list_is_noticed(self):
         Path("roster.csv").write_text("Full name,Handle\nUna Berg,una_b\n")
         create = "invite create 5alt --csv roster.csv --from erin --to"
         run(create, "roster-1.csv", "--name-column=handle")
         self.assertIn("in full", run(create, "roster-1.csv", "--name-column=2", code=6).stderr)
-        self.assertIn("line 2 may be paid twice", run(create, "roster-2.csv", "--dry-run").stderr)
+        self.assertIn("line 2 may be paid twice", run(create, "roster-2.csv", code=6).stderr)
 
     def test_a_terminal_asks_for_missing_options(self):
         Path("asked.csv").write_text(

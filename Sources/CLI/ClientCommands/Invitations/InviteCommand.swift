@@ -75,16 +75,7 @@ package struct InviteCommand: ParsableCommand {
 
         /// Ended invitations leave no state, so they come from the funder's history.
         static func ended(of funder: String, _ client: Client) async throws -> [Item] {
-            let first = try await client.unverified(Routes.history, funder, query: [("limit", "1")])
-                .marked
-                .completeFrom
-            if first > Height(1) {
-                Console.note("invitations that ended before block \(first) need an archive node")
-            }
-            let history = try await client.unverifiedList(
-                Routes.history, funder, query: [("kind", "transfers")], limit: .max
-            ).marked
-            return history.flatMap(\.value.events).compactMap { event in
+            try await history(of: funder, client).flatMap(\.events).compactMap { event in
                 if case .invitationAccepted(let id, let owner, let key, let by, let sum) = event,
                     owner.text == funder
                 {
@@ -95,6 +86,19 @@ package struct InviteCommand: ParsableCommand {
                 }
                 return Item(id: id, status: "refunded", key: key, amount: sum)
             }
+        }
+
+        static func history(of funder: String, _ client: Client) async throws -> [HistoryEntryJSON]
+        {
+            let first = try await client.unverified(Routes.history, funder, query: [("limit", "1")])
+                .marked
+                .completeFrom
+            if first > Height(1) {
+                Console.note("invitations that ended before block \(first) need an archive node")
+            }
+            return try await client.unverifiedList(
+                Routes.history, funder, query: [("kind", "transfers")], limit: .max
+            ).marked.map(\.value)
         }
     }
 

@@ -68,7 +68,7 @@ extension InviteCommand {
             let lock = FileLock.editing(people.path)
             defer { lock.release() }
             try await people.load()
-            people.warn(about: list.aliases)
+            try people.check(list.aliases)
             var file = try await linksFile(for: list, of: funder, builder)
             let saved = Set(file.entries.map(\.key))
             let rows = try await assignLinks(to: list, in: &file, people, of: funder, builder).map {

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import CommandSupport
 import Cryptography
@@ -54,20 +55,36 @@ struct InvitedPeople {
             if case .community(.createInvitation) = $0 { true } else { false }
         }
         guard hasInvited else { return }
-        let ended = try await InviteCommand.List.ended(of: funder, builder.client)
-        refunded = Set(ended.filter { $0.member == nil }.map(\.key))
-        guard builder.client.isChecked, !refunded.isEmpty else { return }
-        // The state proves that an invitation has ended, but not how.
-        for key in refunded {
-            do {
-                _ = try await builder.client.get(Routes.invitation, funder, key.hex)
-                refunded.remove(key)
-            } catch let error as CommandError where error.exit == .notFound {}
+        refunded = try await Self.refunds(to: funder, builder)
+    }
+
+    /// The state shows that an invitation has ended, but not how. A cancellation has a receipt, but
+    /// an expiry belongs to no transaction.
+    private static func refunds(to funder: String, _ builder: TransactionBuilder) async throws
+        -> Set<PublicKey>
+    {
+        let client = builder.client
+        var (claimed, proven) = (Set<PublicKey>(), Set<PublicKey>())
+        for entry in try await InviteCommand.List.history(of: funder, client) {
+            var keys: [PublicKey] = []
+            for case .invitationReturned(_, _, let key, _) in entry.events { keys.append(key) }
+            claimed.formUnion(keys)
+            guard !keys.isEmpty, let hash = entry.tx,
+                let events = try await client.verifiedReceipt(of: hash)?.receipt.events
+            else { continue }
+            for case .community(.invitationReturned(_, let owner, let key, _)) in events
+            where builder.chain.text(owner) == funder {
+                proven.insert(key)
+            }
         }
-        builder.warn([
-            "only the node says which earlier invitations were refunded. Before you invite "
-                + "anyone again, check that they have not joined"
-        ])
+        guard client.isChecked else { return claimed }
+        if !claimed.isSubset(of: proven) {
+            builder.warn([
+                "the node cannot prove that some invitations were refunded, so they get no new "
+                    + "link. To replace them, use --no-verify with a node that you trust"
+            ])
+        }
+        return proven
     }
 
     /// For each guest, the file of another link of theirs that is funded or may still be.
@@ -89,9 +106,9 @@ struct InvitedPeople {
         return others.map { $0.last { live.contains(.invitation($0.key)) }?.file }
     }
 
-    func warn(about aliases: ListAliases?) {
+    func check(_ aliases: ListAliases?) throws {
         let people = Set(invitations.filter { !refunded.contains($0.key) }.map(\.person))
-        aliases?.warn { people.contains(Self.hash($0)) }
+        try aliases?.check { people.contains(Self.hash($0)) }
     }
 
     func record(_ file: LinksFile) throws {

@@ -21,10 +21,23 @@ package struct ListAliases {
 
     /// - Parameter isFunded: takes an address, or a person as in `ListTable.person(in:)`.
     package func warn(where isFunded: (String) -> Bool) {
+        guard let problem = problem(isFunded) else { return }
+        Console.note("warning: \(problem). Check --address-column and --name-column")
+    }
+
+    /// Like `warn`, for payments, which nobody can take back.
+    package func check(isFunded: (String) -> Bool) throws {
+        guard let problem = problem(isFunded) else { return }
+        throw CommandError(
+            "bulk.already_paid", "\(problem); nothing was sent",
+            hint: "check --address-column and --name-column. If these are other people, remove "
+                + "that column from the file", exit: .refused)
+    }
+
+    private func problem(_ isFunded: (String) -> Bool) -> String? {
         let lines = Set(aliases.filter { isFunded($0.text) }.map(\.line)).sorted()
-        guard !lines.isEmpty else { return }
-        Console.note(
-            "warning: \(linesText(lines)) may be paid twice: another column has a recipient of an "
-                + "earlier list. Check --address-column and --name-column")
+        guard !lines.isEmpty else { return nil }
+        return "\(linesText(lines)) may be paid twice: another column has a recipient of an "
+            + "earlier list"
     }
 }

@@ -49,7 +49,7 @@ struct BulkSender {
         let earlier = try await resume(&journal)
         let recipients = journal.batches.flatMap(\.actions).compactMap(\.listedRecipient)
         let paid = Set(recipients.map { builder.chain.text($0) })
-        aliases?.warn { paid.contains($0) }
+        try aliases?.check { paid.contains($0) }
         let undecided = earlier.filter { $0.stage == .signed }.compactMap(\.attempts.last)
         let covered = Set(earlier.flatMap(\.actions).map(\.payee))
         let fresh = rows.map(\.action).filter { !covered.contains($0.payee) }

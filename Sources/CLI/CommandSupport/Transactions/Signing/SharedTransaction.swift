@@ -93,8 +93,13 @@ extension SharedTransaction {
         guard file != "-", facts?[.type] as? FileAttributeType == .typeRegular else { return }
         guard let old = try? SharedTransaction(file: file) else {
             let bytes = try? GivenText.bytes(file: file, atMost: GivenText.smallBytesMax)
-            let isKey = (try? JSON(parsing: bytes ?? []))?["publicKey"] != nil
-            guard sparesOthers || isKey, facts?[.size] as? UInt64 != 0 else { return }
+            let lines = String(decoding: bytes ?? [], as: UTF8.self).split(separator: "\n")
+            let isSigned = lines.allSatisfy {
+                (try? SignedTransaction(decoding: [UInt8](hex: String($0)) ?? [])) != nil
+            }
+            guard sparesOthers || bytes == nil || !isSigned, facts?[.size] as? UInt64 != 0 else {
+                return
+            }
             throw CommandError(
                 "file.exists", "\(file) already exists and is not a transaction file",
                 hint: "choose another file name, or remove the file", exit: .refused)
