@@ -114,19 +114,13 @@ class DishonestNode(ProxyTestCase):
                     event["account"] = address(7913)
             return json.dumps(answer).encode()
 
-        for withholds in (False, True):
+        def respond(request):
+            return relay(request, edit=forge if route(request) == "/v1/txs" else bytes)
 
-            def respond(request, withholds=withholds):
-                if withholds and request.path.startswith("/v1/txs/") and "/proof" in request.path:
-                    return reply(request, 404)
-                return relay(request, edit=forge if route(request) == "/v1/txs" else bytes)
-
-            name = f"joint{withholds:d}"
-            create = f"account create --keys founder,bob --threshold 2 --from founder --name {name}"
-            result = run(create, "--verify", "--node", self.serve(respond))
-            self.assertEqual(value("account show", name)["authority"]["threshold"], 2)
-            self.assertEqual(address(7913) in result.stdout, withholds)
-            self.assertEqual("not verified: the result" in result.stderr, withholds)
+        create = "account create --keys founder,bob --threshold 2 --from founder --name joint"
+        result = run(create, "--verify", "--node", self.serve(respond))
+        self.assertEqual(value("account show joint")["authority"]["threshold"], 2)
+        self.assertNotIn(address(7913), result.stdout)
 
     def test_an_older_state_is_refused(self):
         old = net.height()

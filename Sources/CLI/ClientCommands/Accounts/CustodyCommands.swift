@@ -160,9 +160,9 @@ extension AccountCommand {
             let new = try signers.require(try Keystore.open(home: options.client.home))
             let builder = try await TransactionBuilder(options)
             let ward = try builder.address(named: account)
-            let votes = try await builder.client.get(Routes.account, builder.chain.text(ward))
-                .recovery?.votes
-            for vote in votes ?? [] where vote.signersHash != new.hash {
+            let found = try await builder.client.get(Routes.account, builder.chain.text(ward)).value
+            builder.warn(await UsedKeys.warnings(about: new, for: ward, found, builder))
+            for vote in found.recovery?.votes ?? [] where vote.signersHash != new.hash {
                 Console.note(
                     "warning: \(builder.names.short(vote.guardian.text)) voted for different "
                         + "keys; confirm the full keys with the account's owner")

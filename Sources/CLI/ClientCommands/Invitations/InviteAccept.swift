@@ -72,7 +72,8 @@ extension InviteCommand {
                 .value
             var actions: [Action] = [.community(.acceptInvitation(invitation.id))]
             var effects = ["stake        none; you need stake to vote (--validator)"]
-            if let target = try validator.map({ try desk.book.find($0).value }) {
+            if let validator {
+                let target = try await desk.validator(validator)
                 let stake = Self.stake(of: invitation.amount, chain.parameters)
                 let reserve = invitation.amount.lowered(by: stake.value)
                 actions.append(

@@ -59,7 +59,7 @@ package struct StakeCommand: ParsableCommand {
             }
             let desk = try await StakeDesk(options)
             let amount = try desk.chain.amount(amount, "the amount")
-            let target = try desk.book.find(validator).value
+            let target = try await desk.validator(validator)
             let address = try desk.chain.address(target.operator)
             let votes = withVote ? TopicGroup.allCases : []
             let delegation: Action =
@@ -107,7 +107,7 @@ package struct StakeCommand: ParsableCommand {
         func run() async throws {
             let desk = try await StakeDesk(options, isForOne: true)
             let amount = try desk.stakeAmount(amount)
-            let source = try desk.book.find(validator).value
+            let source = try await desk.validator(validator)
             let place = try await desk.place(with: source, origin)
             try await desk.send(
                 .undelegate(from: place, amount: amount),
@@ -138,7 +138,7 @@ package struct StakeCommand: ParsableCommand {
         func run() async throws {
             let desk = try await StakeDesk(options, isForOne: true)
             let amount = try desk.stakeAmount(amount)
-            let target = try desk.book.find(validator).value
+            let target = try await desk.validator(validator)
             let bucket = try await desk.bucket(with: target, origin)
             try await desk.send(
                 .cancel(bucket, amount: amount),
@@ -172,8 +172,8 @@ package struct StakeCommand: ParsableCommand {
         func run() async throws {
             let desk = try await StakeDesk(options, isForOne: true)
             let amount = try desk.stakeAmount(amount)
-            let source = try desk.book.find(source).value
-            let target = try desk.book.find(target).value
+            let source = try await desk.validator(source)
+            let target = try await desk.validator(target)
             let place = try await desk.place(with: source, origin)
             try await desk.send(
                 .redelegate(
@@ -205,7 +205,7 @@ package struct StakeCommand: ParsableCommand {
                     hint: didYouMean(mode, in: StakeMode.allCases.map(\.name)), exit: .usage)
             }
             let desk = try await StakeDesk(options)
-            let target = try desk.book.find(validator).value
+            let target = try await desk.validator(validator)
             let effect =
                 switch mode {
                 case .paying:

@@ -25,6 +25,16 @@ package struct StakeDesk {
         staking = try await builder.client.get(Routes.staking).value
     }
 
+    /// The validator that a name selects, whatever the node has left out of its list.
+    package func validator(_ name: String) async throws -> ValidatorJSON {
+        let found = try book.find(name).value
+        if found.moniker == name.trimmingInvisible {
+            try await builder.client.checkMoniker(
+                of: found, chain, home: builder.options.client.home)
+        }
+        return found
+    }
+
     /// - Parameter others: actions of the same transaction that come after.
     package func send(
         _ action: StakingAction, and others: [Action] = [], summary: String, effects: [String]

@@ -24,6 +24,19 @@ extension TransactionBuilder {
         return lookAlikes.recipients
     }
 
+    /// - Returns: the identical transactions that have succeeded, which need only one warning.
+    func warnOfRepeats(by plans: [TransactionPlan]) async throws -> [UnconfirmedTransaction] {
+        // A replacement takes the earlier one's sequence, so at most one of them executes.
+        guard planner.cancelled == nil else { return [] }
+        var succeeded: [UnconfirmedTransaction] = []
+        for plan in plans {
+            let found = try await UnconfirmedTransaction.repeated(by: plan.transaction, self)
+            warn(found.map(\.warning))
+            succeeded += found.filter(\.hasSucceeded).map(\.kept)
+        }
+        return succeeded
+    }
+
     /// Shows each warning once, with `--quiet` too.
     package func warn(_ warnings: [String]) {
         for warning in warnings where shownWarnings.insert(warning).inserted {
@@ -121,7 +134,8 @@ extension TransactionBuilder {
         if !options.yes { try chain.confirm("Send it?") }
     }
 
-    func checkLimit(of transaction: Transaction) throws {
+    /// - Parameter isRaised: whether a signature with a lower fee has left this process.
+    func checkLimit(of transaction: Transaction, isRaised: Bool = false) throws {
         guard let limit = options.feeLimit else { return }
         let most = try chain.amount(limit, "--fee-limit")
         guard transaction.maxFee <= most else {
@@ -129,7 +143,9 @@ extension TransactionBuilder {
                 "fee.above_limit",
                 "the fee may reach \(chain.text(transaction.maxFee)),"
                     + " above the limit of \(chain.text(most))",
-                hint: "nothing was sent", exit: .refused)
+                hint: isRaised
+                    ? "the node refused the first offer, and no higher fee was signed"
+                    : "nothing was sent", exit: .refused)
         }
     }
 

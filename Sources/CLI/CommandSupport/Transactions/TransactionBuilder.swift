@@ -153,6 +153,7 @@ package final class TransactionBuilder {
         }
         guard !plans.isEmpty else { throw failures.error }
         let recipients = isReviewed ? nil : try await warn(about: plans)
+        let repeated = try await warnOfRepeats(by: plans)
         try await show(plans, summary: summary, effects: effects, details: details)
         options.note(failures.lines.map { "  skipped      \($0)" })
         guard !options.dryRun else {
@@ -170,6 +171,7 @@ package final class TransactionBuilder {
             return []
         }
         if !isReviewed { try confirm() }
+        for kept in repeated { kept.remove() }
         let sender = TransactionSender(builder: self)
         var sent: [TransactionSender.Sent] = []
         for (index, plan) in plans.enumerated() {

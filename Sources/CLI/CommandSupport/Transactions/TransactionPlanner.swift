@@ -27,6 +27,8 @@ package struct TransactionPlan {
     /// Whether it takes the place of a transaction that waits.
     var replaces = false
     var reservation: Reservation?
+    /// The lane's next sequence in a verified block.
+    var provenSequence: UInt64?
     /// The dry run of the motion that it opens.
     var motionSimulation: Answered<SimulationJSON>?
 
@@ -81,6 +83,7 @@ package struct TransactionPlanner {
     /// What an account's next transaction has to follow.
     private struct Standing {
         var sequence: UInt64
+        var provenSequence: UInt64?
         let balance: Amount
         var validUntil: Height
         var expiresAt: Timestamp?
@@ -180,7 +183,8 @@ package struct TransactionPlanner {
         var plan = TransactionPlan(
             sender: name, transaction: transaction, simulation: simulation,
             balance: standing.balance, actions: actions, parties: standing.parties,
-            keys: standing.keys, reservation: standing.reservation)
+            keys: standing.keys, reservation: standing.reservation,
+            provenSequence: standing.provenSequence)
         plan.transaction.gasLimit = trial.finalLimit(
             simulated: simulation.gasUsed.value, of: transaction.actions)
         let offer = try await offer(
@@ -289,7 +293,7 @@ package struct TransactionPlanner {
         // A proof knows nothing of the mempool.
         let next =
             client.isChecked
-            ? try await sequence(of: sender, lane: 0)
+            ? try await sequence(of: sender, lane: 0, proven: account.sequence.value)
             : (isUrgent ? account.sequence : account.pendingSequence).value
         guard !account.isCommittee else {
             throw CommandError(
@@ -299,6 +303,7 @@ package struct TransactionPlanner {
         var standing = Standing(
             sequence: next,
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero, after: height)
+        standing.provenSequence = account.sequence.value
         standing.parties.sender = account.authority.signers
         standing.keys = try keys(for: account, at: sender, named: name)
         let payer = try options.feePayer.map { try chain.address($0, home: options.client.home) }
@@ -336,7 +341,9 @@ package struct TransactionPlanner {
         if session != nil || cancelled != nil { standing.reservation = nil }
         if let session {
             standing.lane = session.lane
-            standing.sequence = try await sequence(of: sender, lane: session.lane)
+            standing.provenSequence = try await provenSequence(of: sender, lane: session.lane)
+            standing.sequence = try await sequence(
+                of: sender, lane: session.lane, proven: standing.provenSequence)
         }
         if let cancelled {
             (standing.lane, standing.sequence) = (cancelled.lane, cancelled.sequence)
@@ -443,17 +450,6 @@ package struct TransactionPlanner {
         return (1...UInt16.max).filter { !taken.contains($0) }.randomElement() ?? 1
     }
 
-    /// The sequence to use, with what waits in the node's mempool counted.
-    func sequence(of sender: Address, lane: UInt16) async throws -> UInt64 {
-        guard lane == 0 else {
-            return try await liveLanes(of: sender).first { $0.lane == lane }?.pendingSequence.value
-                ?? 0
-        }
-        let account = try await client.unverified(Routes.account, chain.text(sender)).unmarked(
-            .ledgerChecksIt)
-        return (isUrgent ? account.sequence : account.pendingSequence).value
-    }
-
     /// Another transaction has taken the sequence meanwhile.
     func moveOn(_ plan: inout TransactionPlan) async throws {
         guard cancelled == nil else {
@@ -462,7 +458,7 @@ package struct TransactionPlanner {
                 hint: "if it is still pending, a higher --fee may replace it")
         }
         let old = plan.transaction
-        let next = try await sequence(of: old.sender, lane: old.lane)
+        let next = try await sequence(of: old.sender, lane: old.lane, proven: nil)
         // The node lists no lane whose first transaction still waits.
         let isUnlisted = old.lane != 0 && next == 0
         plan.transaction.sequence = isUnlisted ? old.sequence.advanced(clampingBy: 1) : next

@@ -54,7 +54,7 @@ struct TransactionSender {
             defer { lock.release() }
 
             let transaction = plan.transaction
-            try builder.checkLimit(of: transaction)
+            try builder.checkLimit(of: transaction, isRaised: !open.isEmpty)
             let shared = try await keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             try builder.willRelease(transaction)
@@ -81,6 +81,9 @@ struct TransactionSender {
                             Sent(
                                 sender: plan.sender, transaction: executed, time: start, result: nil
                             ))
+                    }
+                    for void in open {
+                        UnconfirmedTransaction(void.id, home: options.client.home).remove()
                     }
                     open = []
                 }
@@ -127,7 +130,8 @@ struct TransactionSender {
                 options.note(["  sequence     \(plan.transaction.sequence); \(reviewed) is taken"])
             }
         }
-        plan.transaction.sequence = try await planner.sequence(of: sender, lane: lane)
+        plan.transaction.sequence = try await planner.sequence(
+            of: sender, lane: lane, proven: plan.provenSequence)
         // The node lists no lane whose first transaction still waits.
         for _ in 0..<TransactionPlanner.attemptsMax where lane != 0 {
             let draft = SignedTransaction(transaction: plan.transaction, signatures: [])
@@ -141,7 +145,7 @@ struct TransactionSender {
     private func release(
         _ signed: SignedTransaction, waitingFor milliseconds: UInt64?, onceAccepted: () -> Void
     ) async throws -> Answered<TransactionJSON>? {
-        try await UnconfirmedTransaction.keeping(signed, builder) {
+        try await UnconfirmedTransaction.keeping(signed, builder, isLast: options.wait != .final) {
             announce(signed.id)
             guard let milliseconds else {
                 try await client.send(signed)
@@ -154,7 +158,9 @@ struct TransactionSender {
                 {}
                 onceAccepted()
             }
-            return try await client.submit(signed, waitingFor: milliseconds)
+            return try await client.provingEnd(of: signed.id, signed) {
+                try await client.submit(signed, waitingFor: milliseconds)
+            }
         }
     }
 
@@ -299,15 +305,12 @@ struct TransactionSender {
             try await failures.collect(of: one.sender) {
                 let signed = one.transaction
                 do {
-                    var claimed = one.result
-                    if claimed == nil {
-                        claimed = try await UnconfirmedTransaction.keeping(signed, builder) {
-                            try await waiter.result(of: signed.id, sent: signed, since: one.time)
-                        }
+                    let result = try await UnconfirmedTransaction.keeping(signed, builder) {
+                        try await waiter.confirmedResult(
+                            of: signed.id, sent: signed, claimed: one.result, since: one.time,
+                            on: chain
+                        ).result
                     }
-                    guard let claimed else { return }
-                    let result = try await client.confirm(
-                        claimed, of: signed.id, sent: signed.transaction, chain)
                     results.append((one.sender, result))
                     builder.finalized.append(signed.transaction)
                 } catch let error as CommandError {

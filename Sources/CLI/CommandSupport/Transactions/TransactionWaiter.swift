@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import Cryptography
 import Terminal
@@ -12,6 +13,22 @@ package struct TransactionWaiter {
     package init(client: Client, timeoutMilliseconds: UInt64) {
         self.client = client
         self.timeoutMilliseconds = timeoutMilliseconds
+    }
+
+    /// Like `result`, but a verifying client accepts only a proven outcome.
+    ///
+    /// - Parameters:
+    ///   - claimed: the node's result, if it has already given one.
+    ///   - known: nil to load it after the wait, which outlasts an unreachable node.
+    package func confirmedResult(
+        of hash: Digest, sent: SignedTransaction?, claimed: Answered<TransactionJSON>? = nil,
+        since start: ContinuousClock.Instant = .now, on known: ChainInfo? = nil
+    ) async throws -> (result: Answered<TransactionJSON>, chain: ChainInfo) {
+        let claimed = try await client.provingEnd(of: hash, sent) {
+            if let claimed { claimed } else { try await result(of: hash, sent: sent, since: start) }
+        }
+        let chain = if let known { known } else { try await ChainInfo(client) }
+        return (try await client.confirm(claimed, of: hash, sent: sent?.transaction, chain), chain)
     }
 
     /// - Parameters:
@@ -108,19 +125,15 @@ package struct TransactionWaiter {
         return next.flatMap { $0 < transaction.sequence.value ? $0 : nil }
     }
 
-    private static let unproven =
-        "this is not verified; confirm it with `tx status` on a node that you trust"
-
     /// What a node says of a transaction that it takes again.
     private static let curable: Set = ["tx.dropped", "tx.not_found"]
     /// What a node says of a transaction that no block can contain any more.
-    private static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
+    fileprivate static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
 
     /// - Throws: what the node says if that is certain.
     private func checkFate(_ error: CommandError) throws {
         guard TransactionWaiter.certain.contains(error.code) else { return }
-        throw CommandError(
-            error.code, error.message, hint: client.isChecked ? Self.unproven : error.hint)
+        throw CommandError(error.code, error.message, hint: error.hint)
     }
 
     private func checkExpiry(of sent: SignedTransaction) async throws {
@@ -140,6 +153,34 @@ package struct TransactionWaiter {
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",
-            hint: client.isChecked ? Self.unproven : "it was not executed; send it again")
+            hint: "it was not executed; send it again")
+    }
+}
+
+extension Client {
+    /// Runs `wait`. If the node reports that an accepted transaction will never execute, a verifying
+    /// client passes that on only with a proof.
+    func provingEnd<Value>(
+        of hash: Digest, _ sent: SignedTransaction?, _ wait: () async throws -> Value
+    ) async throws -> Value {
+        do {
+            return try await wait()
+        } catch let error as CommandError
+            where isChecked && TransactionWaiter.certain.contains(error.code)
+        {
+            let chain = try await ChainInfo(self)
+            if let sent, let claim = try? await status(of: sent).unmarked(.checkedLocally).value,
+                let outcome = try await provenOutcome(of: sent.transaction, claim, chain),
+                outcome == .expired || outcome == .replaced
+            {
+                throw error
+            }
+            guard !requiresProof(on: chain) else {
+                throw CommandError.unproven(hash, as: "rejected (\(error.code))")
+            }
+            throw CommandError(
+                error.code, error.message,
+                hint: "this is not verified; confirm it with `tx status` on a node that you trust")
+        }
     }
 }

@@ -1,3 +1,5 @@
+import API
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
@@ -6,9 +8,9 @@ import HomeDirectory
 import KeyTool
 import Terminal
 
-/// A transaction whose outcome a command could not learn, kept for `tx wait` and `tx status`.
+/// A transaction whose outcome a command could not learn, because its signature may still execute.
 ///
-/// From its hash alone, no node can tell a lost transaction from a pruned one.
+/// `tx wait`, `tx status` and `tx cancel` find it by its hash, and repeating it causes a warning.
 package struct UnconfirmedTransaction {
     private let directory: String
     private let hash: Digest
@@ -20,8 +22,11 @@ package struct UnconfirmedTransaction {
     }
 
     /// Keeps the transaction during `step`, and afterwards if an error leaves its outcome open.
+    ///
+    /// - Parameter isLast: false if a later step learns the outcome.
     static func keeping<Value>(
-        _ signed: SignedTransaction, _ builder: TransactionBuilder, _ step: () async throws -> Value
+        _ signed: SignedTransaction, _ builder: TransactionBuilder, isLast: Bool = true,
+        _ step: () async throws -> Value
     ) async throws -> Value {
         let kept = Self(signed.id, home: builder.options.client.home)
         // If this fails, the user still has the hash.
@@ -31,7 +36,9 @@ package struct UnconfirmedTransaction {
         var isOpen = false
         defer { if !isOpen { kept.remove() } }
         do {
-            return try await step()
+            let value = try await step()
+            isOpen = !isLast
+            return value
         } catch let error as CommandError
             where error.exit == .timedOut || error.isOutage || builder.client.isChecked
         {
@@ -42,12 +49,51 @@ package struct UnconfirmedTransaction {
 
     /// Nil on another chain, whose node would report that it was never executed.
     package func signed(on client: Client) async throws -> SignedTransaction? {
+        guard let stored, try await stored.genesisHash == ChainInfo(client).genesisHash.bytes
+        else { return nil }
+        return stored.signed
+    }
+
+    private var stored: (genesisHash: [UInt8], signed: SignedTransaction)? {
         guard let bytes = try? GivenText.bytes(file: path, atMost: GivenText.smallBytesMax),
             let signed = try? SignedTransaction(decoding: Array(bytes.dropFirst(32))),
-            signed.id == hash,
-            try await bytes.starts(with: ChainInfo(client).genesisHash.bytes)
+            signed.id == hash
         else { return nil }
-        return signed
+        return (Array(bytes.prefix(32)), signed)
+    }
+
+    /// The kept transactions that do the same as `new`, and are not known to be without effect.
+    static func repeated(by new: Transaction, _ builder: TransactionBuilder) async throws
+        -> [(kept: Self, warning: String, hasSucceeded: Bool)]
+    {
+        let (client, chain, home) = (builder.client, builder.chain, builder.options.client.home)
+        let names = try? FileManager.default.contentsOfDirectory(
+            atPath: HomeEntry.unconfirmed.path(in: Home.path(home)))
+        var found: [(kept: Self, warning: String, hasSucceeded: Bool)] = []
+        for hash in (names ?? []).sorted().compactMap({ Digest(hex: $0) }) {
+            let kept = Self(hash, home: home)
+            guard let (genesisHash, signed) = kept.stored, genesisHash == chain.genesisHash.bytes,
+                case let old = signed.transaction,
+                (old.sender, old.actions, old.memo) == (new.sender, new.actions, new.memo)
+            else { continue }
+            let status = try? await client.status(of: signed).unmarked(.checkedLocally).value
+            if let status, [.failed, .expired, .replaced].contains(status.status),
+                status.mayRevive != true, try await client.isRuledOut(old, status, chain)
+            {
+                kept.remove()
+            } else if let status, status.status == .succeeded,
+                try await client.hasSucceeded(old, status, chain)
+            {
+                found.append(
+                    (kept, "the identical transaction \(hash) has already succeeded", true))
+            } else {
+                let check = NextCommand.text(["tx", "status", hash.hex])
+                let warning =
+                    "the identical transaction \(hash) may execute too; check it: \(check)"
+                found.append((kept, warning, false))
+            }
+        }
+        return found
     }
 
     package func remove() { unlink(path) }

@@ -2,6 +2,7 @@ import API
 import AlthingClient
 import Chain
 import Cryptography
+import Ledger
 import LightClient
 import Terminal
 
@@ -21,16 +22,33 @@ extension Client {
         }
     }
 
-    /// Nil unless a proven block has this hash, with the expected content if that is known.
-    package func provenStatus(of hash: Digest?, as expected: Transaction?) async throws
-        -> Answered<TransactionStatusJSON>?
-    {
-        guard let hash, let proven = try await verifiedReceipt(of: hash),
-            expected == nil || expected == proven.signed.transaction
-        else { return nil }
-        let status = TransactionStatusJSON(
-            proven.receipt.status.isOK ? .succeeded : .failed, hash: hash)
-        return try Answered(JSON(sent: status))
+    /// Whether an outcome without a proof is unknown. Nodes of older chains may serve no receipts.
+    package func requiresProof(on chain: ChainInfo) -> Bool {
+        isChecked && chain.revision.servesReceiptProofs
+    }
+
+    /// The node's status of a transaction, corrected by proofs, or unknown if it needs one.
+    ///
+    /// - Parameter own: nil if only its hash is known.
+    package func checked(
+        _ claimed: Unverified<Answered<TransactionStatusJSON>>, of hash: Digest?,
+        _ own: Transaction?, _ chain: ChainInfo
+    ) async throws -> Answered<TransactionStatusJSON> {
+        let claim = claimed.unmarked(.checkedLocally)
+        var outcome: ProvenOutcome?
+        if let own {
+            outcome = try await provenOutcome(of: own, claim.value, chain)
+        } else if let hash, let proven = try await verifiedReceipt(of: hash) {
+            outcome = proven.receipt.status.isOK ? .succeeded : .failed
+        }
+        if let status = outcome.flatMap({ TransactionStatusJSON.Status(rawValue: $0.rawValue) }) {
+            let executed = status == .expired ? nil : own == nil ? hash : claim.hash
+            return try Answered(JSON(sent: TransactionStatusJSON(status, hash: executed)))
+        }
+        let isOpen = [.pending, .unknown].contains(claim.status) || claim.mayRevive == true
+        guard requiresProof(on: chain), !isOpen else { return claimed.marked }
+        let note = "The node reports \"\(claimed.marked.status.rawValue)\", but does not prove it."
+        return try Answered(JSON(sent: TransactionStatusJSON(.unknown, note: note)))
     }
 
     package func result(_ proven: VerifiedReceipt, _ chain: ChainInfo) async throws
@@ -46,9 +64,10 @@ extension Client {
             chain.description, DeadlineDates(stood: await check?.stood ?? 0))
     }
 
-    /// The proven result of a finalized transaction, or else the node's with a warning.
+    /// The proven result of a finalized transaction. On older chains, the node's result counts
+    /// with a warning if the state bears it out.
     ///
-    /// - Throws: `tx.unconfirmed` if the state does not bear out an unproven result.
+    /// - Throws: `tx.unconfirmed`.
     package func confirm(
         _ claimed: Answered<TransactionJSON>, of hash: Digest, sent: Transaction?,
         _ chain: ChainInfo
@@ -62,23 +81,18 @@ extension Client {
             guard let proven = try await verifiedReceipt(of: hash) else { continue }
             return try Answered(JSON(sent: await result(proven, chain)))
         }
-        var isPlausible = claimed.hash == hash
+        var isPlausible = claimed.hash == hash && !requiresProof(on: chain)
         if isPlausible, let sent {
             isPlausible = try await hasLeftTraces(sent, succeeded: claimed.status == "ok", chain)
         }
-        guard isPlausible else {
-            throw CommandError(
-                "tx.unconfirmed", "the node reports \(hash) as final, but does not prove it",
-                hint: "before you send it again, ask a node that you trust: "
-                    + "althing tx status \(hash) --node URL", exit: .timedOut)
-        }
+        guard isPlausible else { throw CommandError.unproven(hash, as: "final") }
         Console.note(
             "warning: not verified: the result of \(hash); check it on a node that you trust")
         return claimed
     }
 
     /// Whether the state shows a used sequence and, after a success, every created account.
-    package func hasLeftTraces(_ transaction: Transaction, succeeded: Bool, _ chain: ChainInfo)
+    private func hasLeftTraces(_ transaction: Transaction, succeeded: Bool, _ chain: ChainInfo)
         async throws -> Bool
     {
         guard let check else { return true }
@@ -107,23 +121,56 @@ extension Client {
         return true
     }
 
+    /// Whether a transaction that the node reports as successful may be recorded as such.
+    package func hasSucceeded(
+        _ transaction: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo
+    ) async throws -> Bool {
+        guard requiresProof(on: chain) else {
+            return try await hasLeftTraces(transaction, succeeded: true, chain)
+        }
+        return try await provenOutcome(of: transaction, status, chain) == .succeeded
+    }
+
     /// Whether a transaction's actions can be signed again without the risk that both take effect.
     ///
     /// - Parameter status: the node's claim that the transaction failed, expired or was replaced.
     package func isRuledOut(
         _ transaction: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo
     ) async throws -> Bool {
-        guard let check else { return true }
-        var (inclusion, slot): (ProvenOutcome.Inclusion?, ProvenOutcome.Slot?)
-        if let hash = status.hash {
-            inclusion = try await verifiedReceipt(of: hash)?.inclusion
-        } else if transaction.lane == 0, let block = await check.newest {
-            // Read after the block, so it is at least that block's sequence.
-            let next = try await get(Routes.account, chain.text(transaction.sender)).sequence
-            slot = ProvenOutcome.Slot(next: next.value, at: block.height, block.timestamp)
-        }
-        let outcome = ProvenOutcome(of: transaction, inclusion, slot)
+        guard isChecked else { return true }
+        let outcome = try await provenOutcome(of: transaction, status, chain)
         return outcome != nil && outcome != .succeeded
+    }
+
+    /// Nil without a proof. The node's `status` only says which proof to request.
+    func provenOutcome(of own: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo)
+        async throws -> ProvenOutcome?
+    {
+        if let hash = status.hash {
+            return ProvenOutcome(of: own, try await verifiedReceipt(of: hash)?.inclusion, nil)
+        }
+        guard status.status == .expired else { return nil }
+        return ProvenOutcome(of: own, nil, try? await provenSlot(of: own, chain))
+    }
+
+    private func provenSlot(of own: Transaction, _ chain: ChainInfo) async throws
+        -> ProvenOutcome.Slot?
+    {
+        guard let check else { return nil }
+        let sender = chain.text(own.sender)
+        _ = try await get(Routes.account, sender)
+        guard let block = await check.newest else { return nil }
+        if own.lane == 0 {
+            // Read after the block, so it is at least that block's sequence.
+            let next = try await get(Routes.account, sender).sequence
+            return ProvenOutcome.Slot(next: next.value, at: block.height, block.timestamp)
+        }
+        // Another lane remembers a transaction only until its `validUntil`.
+        let height = min(block.height, own.validUntil)
+        _ = try await get(Routes.account, sender, query: [("at", "\(height)")])
+        let lanes = try await check.lastProven(.lanes(own.sender))
+        guard Lanes.ruleOut(own, through: height, account: nil, lanes: lanes) else { return nil }
+        return ProvenOutcome.Slot(next: own.sequence, at: height, block.timestamp)
     }
 
     /// The node's latest checkpoint. Others will trust it, so its block must be final.
@@ -142,5 +189,14 @@ extension Client {
         let block = BlockProof(header: end.header, finalization: end.finalization)
         _ = try await check.verify(ProofJSON([], block), through: trusting)
         return claimed
+    }
+}
+
+extension CommandError {
+    static func unproven(_ hash: Digest, as claim: String) -> CommandError {
+        CommandError(
+            "tx.unconfirmed", "the node reports \(hash) as \(claim), but does not prove it",
+            hint: "before you send it again, ask a node that you trust: "
+                + "althing tx status \(hash) --node URL", exit: .timedOut)
     }
 }

@@ -218,7 +218,7 @@ extension TransactionBuilder {
                 motion.contentHash == attempt.openedMotion?.hash, motion.unverified != true,
                 motion.author.text == chain.text(attempt.sender)
             else { continue }
-            if motion.wasDiscarded, client.isChecked,
+            if motion.wasDiscarded && client.isChecked || client.requiresProof(on: chain),
                 (try? await provenMotion(of: attempt, hash)) != id
             {
                 continue
@@ -228,7 +228,7 @@ extension TransactionBuilder {
         return nil
     }
 
-    /// A false number could make a paid list look discarded.
+    /// A false number could make a paid list look discarded, or a discarded one look paid.
     private func provenMotion(of attempt: Transaction, _ hash: Digest) async throws -> MotionID? {
         guard let proven = try await client.verifiedReceipt(of: hash),
             proven.signed.transaction == attempt
@@ -250,7 +250,8 @@ extension TransactionBuilder {
             }
         }
         for (attempt, status) in zip(batch.attempts, statuses) where status.status == .succeeded {
-            return try await client.hasLeftTraces(attempt, succeeded: true, chain) ? .paid : .signed
+            // An unproven batch stays open, and its next attempt reuses the sequence.
+            return try await client.hasSucceeded(attempt, status, chain) ? .paid : .signed
         }
         guard !statuses.contains(where: { $0.status == .unknown && !$0.unused }) else {
             throw CommandError(

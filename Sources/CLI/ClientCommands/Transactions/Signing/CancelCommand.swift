@@ -9,17 +9,18 @@ extension TransactionCommand {
     package struct Cancel: AsyncParsableCommand {
         package static let configuration = CommandConfiguration(
             commandName: "cancel",
-            abstract: "Invalidate a saved transaction and all of its copies.",
+            abstract: "Invalidate a saved or unconfirmed transaction, and its copies.",
             discussion: """
-                Uses up the file's sequence with a transfer from the account to itself. This needs \
+                Uses up its sequence with a transfer from the account to itself. This needs \
                 the account's usual signatures; collect them with --save. Anybody can still submit \
-                the file until the cancellation is final.
+                it until the cancellation is final.
 
                 Example:
                   althing tx cancel payment.json
                 """)
 
-        @Argument(help: "A file from --save or --write-to.") var file: String
+        @Argument(help: "A file from --save or --write-to, or the hash of an unconfirmed one.")
+        var file: String
         @OptionGroup var options: WriteOptions
 
         package init() {}
@@ -27,12 +28,15 @@ extension TransactionCommand {
         package func run() async throws {
             try options.refuseCommittee()
             let (client, chain) = try await options.client.connect(signs: true)
-            var target = try await TransactionCommand.saved(in: file, client, chain).transaction
+            var target = try await target(client, chain)
             guard
                 try options.sender.map({ try chain.address($0, home: options.client.home) })
                     ?? target.sender == target.sender
-            else { throw ValidationError("only the file's sender can cancel it; leave out --from") }
+            else { throw ValidationError("only its sender can cancel it; leave out --from") }
             options.sender = options.sender ?? chain.text(target.sender)
+            if !TransactionCommand.isFile(file), options.sends, options.wait == .final {
+                try await fillGap(before: target)
+            }
             let builder = try await TransactionBuilder(options, isUrgent: true)
             let lanes = try await client.list(
                 Routes.lanes, chain.text(target.sender), limit: Limits.allLanesMax)
@@ -49,6 +53,37 @@ extension TransactionCommand {
             try await builder.send(
                 [.cancellation(by: target.sender)],
                 summary: "cancel \(printable(file)) with a transfer to the account itself")
+        }
+
+        private func target(_ client: Client, _ chain: ChainInfo) async throws -> Transaction {
+            guard !TransactionCommand.isFile(file) else {
+                return try await TransactionCommand.saved(in: file, client, chain).transaction
+            }
+            let hash = try TransactionCommand.digest(file)
+            let kept = UnconfirmedTransaction(hash, home: options.client.home)
+            guard let signed = try await kept.signed(on: client) else {
+                throw CommandError(
+                    "tx.not_found", "this home has no unconfirmed transaction \(hash)",
+                    hint: "cancel it where it was signed, or check it with "
+                        + NextCommand.text(["tx", "status", hash.hex]), exit: .notFound)
+            }
+            return signed.transaction
+        }
+
+        /// A dishonest node may have had a later sequence signed, which the next payment would unlock.
+        private func fillGap(before target: Transaction) async throws {
+            guard target.lane == 0 else { return }
+            let builder = try await TransactionBuilder(options)
+            let next = try await builder.planner.sequence(of: target.sender, lane: 0, proven: nil)
+            guard next < target.sequence else { return }
+            for sequence in next..<target.sequence {
+                var filler = target
+                filler.sequence = sequence
+                builder.planner.cancelled = filler
+                try await builder.send(
+                    [.cancellation(by: target.sender)],
+                    summary: "use up sequence \(sequence), to reach \(target.sequence)")
+            }
         }
     }
 }

@@ -35,17 +35,15 @@ extension TransactionCommand {
                     .signed(on: client)
             let answer: Answered<TransactionStatusJSON>
             if let signed {
-                let claimed = try await client.status(of: signed)
-                let hash = claimed.unmarked(.checkedLocally).hash
-                answer =
-                    try await client.provenStatus(of: hash, as: signed.transaction)
-                    ?? claimed.marked
+                answer = try await client.checked(
+                    try await client.status(of: signed), of: nil, signed.transaction, chain)
             } else {
                 let hash = try TransactionCommand.digest(transaction)
                 let claimed = try await client.unverified(Routes.transactionStatus, hash)
-                answer = try await client.provenStatus(of: hash, as: nil) ?? claimed.marked
+                answer = try await client.checked(claimed, of: hash, nil, chain)
             }
             let value = answer.value
+            let open = value.unused && !isFile ? signed?.transaction : nil
             options.output.show(answer, id: value.status.rawValue) {
                 [
                     "status  \(value.status.rawValue)" + (value.unused ? " (not submitted)" : ""),
@@ -53,10 +51,17 @@ extension TransactionCommand {
                         (value.status == .replaced ? "by      " : "hash    ") + $0.hex
                     },
                     printable(value.detail),
-                    value.unused && !isFile
-                        ? "to resubmit it: " + NextCommand.text(["tx", "wait", transaction]) : nil,
-                ].compactMap(\.self)
+                ].compactMap(\.self) + (open.map(advice) ?? [])
             }
+        }
+
+        /// For a signature that a node has seen, and may have kept.
+        private func advice(for open: Transaction) -> [String] {
+            [
+                "It can still execute until block \(open.validUntil), so do not create a new one.",
+                "to resubmit it: " + NextCommand.text(["tx", "wait", transaction]),
+                "to cancel it:   " + NextCommand.text(["tx", "cancel", transaction]),
+            ]
         }
     }
 

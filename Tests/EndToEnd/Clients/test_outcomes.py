@@ -1,0 +1,143 @@
+"""A verifying CLI reports only proven outcomes, and remembers signatures that can still execute."""
+
+import json
+import re
+from pathlib import Path
+
+from addresses import address
+from cli import ProxyTestCase, net, quiet, relay, run, value
+from test_dishonest import balance, claim, reply, route
+
+
+def is_receipt_proof(request):
+    return re.fullmatch(r"/v1/txs/\w+/proof", route(request))
+
+
+def changing(**fields):
+    return lambda body: json.dumps(json.loads(body) | fields).encode()
+
+
+def account(name):
+    """A funded account that has used sequence 0."""
+    run("keys new --unencrypted", name)
+    run("send --from alice", name, "100alt")
+    return quiet("send alice 1alt --from", name)
+
+
+class ProvenOutcomes(ProxyTestCase):
+    def keeper(self, sequence):
+        """A node that proposes a sequence, keeps what is signed and reports an error."""
+        kept = []
+
+        def respond(request):
+            if route(request) == "/v1/txs":
+                kept.append(request.body)
+                return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+            if route(request) == "/v1/txs/simulate":
+                return relay(request, edit=changing(code="ok", error=None, gasUsed="60000"))
+            if re.fullmatch(r"/v1/accounts/\w+", request.path):
+                return relay(request, edit=changing(pendingSequence=str(sequence)))
+            return relay(request)
+
+        return self.serve(respond), kept
+
+    def test_a_withheld_receipt_leaves_the_outcome_unknown(self):
+        account("unsure")
+
+        def respond(request):
+            return reply(request, 404) if is_receipt_proof(request) else relay(request)
+
+        node, pay = self.serve(respond), f"send {address(7930)} 2alt --from unsure --verify"
+        error = run(pay, "--node", node, code=4).stderr
+        (sent,) = set(re.findall(r"tx status (\w{64})", error))
+        self.assertEqual(quiet("tx status --verify", sent, "--node", node), "unknown")
+        self.assertEqual(quiet("tx status --verify", sent), "succeeded")
+        self.assertIn(f"{sent} has already succeeded", run(pay, "--dry-run").stderr)
+        run("tx wait --verify", sent)
+        self.assertNotIn("identical", run(pay, "--dry-run").stderr)
+
+    def test_a_resumed_list_needs_a_receipt(self):
+        earlier = account("resumer")
+        Path("resumed.csv").write_text(f"address,amount\n{address(7931)},3\n")
+        pay = "send --csv resumed.csv --from resumer --verify"
+        run(pay, "--node", self.keeper(1)[0], code=1)
+        run("send alice 1alt --from resumer")
+
+        def respond(request):
+            if route(request) == "/v1/txs/status":
+                return claim(request, "succeeded", earlier)
+            return relay(request)
+
+        self.assertNotEqual(net.attempt(pay, "--node", self.serve(respond)).returncode, 0)
+        run(pay)
+        self.assertEqual(balance(address(7931)), 3)
+
+    def test_an_accepted_transaction_ends_only_with_a_proof(self):
+        account("told")
+
+        def respond(request):
+            if route(request) != "/v1/txs":
+                return relay(request)
+            if "wait" in request.path:
+                return reply(request, 422, code="tx.expired", status=422, detail="No.")
+            return reply(request, 202, hash="00" * 32)
+
+        pay = f"send {address(7932)} 2alt --from told --verify --node"
+        self.assertIn("tx.unconfirmed", run(pay, self.serve(respond), code=4).stderr)
+
+    def test_the_sequence_stays_within_its_proven_bounds(self):
+        account("bounded")
+        pay = f"send {address(7933)} 2alt --from bounded --verify --node"
+        self.assertEqual(value(pay, self.keeper(0)[0], "--dry-run")["sequence"], "1")
+        node, kept = self.keeper(2_000)
+        self.assertIn("far above", run(pay, node, code=6).stderr)
+        self.assertEqual(kept, [])
+
+    def test_a_later_sequence_is_remembered_and_can_be_cancelled(self):
+        account("ahead")
+        node, _ = self.keeper(3)
+        pay = f"send {address(7934)} 2alt --from ahead"
+        error = run(pay, "--verify", "--node", node, code=1).stderr
+        (sent,) = set(re.findall(r"tx status (\w{64})", error))
+        self.assertIn("can still execute", run("tx status -o table", sent).stdout)
+        self.assertIn(f"{sent} may execute too", run(pay, "--dry-run").stderr)
+        run("tx cancel", sent)
+        self.assertEqual(quiet("tx status --verify", sent), "replaced")
+        self.assertNotIn("identical", run(pay).stderr)
+        self.assertEqual(balance(address(7934)), 2)
+        net.expect_error(f"tx cancel {sent}", "tx.not_found")
+
+    def test_a_hidden_validator_selects_no_impostor(self):
+        first, second = net.get("validators")["items"][:2]
+        home = ("--home", "hidden-home", "--node")
+        run("keys new --unencrypted staker --home hidden-home")
+        run("send --from alice", quiet("keys show staker --home hidden-home"), "100alt")
+        run("contacts add --home hidden-home", second["moniker"], first["operator"])
+
+        def respond(request):
+            if route(request) == "/v1/validators":
+                request.path += f"&cursor={first['operator']}"
+            relay(request)
+
+        stake = f"stake delegate {second['moniker']} 10alt --from staker --verify --dry-run"
+        self.assertIn("validator.ambiguous", run(stake, *home, self.serve(respond), code=64).stderr)
+        run("contacts remove --home hidden-home", second["moniker"])
+        run(stake, *home, net.node)
+
+    def test_a_guardian_is_warned_of_a_former_key(self):
+        account("ward")
+        for name in ("second", "third", "fresh"):
+            run("keys new --unencrypted", f"ward-{name}")
+        run("account authority --keys ward-second --from ward")
+        run("account authority --keys ward-third --from ward")
+        run("account guardians bob,carol --delay 7d --from ward")
+        for key, is_used in [("ward", True), ("ward-second", True), ("ward-fresh", False)]:
+            review = run(f"account recover ward --keys {key} --from bob --dry-run").stderr
+            self.assertEqual("a thief may hold it" in review, is_used, review)
+
+    def test_write_to_replaces_only_signed_transactions(self):
+        Path("links.csv").write_text("name,link\n")
+        write = "send bob 1alt --from alice --write-to"
+        net.expect_error(f"{write} links.csv", "file.exists")
+        for _ in range(2):
+            run(write, "twice.hex")
