@@ -114,7 +114,7 @@ enum ActionSamples {
         accounts: [FakeChain.alice.address, bob].sorted(), needed: 2, delay: 86_400_000)
     private static let ofRights: [AccountAction] = [
         .setAuthority(Custody(SignerSet(FakeChain.bob.key))), .stop, .recover(bob, council),
-        .create(Custody(council, guardians: guardians)), .revoke(passkey),
+        .create(Custody(council, guardians: guardians)), .revoke(passkey), .revokeAll,
         .grant(
             Session(
                 key: passkey, may: [.vote, .pay], until: Timestamp(1_800_000_000_000), lane: 3,

@@ -45,6 +45,7 @@ import Testing
         try check(Action.account(.create(custody)), "0d 03" + custodyHex)
         try check(Action.account(.grant(session)), "0d 04" + sessionHex)
         try check(Action.account(.revoke(.ed25519(plain))), "0d 05 00<44>")
+        try check(Action.account(.revokeAll), "0d 06")
         try check(
             try SessionRecord(session).spending(
                 [AssetBalance(amount: Amount(4))], at: Timestamp(2 * 86_400_000)),

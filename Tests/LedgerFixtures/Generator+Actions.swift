@@ -50,6 +50,7 @@ extension Generator {
         case .createAccount: (account(), .account(.create(custody())))
         case .grantSession: (account(), .account(.grant(session())))
         case .revokeSession: (account(), .account(.revoke(sessionKey)))
+        case .revokeAllSessions: (account(), .account(.revokeAll))
         case .payFromStream: payFromStream()
         case .closeStream: closeStream()
         case .delegateFromStream: delegateFromStream(to: validator())

@@ -10,6 +10,7 @@ enum ActionKind: CaseIterable {
     case storeCode, createContract, callContract, migrateContract, setKeeper
     case createToken, mintToken, burnToken, setMinter
     case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
+    case revokeAllSessions
     case payFromStream, closeStream, delegateFromStream, createInvitation, cancelInvitation
     case acceptInvitation, setProfile, propose, revise, comment, castRanking
     case stand, withdrawCandidacy, castAllocation, createCommittee, setMembers, dissolveCommittee
@@ -59,6 +60,7 @@ enum ActionKind: CaseIterable {
             case .account(.create): .createAccount
             case .account(.grant): .grantSession
             case .account(.revoke): .revokeSession
+            case .account(.revokeAll): .revokeAllSessions
             case .community(.payFromStream): .payFromStream
             case .community(.closeStream): .closeStream
             case .community(.delegateFromStream): .delegateFromStream

@@ -13,11 +13,11 @@ import Testing
 
     init() throws { directory = try TemporaryDirectory() }
 
-    @Test func `a new database has format 6 and needs no migration`() throws {
+    @Test func `a new database has format 7 and needs no migration`() throws {
         let path = directory.path("db")
         #expect(throws: StorageError.missing(path: path)) { try Migration.open(path) }
         let database = try Migration.open(path, createIfMissing: true, freeBytes: 0)
-        #expect(database.recordedFormat == 6)
+        #expect(database.recordedFormat == 7)
         #expect(Set(database.columns.map(\.name) + ["default"]) == LegacyChain.migratedNames)
     }
 
@@ -28,12 +28,13 @@ import Testing
             case .one, .two, .three: .initial
             case .four: .protocolFour
             case .five: .protocolFive
+            case .six: .protocolSix
             }
         #expect(required.rawValue <= Database.format)
     }
 
-    @Test(arguments: [(Revision.four, 5), (.five, 6)] as [(Revision, UInt32)])
-    func `a migrated database keeps its format until version 5 activates`(
+    @Test(arguments: [(Revision.four, 5), (.five, 6), (.six, 7)] as [(Revision, UInt32)])
+    func `a migrated database keeps its format until a newer version activates`(
         revision: Revision, format: UInt32
     ) throws {
         let chain = try LegacyChain()
@@ -46,7 +47,7 @@ import Testing
         #expect(tables.database.recordedFormat == format)
     }
 
-    @Test(arguments: [(Revision.four, 5), (.five, 6)] as [(Revision, UInt32)])
+    @Test(arguments: [(Revision.four, 5), (.five, 6), (.six, 7)] as [(Revision, UInt32)])
     func `opening records the format of a version that an older release activated`(
         revision: Revision, format: UInt32
     ) throws {

@@ -8,9 +8,9 @@ import Testing
 
 @Suite struct DoctorTests {
     @Test(arguments: Revision.allCases)
-    func `every older protocol gets upgrade advice that names no draft`(revision: Revision) {
+    func `every vulnerable protocol gets upgrade advice that names no draft`(revision: Revision) {
         let advice = ChainCheck.upgradeAdvice(for: revision)
-        #expect((advice == nil) == (revision == .newest))
+        #expect((advice == nil) == (revision >= .five))
         #expect(advice?.contains("draft") != true)
     }
 

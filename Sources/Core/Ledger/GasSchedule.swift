@@ -92,7 +92,7 @@ public enum GasSchedule {
         case .contract(.setKeeper), .token: 5_000
         // Their record may be written once more when it is due.
         case .account(.setAuthority), .account(.recover), .account(.create): 40_000
-        case .account(.stop), .account(.grant), .account(.revoke): 5_000
+        case .account(.stop), .account(.grant), .account(.revoke), .account(.revokeAll): 5_000
         case .community(let action): cost(of: action)
         case .committee(let action): cost(of: action)
         case .misplaced(let decision): decision.rules.gas

@@ -85,7 +85,7 @@ private struct Prefetch {
 
     private mutating func read(for action: AccountAction, at place: ActionPlace) {
         switch action {
-        case .setAuthority, .grant, .revoke:
+        case .setAuthority, .grant, .revoke, .revokeAll:
             read(.rights(sender))
             scan(.sessions(of: sender))
         case .stop: read(.rights(sender))

@@ -18,8 +18,10 @@ enum DataFormat: UInt32 {
     /// The state, blocks and receipts can follow protocol version 5. An existing database gets this
     /// format only when that version activates, so that operators can go back until then.
     case protocolFive = 6
+    /// The same for protocol version 6.
+    case protocolSix = 7
 
-    static let newest = DataFormat.protocolFive
+    static let newest = DataFormat.protocolSix
 
     /// Nil unless the write activates a protocol version that raises the format.
     init?(requiredBy write: StateWrite) {
@@ -29,6 +31,7 @@ enum DataFormat: UInt32 {
         switch Revision(version: active.hash) {
         case nil, .one, .two, .three, .four: return nil
         case .five: self = .protocolFive
+        case .six: self = .protocolSix
         }
     }
 

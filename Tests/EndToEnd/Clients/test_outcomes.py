@@ -17,6 +17,16 @@ def changing(**fields):
     return lambda body: json.dumps(json.loads(body) | fields).encode()
 
 
+def without_records(field, digits):
+    def edit(body):
+        answer = json.loads(body)
+        records = answer["proof"]["records"]
+        answer["proof"]["records"] = [each for each in records if digits not in (each[field] or "")]
+        return json.dumps(answer).encode()
+
+    return edit
+
+
 def account(name):
     """A funded account that has used sequence 0."""
     run("keys new --unencrypted", name)
@@ -115,14 +125,27 @@ class ProvenOutcomes(ProxyTestCase):
         run("contacts add --home hidden-home", second["moniker"], first["operator"])
 
         def respond(request):
-            if route(request) == "/v1/validators":
-                request.path += f"&cursor={first['operator']}"
-            relay(request)
+            hide = without_records("value", first["moniker"].encode().hex())
+            relay(request, edit=hide if route(request) == "/v1/validators" else bytes)
 
         stake = f"stake delegate {second['moniker']} 10alt --from staker --verify --dry-run"
-        self.assertIn("validator.ambiguous", run(stake, *home, self.serve(respond), code=64).stderr)
+        self.assertIn("cannot verify", run(stake, *home, self.serve(respond), code=64).stderr)
         run("contacts remove --home hidden-home", second["moniker"])
         run(stake, *home, net.node)
+
+    def test_revoking_all_session_keys_ends_a_hidden_one(self):
+        account("granter")
+        run("account grant bob --may vote --until 1d --from granter")
+        key = net.get(f"accounts/{net.address('granter')}")["sessions"][0]["key"]
+
+        def respond(request):
+            is_proof = re.fullmatch(r"/v1/accounts/\w+\?proof=1", request.path)
+            relay(request, edit=without_records("key", key) if is_proof else bytes)
+
+        node = self.serve(respond)
+        self.assertEqual(value("account show granter --verify --node", node)["sessions"], [])
+        run("account revoke --all --from granter --verify --node", node)
+        self.assertEqual(value("account show granter")["sessions"], [])
 
     def test_a_guardian_is_warned_of_a_former_key(self):
         account("ward")

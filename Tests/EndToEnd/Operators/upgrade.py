@@ -354,7 +354,7 @@ def roll(cluster, release, protocol):
     """Replaces the release node by node, and activates the newest protocol."""
     # Releases before 0.4 report any database with newer columns as format 4.
     is_migrated = release in ("0.2", "0.3")
-    marker = "format 4" if is_migrated else "format 6"
+    marker = "format 4" if is_migrated else "format 7"
     build = REPOSITORY / "Tests/EndToEnd/Released/build"
     released = subprocess.check_output([build, release], text=True).strip()
     # Release 0.2 can shorten a vote only on a development chain. An epoch outlasts a restart.

@@ -149,7 +149,9 @@ private struct Life {
 
     private mutating func granting() -> Transaction {
         let key = pick([World.first, World.phone, World.phone, World.passkey])
-        guard !one(in: 6) else { return world.transaction([.account(.revoke(key))]) }
+        guard !one(in: 6) else {
+            return world.transaction([.account(one(in: 4) ? .revokeAll : .revoke(key))])
+        }
         let sum = pick([0, 1_100, 3 * Self.alt, 3 * Self.alt + 1_100, 9 * Self.alt])
         let session = Session(
             key: key, may: pick([[.pay], [.pay, .stake], [.pay, .stake], [.vote]]),

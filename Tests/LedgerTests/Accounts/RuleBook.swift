@@ -241,6 +241,9 @@ struct RuleBook {
                 }
             }
             return standing.grants.count { $0.session.key != key } < count
+        case .revokeAll:
+            standing.grants = []
+            return true
         }
     }
 

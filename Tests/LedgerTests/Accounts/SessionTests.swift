@@ -42,6 +42,15 @@ import Testing
         }
     }
 
+    @Test mutating func `revoking all keys needs no list of them`() {
+        #expect(world.act(.revokeAll) == .ok)
+        world.act(.grant(session(bot)), .grant(session(World.stolen, lane: 2)))
+        #expect(world.send(payment(1), by: [bot]) == .ok)
+        #expect(world.act(.revoke(World.stolen), .revokeAll) == .ok)
+        #expect(world.send(payment(1), by: [bot]) != .ok)
+        #expect(Sessions.all(of: World.account, in: State(over: world.chain.state)).isEmpty)
+    }
+
     @Test mutating func `an asset without a sum does not leave, and a deposit counts`() {
         let gold = AssetID(1)
         let token = Asset(symbol: "gold", decimals: 0)

@@ -42,7 +42,8 @@ import Testing
     @Test func `the allowlist excludes keys, validators, retries and other motions`() throws {
         let excluded: [ActionKind] = [
             .setAuthority, .stopChange, .recoverAccount, .createAccount, .grantSession,
-            .revokeSession, .createValidator, .editValidator, .unjail, .leave, .rotateKey,
+            .revokeSession, .revokeAllSessions, .createValidator, .editValidator, .unjail, .leave,
+            .rotateKey,
             .acceptInvitation, .executeProposal, .stand, .withdrawCandidacy, .createCommittee,
             .resign, .openMotion, .approveMotion, .rejectMotion, .executeMotion, .withdrawMotion,
             .misplaced,

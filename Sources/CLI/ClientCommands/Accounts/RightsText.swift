@@ -40,6 +40,7 @@ struct RightsText {
                     ("daily limit", "\(daily), including stake and fees"),
                 ])
         case .revoke(let key): return ["revoke a session key"] + rows([("key", names.long(key))])
+        case .revokeAll: return ["revoke every session key"]
         }
     }
 

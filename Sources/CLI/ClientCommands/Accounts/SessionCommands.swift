@@ -136,17 +136,21 @@ extension AccountCommand {
             let named = try keys.flatMap { $0.split(separator: ",") }
                 .map { try desk.builder.keystore.accountKey(String($0)) }
             let ended = all ? (desk.account.sessions ?? []).compactMap(\.accountKey) : named
-            if all, desk.builder.client.isChecked {
+            let canSweep =
+                all && desk.builder.chain.revision >= ActionType.revokeAllSessions.definition.since
+            let mayBeHidden = all && desk.builder.client.isChecked
+            if mayBeHidden, !canSweep {
                 Console.note(
                     "warning: the node could hide a session key. Name the keys that you know, "
                         + "or end all of them by a key change with `account authority`"
                 )
             }
-            guard !ended.isEmpty else {
+            guard !ended.isEmpty || mayBeHidden && canSweep else {
                 throw CommandError(
                     "account.no_session", "the account has no session key", exit: .notFound)
             }
-            try await desk.builder.send(rights: Set(ended).sorted().map { .revoke($0) })
+            try await desk.builder.send(
+                rights: Set(ended).sorted().map { .revoke($0) } + (canSweep ? [.revokeAll] : []))
         }
     }
 }

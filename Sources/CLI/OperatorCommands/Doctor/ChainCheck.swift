@@ -111,7 +111,7 @@ struct ChainCheck {
         case .three:
             risk = "new stake can bypass the activation limit and withdrawn stake can decide a vote"
         case .four: risk = "a small holder can capture a committee through an election"
-        case .five: return nil
+        case .five, .six: return nil
         }
         let released = Revision.allCases.last { $0 > revision && !$0.isDraft }
         let remedy =

@@ -14,9 +14,11 @@ public enum RightsActionJSON: Codable, Sendable {
         key: BytesJSON, kind: Name<AccountKey.Kind>?, may: [Name<Session.Permission>],
         untilMs: Timestamp, lane: UInt16, daily: [DailySumJSON])
     case revokeSession(key: BytesJSON, kind: Name<AccountKey.Kind>?)
+    case revokeAllSessions
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
+        case revokeAllSessions
     }
 
     init(_ action: AccountAction, _ chain: ChainDescription) {
@@ -26,6 +28,7 @@ public enum RightsActionJSON: Codable, Sendable {
                 keys: custody.signers.json, threshold: custody.signers.threshold,
                 guardians: Nullable(custody.guardians.map { GuardiansJSON($0, chain) }))
         case .stop: self = .stopChange
+        case .revokeAll: self = .revokeAllSessions
         case .recover(let account, let signers):
             self = .recoverAccount(
                 account: chain.text(account), keys: signers.json, threshold: signers.threshold)
@@ -49,6 +52,7 @@ public enum RightsActionJSON: Codable, Sendable {
         case .setAuthority(let keys, let threshold, let guardians):
             .setAuthority(try Custody(keys, threshold, guardians, chain))
         case .stopChange: .stop
+        case .revokeAllSessions: .revokeAll
         case .recoverAccount(let account, let keys, let threshold):
             .recover(try chain.address(account, "account"), try SignerSet(json: keys, threshold))
         case .createAccount(let keys, let threshold, let guardians):
@@ -90,6 +94,7 @@ extension ActionSentences {
             "Give control of the account and all its funds to \(signers(keys, threshold)), and "
                 + "revoke its session keys. " + guarding(guardians)
         case .stopChange: "Cancel all pending key changes."
+        case .revokeAllSessions: "Revoke every session key."
         case .recoverAccount(let owner, let keys, let threshold):
             "Vote as a guardian to give control of \(account(owner)) and all its funds to "
                 + "\(signers(keys, threshold))."

@@ -102,6 +102,7 @@ extension Revision {
                 "Lets a constitution vote create a committee whose address has a stream.",
                 "Keeps a permanent hash of each ended motion.",
             ]
+        case .six: ["Lets an account revoke all of its session keys without naming them."]
         }
     }
 }

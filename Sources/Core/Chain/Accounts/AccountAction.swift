@@ -13,6 +13,8 @@ public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
     case create(Custody)
     case grant(Session)
     case revoke(AccountKey)
+    /// Needs no list of session keys, from which a node could omit one.
+    case revokeAll
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -22,6 +24,7 @@ public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
         case 3: self = .create(try reader.read())
         case 4: self = .grant(try reader.read())
         case 5: self = .revoke(try reader.read())
+        case 6: self = .revokeAll
         case let tag: throw .unknownTag(type: "AccountAction", tag: UInt64(tag))
         }
     }
@@ -34,6 +37,7 @@ public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
         case .create(let custody): writer.write(Tag(3), custody)
         case .grant(let session): writer.write(Tag(4), session)
         case .revoke(let key): writer.write(Tag(5), key)
+        case .revokeAll: writer.write(Tag(6))
         }
     }
 
@@ -45,6 +49,7 @@ public indirect enum AccountAction: CanonicalCodable, Hashable, Sendable {
         case .create: .createAccount
         case .grant: .grantSession
         case .revoke: .revokeSession
+        case .revokeAll: .revokeAllSessions
         }
     }
 
@@ -59,7 +64,7 @@ extension Transaction {
         for case .account(let action) in actions {
             switch action {
             case .setAuthority(let custody), .create(let custody): sets.append(custody.signers)
-            case .stop, .recover, .grant, .revoke: continue
+            case .stop, .recover, .grant, .revoke, .revokeAll: continue
             }
         }
         return sets

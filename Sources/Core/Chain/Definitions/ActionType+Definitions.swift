@@ -199,6 +199,11 @@ extension ActionType {
                 [13, 5], since: .two, in: .transaction, session: nil, isRepeatable: true,
                 [.managesKeys, .isUrgent],
                 fields: ["key": .key])
+        case .revokeAllSessions:
+            Row(
+                [13, 6], since: .six, in: .transaction, session: nil, isRepeatable: true,
+                [.managesKeys, .isUrgent],
+                fields: [:])
         case .proposeWithDocuments:
             Row(
                 [14], since: .two, in: [.transaction, .motion], session: nil, isRepeatable: false,

@@ -10,6 +10,7 @@ public enum ActionType: String, CaseIterable, Sendable {
     case storeCode, createContract, callContract, migrateContract, setKeeper
     case createToken, mintToken, burnToken, setMinter
     case setAuthority, stopChange, recoverAccount, createAccount, grantSession, revokeSession
+    case revokeAllSessions
     case proposeWithDocuments
     case payFromStream, closeStream, delegateFromStream, createInvitation, cancelInvitation
     case acceptInvitation, setProfile, propose, reviseProposal, comment, castRanking

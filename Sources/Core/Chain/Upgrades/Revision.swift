@@ -12,9 +12,10 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     case three = 3
     case four = 4
     case five = 5
+    case six = 6
 
     /// What new chains begin with.
-    public static let newest = Revision.five
+    public static let newest = Revision.six
 
     /// What people call it. As long as the rules of a revision change, its name changes with them,
     /// so that a node refuses a chain of an older draft and does not leave it without a word.
@@ -25,6 +26,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .three: "3"
         case .four: "4"
         case .five: "5"
+        case .six: "6-draft-1"
         }
     }
 

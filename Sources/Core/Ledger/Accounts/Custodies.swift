@@ -32,6 +32,9 @@ enum Custodies {
         case .revoke(let key):
             try Sessions.revoke(key, of: context.sender, in: &state)
             countChange(of: context.sender, isGuarded: false, context.block, in: &state)
+        case .revokeAll:
+            try Sessions.revokeAll(of: context.sender, in: &state)
+            countChange(of: context.sender, isGuarded: false, context.block, in: &state)
         }
     }
 

@@ -66,6 +66,15 @@ enum Sessions {
         state.emit(.account(AccountEvent(.revoked(key), of: account)))
     }
 
+    /// Succeeds without any key too, because the sender may not know whether it has one.
+    static func revokeAll(of account: Address, in state: inout State) throws(Rejection) {
+        for record in all(of: account, in: state) {
+            try state.work(GasSchedule.search)
+            state.emit(.account(AccountEvent(.revoked(record.session.key), of: account)))
+        }
+        endAll(of: account, in: &state)
+    }
+
     static func endAll(of account: Address, in state: inout State) {
         let records = all(of: account, in: state)
         RecordDeposits.sessions.refund(records.count, of: records.count, to: account, in: &state)

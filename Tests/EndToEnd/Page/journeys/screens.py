@@ -200,7 +200,7 @@ class Tour:
                 "contracts/<pool>": "Call a method",
                 "search?q=<nora>": "Nora Nyberg",
                 "search?q=nyb": "Nora Nyberg",
-                "network": "Protocol\nVersion 5",
+                "network": "Protocol\nVersion 6",
                 "devnet": "only on a devnet",
                 "nowhere": "Page not found",
             }

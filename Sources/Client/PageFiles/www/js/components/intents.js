@@ -125,6 +125,7 @@ const words = {
   createAccount: authority('Creates a multisig'),
   grantSession: (each) => [['Grants a session key', [keyShown(each.key), sessionShown(each)]]],
   revokeSession: ({ key }) => [['Revokes', keyShown(key)]],
+  revokeAllSessions: () => [['Revokes', 'Every session key of this account']],
   createCommittee: (each) =>
     [['Creates', fill('the self-governed committee {name}', each)], ...rosterRows(each)],
   setMembers: (each) => [['Replaces', 'all members of the committee, and voids its open motions'],
