@@ -66,6 +66,7 @@ export interface Proof {
 
 export interface Header {
   bytes: Uint8Array;
+  protocolVersion: number;
   genesisHash: string;
   epoch: number;
   height: number;
@@ -194,13 +195,16 @@ export interface Receipt {
   height: number;
   /** Of a successful transaction. */
   fee?: string;
-  /** The motion that its only action opened. */
+  /** The ID that its only action created. */
   motion?: number;
+  proposal?: number;
   /** Its canonical encoding, which includes its events. */
   hex: string;
+  /** False after the trusting period, when former validators could have forged the block. */
+  isTrusted: boolean;
 }
 
-/** The node's result. With a `receipt`, its status, height and fee are the proven ones. */
+/** Its status, height and fee are the `receipt`'s. Before protocol version 5, that may be missing. */
 export interface Result {
   hash: string;
   status: string;
@@ -219,7 +223,10 @@ export interface Outcome {
   /** Of the transaction that used the sequence: this one, a copy, or its replacement. */
   hash?: string | null;
   detail?: string;
+  /** False after the trusting period, or without a receipt before protocol version 5. */
   isVerified?: boolean;
+  /** With `unknown`: what the node reports without a proof. */
+  claimed?: Outcome['state'];
   receipt?: Receipt;
   /** For a transaction that predates a restart: whether the kept blocks used its sequence. */
   isKept?: boolean;

@@ -91,6 +91,8 @@ test('a node cannot name an older identical motion, even by withholding the proo
       for (const each of events) each.motion = motion;
       mock.replies[`txs/${hash}/proof`] = (response) => withholds && response.end('{}');
     };
-    await fails('proof.invalid', () => author.openMotion(draft));
+    await fails(withholds ? 'wallet.outcome_unknown' : 'proof.invalid', () =>
+      author.openMotion(draft),
+    );
   }
 });

@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import {
   advanceUntil,
   client,
+  dev,
   emptyWallet,
   fails,
   longTest,
@@ -23,6 +24,8 @@ import { isLong, lossyNode, mockNode } from './fixtures.mjs';
 
 const payment = (amount = 1n) => [{ type: 'transfer', to: v1.address, amount }];
 const statusOf = async (signed, own = client) => (await own.transactionStatus(signed)).status;
+const hashOf = (signed) =>
+  createHash('sha256').update('alt.txid.v1'.padEnd(16, '\0')).update(signed, 'hex').digest('hex');
 const lose = (response) => response.destroy();
 const reject = (code) => (response) => response.writeHead(422).end(JSON.stringify({ code }));
 
@@ -131,6 +134,63 @@ test('the recipe stops if a node executes a payment and denies it', async () => 
   assert.equal(await client.balance(address), 10_000n);
 });
 
+/** Drops every submission, and reports a result for it. */
+function invent(mock, code) {
+  const result = () => ({ hash: hashOf(mock.sent.at(-1)), code, height: 1, events: [] });
+  mock.replies.txs = (response) => response.end(JSON.stringify(result()));
+  mock.edits['txs/status'] = (status) =>
+    Object.assign(status, result(), {
+      status: code === 'ok' ? 'succeeded' : 'failed',
+      unused: false,
+    });
+}
+
+test('an invented result is unknown, until an honest node settles it', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const action = { type: 'createCommittee', name: 'crew', members: [v1.address], threshold: 1 };
+  for (const code of ['ok', 'bank.insufficient_funds']) {
+    invent(mock, code);
+    const error = await fails('wallet.outcome_unknown', () => wallet.submit([action]));
+    assert.deepEqual([error.hash, error.receipt], [hashOf(error.signed), undefined]);
+    assert.equal(await statusOf(error.signed, own), 'unknown');
+    const [address] = (await client.broadcast(error.signed)).created;
+    assert.equal((await client.committee(address)).name, 'crew');
+  }
+});
+
+test('the recipe keeps a payment whose success is invented', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const [{ address }, store] = [await emptyWallet(), new Map()];
+  const pay = async (through) => {
+    const variables = { client: through, wallet, store };
+    const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
+    return payOnce('Rent', address, 10_000n);
+  };
+  invent(mock, 'ok');
+  const { hash } = await fails('wallet.outcome_unknown', () => pay(own));
+  assert.equal((await pay(client)).hash, hash);
+  assert.equal(await client.balance(address), 10_000n);
+});
+
+test('a proof that is late still counts', async () => {
+  const { mock, wallet } = await behindMock();
+  mock.edits.txs = ({ hash }) => {
+    mock.replies[`txs/${hash}/proof`] = mock.sent.length === 1 ? reject('not_found') : undefined;
+  };
+  assert.equal((await wallet.transfer(v1.address, 1)).code, 'ok');
+});
+
+test('before version 5, a result without its proof needs a used sequence', async () => {
+  const mock = await mockNode(dev);
+  const wallet = await (await open(mock)).wallet(await dev.cli('keys export alice'));
+  mock.edits.txs = ({ hash }) => {
+    mock.replies[`txs/${hash}/proof`] = reject('not_found');
+  };
+  assert.equal((await wallet.transfer(wallet.address, 1)).code, 'ok');
+  invent(mock, 'ok');
+  await fails('wallet.outcome_unknown', () => wallet.transfer(wallet.address, 1));
+});
+
 test('a replacement counts only with the receipt of other content at that sequence', async () => {
   const { mock, own, wallet } = await behindMock();
   const sign = async (amount) => wallet.sign(await wallet.build(payment(amount)));
@@ -138,10 +198,7 @@ test('a replacement counts only with the receipt of other content at that sequen
   const { hash } = await own.broadcast(paid);
   const later = await wallet.transfer(v1.address, 3);
   const proof = await main.get(`txs/${hash}/proof`);
-  const lostHash = createHash('sha256')
-    .update('alt.txid.v1'.padEnd(16, '\0'))
-    .update(lost, 'hex')
-    .digest('hex');
+  const lostHash = hashOf(lost);
   mock.replies.txs = reject('tx.sequence_too_low');
   for (const [named, forged] of [
     [later.hash, await main.get(`txs/${later.hash}/proof`)],

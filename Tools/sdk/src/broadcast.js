@@ -14,7 +14,15 @@ import {
   toHex,
   wire,
 } from './client/index.js';
-import { AlthingError, checkOptions, ensure, fromNode, isTransient, parsed } from './errors.js';
+import {
+  AlthingError,
+  LAPSED,
+  checkOptions,
+  ensure,
+  fromNode,
+  isTransient,
+  parsed,
+} from './errors.js';
 
 /** @import * as SDK from './types.js' */
 /** @import {Context} from './index.js' */
@@ -57,13 +65,19 @@ async function readSigned({ chain, ancestry }, signed) {
 }
 
 /** @type {(outcome: Outcome, predatesRestart: boolean) => SDK.TransactionStatus} */
-function statusOf({ state, hash = null, detail, isVerified: verified = false }, predatesRestart) {
+function statusOf(outcome, predatesRestart) {
+  const { state, claimed = state, hash = null, detail, isVerified: verified = false } = outcome;
   if (state === 'unsent' || state === 'queued' || state === 'pending')
     return { status: 'pending', hash: null, detail: detail ?? OPEN, verified };
+  if (outcome.isVerified === false)
+    return { status: 'unknown', hash: null, detail: LAPSED, verified };
   const effect = verified ? 'a proof shows that it has no effect' : 'may have been executed';
   const text = predatesRestart
     ? `The transaction predates a chain restart, and ${effect}.`
-    : (detail ?? `${verified ? 'A proof shows' : 'The node reports'} the status “${state}”.`);
+    : (detail ??
+      (verified
+        ? `A proof shows the status “${state}”.`
+        : `The node reports the status “${claimed}”, but gives no proof.`));
   return { status: state, hash, detail: text, verified };
 }
 
@@ -98,15 +112,11 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
   const fields = predatesRestart ? {} : { cause };
   if (verified && status === 'expired') throw new AlthingError('wallet.expired', detail, fields);
   if (verified) throw new AlthingError('wallet.replaced', detail, { ...fields, replacedBy: hash });
-  const message =
-    status === 'unknown'
-      ? 'This node’s history cannot tell whether the transaction was executed.'
-      : `The node reports the transaction as ${status}, but gives no proof.`;
   const hint = predatesRestart
     ? 'Check the account’s statement before you create a new transaction.'
-    : 'Broadcast the same bytes to an archive node. Do not create a new transaction.';
-  const text = predatesRestart ? detail : message;
-  throw new AlthingError('wallet.outcome_unknown', text, { hint, ...fields, ...sent });
+    : 'Broadcast the same bytes to another node. If none has a proof, check the account’s ' +
+      'statement on a node that you trust before you create a new transaction.';
+  throw new AlthingError('wallet.outcome_unknown', detail, { hint, ...fields, ...sent });
 }
 
 /**
@@ -114,7 +124,8 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
  * @type {(verifier: Verifier, transaction: Transaction, result: Result, sent: Sent) =>
  *   Promise<SDK.Receipt>}
  */
-export async function receiptOf({ chain }, transaction, { receipt: _, ...result }, sent) {
+export async function receiptOf({ chain }, transaction, { receipt, ...result }, sent) {
+  if (receipt && !receipt.isTrusted) throw new AlthingError('trust.expired', LAPSED, sent);
   const { code, error, hint } = Object(result);
   if (code !== 'ok') throw new AlthingError(code, error, { hint, receipt: result, ...sent });
   const created = await createdAccounts(transaction, chain.prefix);

@@ -1,5 +1,8 @@
 // The SDK's error type and argument checks.
 
+export const LAPSED =
+  'The trusting period has expired. Connect with a recent checkpoint from a trusted source.';
+
 export class AlthingError extends Error {
   name = 'AlthingError';
 

@@ -160,7 +160,7 @@ export interface Client {
   /** Performs a dry run, and throws the error that the transaction would meet. **Unverified.** */
   simulate(transaction: UnsignedTransaction): Promise<API.Simulation>;
   /**
-   * Submits a signed transaction until it is final, and returns its **unverified** receipt. Safe to
+   * Submits a signed transaction until it is final, and proves its outcome. Safe to
    * repeat, with any client of the chain: a transaction executes at most once.
    */
   broadcast(signed: string | Uint8Array, options?: BroadcastOptions): Promise<Receipt>;
@@ -237,7 +237,10 @@ export interface UnsignedTransaction {
   actions: Extract<API.Action, { type: Action['type'] }>[];
 }
 
-/** The node's **unverified** receipt. */
+/**
+ * Returned only with a proof of its success, height and fee, except by a node without receipt proofs
+ * before protocol version 5. Its other fields, including `events`, are **unverified**.
+ */
 export type Receipt = API.Transaction & {
   /** The committees, contracts and multisigs created, derived from the signed bytes. */
   created: string[];
@@ -247,8 +250,8 @@ export interface TransactionStatus {
   /**
    * - `pending`: it may still execute. Broadcast it again.
    * - `succeeded`, `failed`: it is final, as `hash`.
-   * - `expired`, `replaced`: it cannot execute any more, and the node reports that it never did.
-   * - `unknown`: this node lacks the history to tell. Ask an archive node.
+   * - `expired`, `replaced`: it never executed, and cannot execute any more.
+   * - `unknown`: this node proves no outcome. Ask another node, such as an archive node.
    */
   status: 'pending' | 'succeeded' | 'failed' | 'expired' | 'replaced' | 'unknown';
   /** The transaction that was executed: this one, a copy, or its replacement. */

@@ -16,7 +16,7 @@ import {
   readParameters,
   resultOf,
 } from './client/index.js';
-import { AlthingError, ensure, fromNode, isTransient, rethrow } from './errors.js';
+import { AlthingError, LAPSED, ensure, fromNode, isTransient, rethrow } from './errors.js';
 
 /** @import {Client} from './client/index.js' */
 /** @import {ChainInfo, ConnectOptions} from './types.js' */
@@ -57,7 +57,6 @@ async function chainMismatch(client, trusted, genesis) {
 
 export class Verifier {
   height = 0;
-  protocolVersion = 0;
   /** @type {string | undefined} */
   checkpoint;
 
@@ -191,14 +190,9 @@ export class Verifier {
     const { header, known } = await (at === undefined
       ? client.light.blockOf(proof)
       : client.light.finalBlock(proof));
-    ensure(
-      chain.kind === 'dev' || !known.isForgeable,
-      'The trusting period has expired. Connect with a recent checkpoint from a trusted source.',
-      'trust.expired',
-    );
+    ensure(chain.kind === 'dev' || !known.isForgeable, LAPSED, 'trust.expired');
     if (at === undefined && header.height >= this.height) {
       this.height = header.height;
-      this.protocolVersion = new Reader(header.bytes).u16();
       const { epoch, base } = persistable(known, header.epoch).next;
       if (epoch > this.ancestry.firstEpoch) this.checkpoint = `${epoch - 1}:${base}`;
     }

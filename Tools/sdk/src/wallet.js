@@ -2,7 +2,7 @@
 
 import { checkedActions } from './actions.js';
 import { checkedTimeout, identified, receiptOf, rethrowFromBroadcast } from './broadcast.js';
-import { RULES, addressOfKey, addressText, contentHash, fromHex, wire } from './client/index.js';
+import { addressOfKey, addressText, contentHash, fromHex, wire } from './client/index.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
   electionBallot,
@@ -104,7 +104,8 @@ async function create(context, account, given, options) {
   const [action] = checkedActions(verifier, [given]);
   const { receipt, proven } = await signAndSend(context, account, [given], options);
   const isMotion = action.type === 'openMotion';
-  const [event, noun] = isMotion ? ['motionOpened', 'motion'] : ['proposalSubmitted', 'proposal'];
+  const noun = isMotion ? 'motion' : 'proposal';
+  const event = isMotion ? 'motionOpened' : 'proposalSubmitted';
   try {
     const id = [...receipt.events].find(({ type }) => type === event)?.[noun];
     ensure(Number.isSafeInteger(id), `The receipt names no ${noun}.`, 'node.bad_response');
@@ -114,10 +115,7 @@ async function create(context, account, given, options) {
       : found.contentHash ===
         (await contentHash({ ...completed(action, found), id, proposer: account.address }));
     ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
-    const { client, protocolVersion } = verifier;
-    const isNew = proven
-      ? await client.transactions.hasCreated(proven, id)
-      : protocolVersion < RULES.servesReceiptProofs;
+    const isNew = !proven || proven[noun] === id;
     ensure(isNew, `No proof shows that the transaction created ${noun} ${id}.`, 'proof.invalid');
     return id;
   } catch (error) {

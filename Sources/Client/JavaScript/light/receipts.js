@@ -4,6 +4,7 @@
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
 import { list, struct, u16, u64 } from '../codec.js';
 import { Problem } from '../connection.js';
+import { RULES } from '../definitions.js';
 import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
 import { hashOf, refuseUnless } from './blocks.js';
@@ -13,8 +14,8 @@ import { digits, record } from './result.js';
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
 /** @import {ProvenState} from './blocks.js' */
-/** @import {FinalState, Head, Proof, Receipt, Result, Transaction} from '../types.js' */
-/** @typedef {{state: FinalState, hash: string | null, receipt?: Receipt}} ProvenOutcome */
+/** @import {FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
+/** @typedef {Head & {protocolVersion: number, isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
 /** The tags of events, in hexadecimal. Each continues with an ID. */
@@ -42,12 +43,6 @@ export async function receiptsRoot({ receipt, index, leafCount, siblings }) {
   return hashOf(NODE, count, hash);
 }
 
-/** @param {Fields} block */
-function trustedHeader({ header, known }) {
-  refuseUnless(isTrusted(known), 'The trusting period has expired.');
-  return header;
-}
-
 /**
  * Turns a missing or invalid proof into no result. A node that is unreachable or busy may still
  * have a proof, so those errors pass.
@@ -61,7 +56,7 @@ function unproven(error) {
 async function provenReceipt({ chain, light, node }, hash) {
   /** @type {Fields} */
   const response = await node.get(`txs/${encodeURIComponent(hash)}/proof`);
-  const header = trustedHeader(await light.finalBlock(response.proof));
+  const { header, known } = await light.finalBlock(response.proof);
   const [signed, receipt] = [fromHex(response.transaction), new Reader(fromHex(response.receipt))];
   refuseUnless(
     (await hashOf('alt.txid.v1', signed)) === hash &&
@@ -73,8 +68,16 @@ async function provenReceipt({ chain, light, node }, hash) {
   const hex = toHex(fromHex(response.receipt));
   const isOK = receipt.u8() === 0;
   const fee = isOK ? String(receiptCosts.read(receipt).fee) : undefined;
-  const motion = await motionOpenedBy(transaction, hex);
-  return { transaction, isOK, height: header.height, fee, motion, hex };
+  const ids = await createdIDs(transaction, hex);
+  return {
+    transaction,
+    isOK,
+    height: header.height,
+    fee,
+    ...ids,
+    hex,
+    isTrusted: isTrusted(known),
+  };
 }
 
 /** @type {(one: Fields, other: Fields) => boolean} */
@@ -92,13 +95,16 @@ function rulesOut({ transaction: other, height }, own) {
   return own.lane === 0 || (height <= lastHeight && lastHeight <= BigInt(other.validUntil));
 }
 
-/** @type {(client: Client, sender: string, at?: number) => Promise<Head & {state: ProvenState}>} */
+/** @type {(client: Client, sender: string, at?: number) => Promise<Proven>} */
 async function provenAccount({ light, node }, sender, at) {
   /** @type {{proof: Proof}} */
   const { proof } = await node.get(`accounts/${sender}`, { proof: 1, at });
-  const block = at === undefined ? light.blockOf(proof) : light.finalBlock(proof);
-  const { height, time, stateRoot } = trustedHeader(await block);
-  return { height, timeMs: time, state: light.stateOf(stateRoot, proof.records) };
+  const { header, known } = await (at === undefined
+    ? light.blockOf(proof)
+    : light.finalBlock(proof));
+  const { height, time: timeMs, protocolVersion } = header;
+  const state = light.stateOf(header.stateRoot, proof.records);
+  return { height, timeMs, protocolVersion, isTrusted: isTrusted(known), state };
 }
 
 /**
@@ -119,26 +125,13 @@ async function nextSequence(state, { sender, lane }, height) {
 /**
  * The next sequence of a transaction's lane. A lane other than 0 remembers a transaction only until
  * its `validUntil`, so a later state says nothing.
- * @type {(client: Client, transaction: Transaction) => Promise<Head & {next: bigint}>}
+ * @type {(client: Client, transaction: Transaction) => Promise<Proven & {next: bigint}>}
  */
 async function provenSlot(client, transaction) {
   const { sender, lane, validUntil } = transaction;
   let head = await provenAccount(client, sender);
   if (lane && head.height > validUntil) head = await provenAccount(client, sender, validUntil);
   return { ...head, next: await nextSequence(head.state, transaction, validUntil) };
-}
-
-/**
- * True unless a proof shows that a transaction is no longer valid. Another lane can restart at 0,
- * which makes a replaced transaction valid again.
- * @type {(client: Client, transaction: Transaction) => Promise<boolean>}
- */
-export async function canExecute(client, transaction) {
-  const { sender, lane, sequence } = transaction;
-  const head = await provenAccount(client, sender).catch(unproven);
-  if (!head || isExpired(transaction, head)) return !head;
-  const next = lane ? 0n : await nextSequence(head.state, transaction, 0).catch(unproven);
-  return (next ?? 0n) <= BigInt(sequence);
 }
 
 /**
@@ -169,7 +162,7 @@ export async function sequenceAtRestart(client, genesisHash, slot) {
   if (lane) return undefined;
   // The sequence of lane 0 never decreases, so the current one is an upper bound.
   const bound = await provenAccount(client, sender)
-    .then(({ state, height }) => nextSequence(state, slot, height))
+    .then((head) => (head.isTrusted ? nextSequence(head.state, slot, head.height) : undefined))
     .catch(unproven);
   return bound !== undefined && bound <= BigInt(sequence) ? 'unused' : undefined;
 }
@@ -187,64 +180,57 @@ export function decideOutcome(own, receipt, slot) {
 }
 
 /**
- * @param {Client} client
- * @param {Transaction} own
- * @param {string | null} [hash] of the transaction that used its sequence, according to the node
- * @returns {Promise<ProvenOutcome | null>} null without a proof
+ * Replaces the node's claim that a transaction has ended with what proofs show.
+ * @type {(client: Client, own: Transaction, claim: Outcome) => Promise<Outcome>}
  * @throws only if the node is unreachable or busy
  */
-export async function provenOutcome(client, own, hash = null) {
+export async function checkedOutcome(client, own, claim) {
+  const { hash = null, detail } = claim;
   const receipt = hash ? await provenReceipt(client, hash).catch(unproven) : undefined;
-  const state =
-    decideOutcome(own, receipt) ??
-    decideOutcome(own, receipt, await provenSlot(client, own).catch(unproven));
-  return state && (state === 'expired' ? { state, hash: null } : { state, hash, receipt });
+  const slot = decideOutcome(own, receipt)
+    ? undefined
+    : await provenSlot(client, own).catch(unproven);
+  const state = decideOutcome(own, receipt, slot);
+  if (state) {
+    const isVerified = [receipt, slot].every((each) => !each || each.isTrusted);
+    const facts = state === 'expired' ? { hash: null } : { hash, receipt };
+    return { state, ...facts, detail: state === claim.state ? detail : undefined, isVerified };
+  }
+  if (claim.state === 'pending' || claim.state === 'unknown') return claim;
+  const isUnused = slot && slot.next <= BigInt(own.sequence);
+  if (claim.state === 'succeeded' || claim.state === 'failed') {
+    // Nodes of older chains may serve no receipts. A used sequence is then all that can be proven.
+    const isOlder = slot?.isTrusted && slot.protocolVersion < RULES.servesReceiptProofs;
+    if (isOlder && !isUnused) return claim;
+  } else if (slot && !isExpired(own, slot) && (own.lane || isUnused)) {
+    // A lane other than 0 can restart, which makes a replaced transaction valid again.
+    return { state: 'pending' };
+  }
+  return { state: 'unknown', claimed: claim.state };
 }
 
 /**
  * The ID in a receipt's event that continues with `fields`. A contract could emit the same bytes,
- * so callers first check that the transaction's actions cannot call one.
+ * so callers first check that the transaction's actions cannot call one. IDs count from 1, and the
+ * zeros keep the end of another event from matching.
  * @type {(hex: string, tag: string, fields: string) => number | undefined}
  */
 function eventID(hex, tag, fields) {
-  const id = hex.match(`^(?:..)*?${tag}(.{16})${fields}`)?.[1];
-  return id === undefined ? undefined : Number(new Reader(fromHex(id)).u64());
+  const id = hex.match(`^(?:..)*?${tag}(.{8})0{8}${fields}`)?.[1];
+  return id === undefined ? undefined : new Reader(fromHex(id)).u32();
 }
 
 /**
- * The motion that a successful transaction opened with its only action.
- * @type {(transaction: Fields, receipt: string) => Promise<number | undefined>}
+ * The motion or proposal that a successful transaction created with its only action.
+ * @type {(transaction: Transaction, receipt: string) =>
+ *   Promise<Pick<Receipt, 'motion' | 'proposal'>>}
  */
-async function motionOpenedBy({ sender, actions }, receipt) {
-  const [action] = actions;
-  if (actions.length !== 1 || action.type !== 'openMotion') return undefined;
+async function createdIDs({ sender, actions }, receipt) {
+  const action = Object(actions.length === 1 && actions[0]);
+  if (action.conditions) return { proposal: eventID(receipt, PROPOSAL_SUBMITTED, digits(sender)) };
+  if (action.type !== 'openMotion') return {};
   const fields = digits(action.committee) + digits(sender) + (await wire.motionHash(action));
-  return eventID(receipt, MOTION_OPENED, fields);
-}
-
-/**
- * Whether a transaction whose only action is a proposal or a motion created the one with `id`.
- * @type {(client: Client, receipt: Receipt, id: number) => boolean}
- */
-export function hasCreated(_, receipt, id) {
-  const { sender, actions } = receipt.transaction;
-  if (actions[0].type === 'openMotion') return id === receipt.motion;
-  return receipt.hex.includes(PROPOSAL_SUBMITTED + toHex(integer(id, 8)) + digits(sender));
-}
-
-/**
- * Replaces a node's result with what its receipt proves. The events stay unverified, as do the
- * reason and fee of a failure. Never throws: an error would invite a second payment.
- * @type {(client: Client, transaction: Transaction, result: Result) => Promise<Result>}
- */
-export async function provenResult(client, transaction, result) {
-  const receipt = await provenReceipt(client, result.hash).catch(() => undefined);
-  if (!receipt || !isCopy(receipt.transaction, transaction))
-    return { ...result, receipt: undefined };
-  const { isOK, height, fee = result.fee } = receipt;
-  const failure = result.code === 'ok' && { code: 'tx.failed', error: 'The transaction failed.' };
-  const verdict = isOK ? { status: 'ok', code: 'ok' } : { status: 'failed', ...failure };
-  return { ...result, ...verdict, height, fee, receipt };
+  return { motion: eventID(receipt, MOTION_OPENED, fields) };
 }
 
 /**
@@ -256,6 +242,7 @@ export async function isCancelledBy(client, hash, funder, key) {
   const receipt = await provenReceipt(client, hash).catch(unproven);
   /** @type {Fields[]} */
   const actions = receipt?.transaction.actions ?? [];
-  if (!receipt?.isOK || actions.some(({ type }) => type !== 'cancelInvitation')) return false;
+  if (!receipt?.isOK || !receipt.isTrusted) return false;
+  if (actions.some(({ type }) => type !== 'cancelInvitation')) return false;
   return eventID(receipt.hex, INVITATION_RETURNED, digits(funder) + key) !== undefined;
 }

@@ -1,11 +1,11 @@
 // Sends signed transactions, and finds out what became of them.
 //
-// A node can execute a transaction while it reports a rejection, and whoever hears "not executed"
-// pays again. So only an outcome with `isVerified` rules a transaction out.
+// A node can report anything: whoever hears "executed" relies on it, and whoever hears "not executed"
+// pays again. So an outcome is proven or unknown.
 
 import { Reader, digest, toHex } from '../bytes.js';
 import { Problem, clientProblem, sleep } from '../connection.js';
-import { canExecute, provenOutcome, provenResult, sequenceAtRestart } from '../light/receipts.js';
+import { checkedOutcome, sequenceAtRestart } from '../light/receipts.js';
 import * as wire from '../wire.js';
 import { claimedOutcome } from './outcome.js';
 
@@ -18,6 +18,8 @@ const RETRY_MIN_MS = 100;
 const RETRY_MAX_MS = 1_500;
 /** Bounds `Retry-After`, so that a caller can still enforce its own timeout. */
 const RETRY_AFTER_MAX_MS = 30_000;
+/** Behind a load balancer, the next node may not have the block yet. */
+const PROOF_RETRIES = 3;
 /** The node has had the transaction or a copy, so other nodes may have it too. */
 const WAS_ACCEPTED = ['tx.known', 'tx.superseded', 'tx.replaced', 'tx.dropped'];
 
@@ -26,33 +28,57 @@ const predatesRestart = ({ chain }, { genesisHash = chain.genesisHash }) =>
   genesisHash !== chain.genesisHash;
 
 /**
- * Prefers a proof to the node's claim. Submits nothing.
- * @param {Client} client
- * @param {Subject} subject
- * @param {Outcome} [reported] an earlier claim, which saves asking the node
- * @returns {Promise<Outcome>}
+ * Submits nothing.
+ * @type {(client: Client, subject: Subject) => Promise<Outcome>}
  */
-export async function outcomeOf(client, subject, reported) {
+export async function outcomeOf(client, subject) {
   const { transaction, bytes, genesisHash } = subject;
   if (predatesRestart(client, subject)) {
     const sequence = await sequenceAtRestart(client, genesisHash, transaction);
     if (sequence === 'unused') return { state: 'expired', isVerified: true };
     return { state: 'unknown', isKept: sequence === 'used' };
   }
-  const claim = reported ?? (await claimedOutcome(client, transaction, bytes));
-  if (claim.state === 'unsent' || claim.state === 'queued') return claim;
-  const hasEnded = claim.state === 'expired' || claim.state === 'replaced';
-  const proof = provenOutcome(client, transaction, claim.hash);
-  const proven = await (hasEnded ? proof : proof.catch(() => null));
-  const detail = proven?.state === claim.state ? claim.detail : undefined;
-  if (proven) return { ...proven, detail, isVerified: true };
-  return hasEnded && (await canExecute(client, transaction)) ? { state: 'pending' } : claim;
+  const claim = await claimedOutcome(client, transaction, bytes);
+  const isUnused = claim.state === 'unsent' || claim.state === 'queued';
+  return isUnused ? claim : checkedOutcome(client, transaction, claim);
 }
 
 /** @type {(result: Result | null, hash: unknown) => Result} */
 function matching(result, hash) {
   if (result?.code && result.hash === hash) return result;
   throw clientProblem('bad_response', 'The node returned the result of another transaction.');
+}
+
+/** @param {Outcome} outcome */
+const isExecuted = ({ state }) => state === 'succeeded' || state === 'failed';
+
+/**
+ * Replaces a node's result with what its receipt proves. The events stay unverified, as do the
+ * reason and fee of a failure.
+ * @type {(client: Client, transaction: Transaction, result: Result) => Promise<Result>}
+ */
+async function checkedResult(client, transaction, result) {
+  const state = result.code === 'ok' ? 'succeeded' : 'failed';
+  const outcome = await checkedOutcome(client, transaction, { state, hash: result.hash });
+  if (!isExecuted(outcome)) {
+    const detail = 'The node does not prove its result.';
+    throw Object.assign(new Problem({ code: 'client.unproven', detail }, 409), { outcome });
+  }
+  const { receipt } = outcome;
+  const { height, fee = result.fee } = receipt ?? result;
+  const failure = state === 'succeeded' && { code: 'tx.failed', error: 'The transaction failed.' };
+  const verdict =
+    outcome.state === 'succeeded' ? { status: 'ok', code: 'ok' } : { status: 'failed', ...failure };
+  return { ...result, ...verdict, height, fee, receipt };
+}
+
+/**
+ * The result of a transaction, or of a copy with other signatures and so another hash.
+ * @type {(client: Client, transaction: Transaction, hash: Outcome['hash']) => Promise<Result>}
+ */
+export async function resultOfHash(client, transaction, hash) {
+  const result = matching(await client.node.get(`txs/${encodeURIComponent(`${hash}`)}`), hash);
+  return checkedResult(client, transaction, result);
 }
 
 /**
@@ -69,7 +95,9 @@ async function attempt(client, subject, isFirst) {
     try {
       const query = { wait: 'final', timeout: WAIT_MS };
       const hash = toHex(await digest('alt.txid.v1', subject.bytes));
-      return matching(await client.node.post('txs', subject.bytes, query), hash);
+      const result = matching(await client.node.post('txs', subject.bytes, query), hash);
+      // Not awaited, because its errors are no rejections.
+      return checkedResult(client, subject.transaction, result);
     } catch (error) {
       if (!(error instanceof Problem) || error.isTransient) throw error;
       if (isFirst && !WAS_ACCEPTED.includes(error.code)) throw error;
@@ -77,12 +105,7 @@ async function attempt(client, subject, isFirst) {
     }
   }
   const outcome = await outcomeOf(client, subject);
-  // A copy with other signatures has another hash.
-  if (outcome.state === 'succeeded' || outcome.state === 'failed')
-    return matching(
-      await client.node.get(`txs/${encodeURIComponent(`${outcome.hash}`)}`),
-      outcome.hash,
-    );
+  if (isExecuted(outcome)) return resultOfHash(client, subject.transaction, outcome.hash);
   const hasLeftMempool = outcome.state === 'unsent' && WAS_ACCEPTED.includes(rejection.code);
   throw Object.assign(rejection, {
     outcome: hasLeftMempool ? { state: 'pending' } : outcome,
@@ -105,14 +128,15 @@ export async function broadcast(client, bytes, options = {}) {
   for (let count = 0; ; count += 1) {
     const subject = { transaction, bytes, genesisHash };
     try {
-      const result = await attempt(client, subject, isFirst && count === 0);
-      return await provenResult(client, transaction, result);
+      return await attempt(client, subject, isFirst && count === 0);
     } catch (error) {
       /** @type {Rejection} */
       const cause = Object(error);
       const isPending =
         cause.outcome?.state === 'pending' && !cause.isFirst && timeoutMs < Infinity;
-      if (cause instanceof Problem && !cause.isTransient && !isPending) throw cause;
+      const mayBeProven =
+        cause.code === 'client.unproven' && count < PROOF_RETRIES && Date.now() < deadline;
+      if (cause instanceof Problem && !cause.isTransient && !isPending && !mayBeProven) throw cause;
       if (Date.now() >= deadline)
         throw Object.assign(clientProblem('unconfirmed', 'The outcome is unknown.'), { cause });
       onRetry?.();

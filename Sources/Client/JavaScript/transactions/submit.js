@@ -6,14 +6,8 @@ import { broadcast } from './broadcast.js';
 import { reserveLane } from './lanes.js';
 import { plan } from './plan.js';
 
-export {
-  hasCreated,
-  isCancelledBy,
-  provenOutcome,
-  provenResult,
-  sequenceAtRestart,
-} from '../light/receipts.js';
-export { broadcast, outcomeOf } from './broadcast.js';
+export { checkedOutcome, isCancelledBy, sequenceAtRestart } from '../light/receipts.js';
+export { broadcast, outcomeOf, resultOfHash } from './broadcast.js';
 export { simulate } from './gas.js';
 export { reserveLane, unusedLane } from './lanes.js';
 export { claimedOutcome, outcomeOfHash } from './outcome.js';

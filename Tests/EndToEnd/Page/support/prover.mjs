@@ -5,6 +5,7 @@ import { module, responses } from './app.mjs';
 const { invitationKey } = await module('model/accounts/invitations');
 const { concat, fromHex, integer, toHex, utf8 } = await module('client/bytes');
 const { signWithKey: sign } = await module('client/accounts/signers');
+const { digits } = await module('client/light/result');
 const { hashOf } = await module('client/light/blocks');
 const { receiptsRoot } = await module('client/light/receipts');
 const { client } = await module('model/node');
@@ -28,8 +29,10 @@ export const trustChain = (kind = 'dev') =>
 trustChain();
 
 /** The proof of a finalized block. It has no records, so tests mock `ProvenState`. */
-export async function blockProof(height = 1, root = ZERO) {
+export async function blockProof(height = 1, root = ZERO, { stateRoot = ZERO, version = 5 } = {}) {
   const header = new Uint8Array(349);
+  header.set(integer(version, 2));
+  header.set(fromHex(stateRoot), 140);
   header.set(integer(height, 8), 42);
   header.set(fromHex(root), 172);
   const vote = concat(new Uint8Array(16), fromHex(await hashOf('alt.block.v1', header)));
@@ -37,6 +40,24 @@ export async function blockProof(height = 1, root = ZERO) {
   const finalization = toHex(concat([0x13], integer(0, 8), vote, [1, 1], signature));
   return { header: toHex(header), descendants: [], finalization, records: [] };
 }
+
+/** The proof of a state whose only record is an account's sequence in lane 0. */
+export async function accountProof(address, { sequence = 0, height, version } = {}) {
+  const [key, lanes] = ['010000', '010001'].map((kind) => kind + digits(address));
+  const value = toHex(integer(sequence, 8));
+  const leaf =
+    (await hashOf('alt.key.v1', fromHex(key))) + (await hashOf('alt.value.v1', fromHex(value)));
+  const stateRoot = await hashOf('alt.leaf.v1', fromHex(leaf));
+  const proof = `0001${leaf}`;
+  const records = [
+    { key, value, proof },
+    { key: lanes, value: null, proof },
+  ];
+  return { ...(await blockProof(height, ZERO, { stateRoot, version })), records };
+}
+
+/** The response of an honest node to a submission. */
+export const execute = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
 
 /**
  * Serves the proof of a transaction's receipt, and returns its hash.

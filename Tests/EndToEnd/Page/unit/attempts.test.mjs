@@ -2,11 +2,11 @@
 
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
-import { clearSiteData, mainText, module, responses } from '../support/app.mjs';
+import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
-import { finalize } from '../support/prover.mjs';
+import { accountProof, execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { earlierAttempt, recordAttempt, rethrowAsRepetition, resendAttempt } = await module(
   'model/transactions/attempts',
@@ -55,36 +55,99 @@ test('a dry run that fails after another tab has signed reports the repetition',
   await assert.rejects(rethrowAsRepetition(problem, payment, attempt), problem);
 });
 
+const shown = (result) =>
+  mainText(receipt(result, { done: 'Transfer complete', next: ['', ''] })).trim();
+
+/** Signs a payment. The node reports `status` for it, and serves a proof of something. */
+async function reported(status, proof) {
+  const attempt = await record();
+  const other = await record(undefined, { ...payment, memo: 'rent' });
+  const bytes = Buffer.from((proof === 'another payment' ? other : attempt).signed, 'hex');
+  const proven = proof !== 'nothing' && (await finalize(bytes, { isOK: proof !== 'failure' }));
+  const hash = await hashOf('alt.txid.v1', Buffer.from(attempt.signed, 'hex'));
+  const code = status === 'ok' ? 'ok' : 'test.failed';
+  responses.txs = { status, code, hash, height: 9, fee: '9', receipt: { isTrusted: true } };
+  responses[`txs/${hash}`] = responses.txs;
+  responses[`txs/${hash}/proof`] = responses[`txs/${proven}/proof`];
+  responses['txs/status'] = { status: status === 'ok' ? 'succeeded' : status, hash };
+  return attempt;
+}
+
 for (const [status, proof, expected] of [
   ['ok', 'success', /^Transfer complete.*block 1\b.*fee was 0 ALT(?!.*unverified)/],
   ['failed', 'success', /^Transfer complete(?!.*unverified)/],
   ['ok', 'failure', /^Failed(?!.*unverified)/],
-  ['ok', 'another payment', /unverified/],
-  ['ok', 'nothing', /unverified/],
-  ['failed', 'nothing', /unverified/],
 ]) {
   test(`the result “${status}” with a proof of ${proof}, also after a reload`, async () => {
-    const attempt = await record();
-    const other = await record(undefined, { ...payment, memo: 'rent' });
-    const bytes = Buffer.from((proof === 'another payment' ? other : attempt).signed, 'hex');
-    const hash = proof === 'nothing' ? 'aa' : await finalize(bytes, { isOK: proof !== 'failure' });
-    const claim = { status, hash, height: 9, fee: '9', isVerified: true };
-    const own = await hashOf('alt.txid.v1', Buffer.from(attempt.signed, 'hex'));
-    Object.assign(responses, { txs: { ...claim, hash: own }, [`txs/${hash}`]: claim });
-    responses[`txs/${own}`] ??= { ...claim, hash: own };
-    responses[`txs/${own}/proof`] = responses[`txs/${hash}/proof`];
-    responses['txs/status'] = { status: status === 'ok' ? 'succeeded' : status, hash };
-    const shown = (result) =>
-      mainText(receipt(result, { done: 'Transfer complete', next: ['', ''] })).trim();
+    const attempt = await reported(status, proof);
     assert.match(shown(await resendAttempt(attempt)), expected);
     const { result, earlier } = await sent.load(attempt);
     assert.match(shown(result), expected);
-    assert.equal(/unverified/.test(mainText(attemptNotice(earlier))), !result.isVerified);
+    assert.doesNotMatch(mainText(attemptNotice(earlier)), /unverified/);
   });
 }
 
+/** Makes the node prove a state until the test ends. */
+async function proveState(context, state) {
+  account.proof = await accountProof(sender, state);
+  context.after(() => delete account.proof);
+}
+
+for (const [status, proof, state] of [
+  ['ok', 'another payment', { sequence: 0 }],
+  ['ok', 'nothing', { sequence: 999 }],
+  ['failed', 'nothing', { sequence: 999 }],
+  ['ok', 'nothing', { sequence: 0, version: 4 }],
+]) {
+  const name = `“${status}” with a proof of ${proof} in the state ${JSON.stringify(state)}`;
+  test(`the result ${name} is unknown, until an honest node settles it`, async (context) => {
+    const attempt = await reported(status, proof);
+    await proveState(context, state);
+    await assert.rejects(resendAttempt(attempt), ({ outcome }) => outcome.state === 'unknown');
+    const { result, earlier } = await sent.load(attempt);
+    assert.ok(!result && !earlier.attempt.paidBy);
+    assert.match(mainText(attemptNotice(earlier)), /Unknown to this node/);
+    responses['txs/status'] = { status: 'unknown', unused: true };
+    assert.equal((await earlierAttempt(payment)).state, 'unsent');
+    responses.txs = execute;
+    assert.match(shown({ fee: 0, ...(await resendAttempt(attempt)) }), /^Transfer complete/);
+  });
+}
+
+test('a result is unverified before version 5, and is checked again', async (context) => {
+  const attempt = await reported('ok', 'nothing');
+  await proveState(context, { sequence: 999, version: 4 });
+  assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
+  responses['txs/status'] = { status: 'unknown', unused: true };
+  assert.equal((await earlierAttempt(payment)).state, 'unsent');
+});
+
+test('after the trusting period, a result needs its proof and is unverified', async (context) => {
+  const attempt = await reported('ok', 'success');
+  trustChain('main');
+  context.after(() => trustChain());
+  assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
+  delete responses[`txs/${responses.txs.hash}/proof`];
+  assert.equal((await earlierAttempt(payment)).state, 'unknown');
+});
+
+test('the link to a new proposal comes from its receipt', async () => {
+  const content = { type: 'submitProposal', title: 'Roof', body: '', actions: [], conditions: [] };
+  const attempt = await record(undefined, { sender, actions: [{ ...content, deposit: 1n }] });
+  // The end of the first event, an amount of 32, looks like the start of a proposal's.
+  const events = [`2000${'00'.repeat(6)}0102`, '20000800000000000000'].map(
+    (each) => each + 'c8'.repeat(32),
+  );
+  responses.txs = async (_, bytes) => ({
+    status: 'ok',
+    hash: await finalize(bytes, { events }),
+    events: [{ type: 'proposalSubmitted', proposal: 7 }],
+  });
+  assert.match(markup(receipt(await resendAttempt(attempt), {})), /proposals\/8"/);
+});
+
 test('a confirmed payment is remembered for a day', async (context) => {
-  responses.txs = { status: 'ok' };
+  responses.txs = execute;
   const { hash } = await resendAttempt(await record());
   assert.deepEqual([(await earlierAttempt(payment)).hash, hash.length], [hash, 64]);
   const tomorrow = Date.now() + 86_400_000;
@@ -172,11 +235,11 @@ test('a session grant is a duplicate although its lane and expiry differ', async
 });
 
 test('a repetition that fails does not hide the payment before it', async () => {
-  responses.txs = { status: 'ok' };
+  responses.txs = execute;
   const first = await record();
   await resendAttempt(first);
-  await record(first);
-  responses['txs/status'] = { status: 'failed' };
+  const hash = await finalize(Buffer.from((await record(first)).signed, 'hex'), { isOK: false });
+  responses['txs/status'] = { status: 'failed', hash };
   assert.match(await controls(payment), /Failed.*already made this payment/);
 });
 

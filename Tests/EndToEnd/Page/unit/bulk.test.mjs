@@ -5,7 +5,7 @@ import test from 'node:test';
 import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
-import { finalize, trustChain } from '../support/prover.mjs';
+import { execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
 const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
@@ -21,8 +21,6 @@ const open = (list = rows, memo = '') => openRun({ sender, memo, notes: [], rows
 const committed = () => disk.stores.get('records').get('runs.00').value;
 const corrected = rows.map((row) => ({ ...row, action: { ...row.action, amount: '5000' } }));
 const stagesOf = async (id) => (await runStatus(id)).statuses.map(({ stage }) => stage);
-
-const execute = async (_, bytes) => ({ status: 'ok', hash: await finalize(bytes) });
 
 /** Proves a success of the latest submission, which the node reports from now on. */
 async function succeed() {
@@ -122,7 +120,11 @@ test('a batch that the node only claims to have executed can be resent', async (
   await clearSiteData();
   const id = await open();
   responses.txs = { status: 'ok' };
-  await sendBatch(id, 0, await planBatch(savedRun(id), savedRun(id).batches[0]));
+  const reviewed = await planBatch(savedRun(id), savedRun(id).batches[0]);
+  await assert.rejects(sendBatch(id, 0, reviewed), { code: 'client.unproven' });
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned']);
+  assert.equal(committed()[0].batches[0].paidBy, undefined);
   responses['txs/status'] = { status: 'unknown', unused: true };
   assert.deepEqual(await stagesOf(id), ['signed', 'unsigned']);
 });

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import test from 'node:test';
 import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { address, sender } from '../support/payer.mjs';
-import { blockProof, finalize, trustChain } from '../support/prover.mjs';
+import { blockProof, execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { addressText, electedAddress, short } = await module('client/address');
 const { openInvitations } = await module('model/bulk/guests');
@@ -123,12 +123,14 @@ test('a review shows only the node’s warnings, and an earlier deadline', async
 });
 
 test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
-  const execute = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, 7);
-  assert.equal(await execute(), undefined);
+  const opening = { receipt: { motion: 7, isTrusted: true } };
+  const run = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, opening);
+  responses.txs = execute;
+  assert.equal(await run(), undefined);
   responses[`committees/${crew}`] = { threshold: 1 };
-  assert.equal((await execute()).status, 'ok');
+  assert.equal((await run()).status, 'ok');
   responses.txs = null;
-  assert.equal(await execute(), undefined);
+  assert.equal(await run(), undefined);
 });
 
 async function reviewedList() {
@@ -282,17 +284,14 @@ for (const id of [8, undefined]) {
     responses.txs = async (_, bytes) => {
       const [{ motion }] = transactionType.read(new Reader(bytes, 'alth')).actions;
       if (motion) executed.push(motion);
-      if (id && !motion) await finalizeMotion(bytes, id);
-      return { ...opened, provenMotion: 7, receipt: { motion: 7 } };
+      await (id && !motion ? finalizeMotion(bytes, id) : finalize(bytes));
+      return { ...opened, receipt: { motion: 7, isTrusted: true } };
     };
     await sendBatch(...(await reviewedList()));
     assert.deepEqual(executed, id ? [id] : []);
-    const result = (await submit(crew, [pay(1)])).result;
-    assert.equal(result.provenMotion, id);
-    assert.match(
-      markup(receipt({ ...result, height: 1, fee: 0 }, {})),
-      id ? /motions\/8/ : /unverified/,
-    );
+    const { result } = await submit(crew, [pay(1)]);
+    const links = markup(receipt(result, { next: ['', ''] })).match(/motions\/\d/g);
+    assert.deepEqual(links, id ? ['motions/8'] : null);
   });
 }
 

@@ -265,7 +265,7 @@ test('the author of a motion learns that new members may not see it', async () =
   ];
   session.memberships.push({ address: 'crew', member: erin.address, members });
   const events = [{ type: 'motionOpened', motion: 1, committee: 'crew' }];
-  const result = { status: 'ok', height: 1, fee: '1', hash: '00', events };
+  const result = { status: 'ok', height: 1, fee: '1', hash: '00', events, receipt: { motion: 1 } };
   const text = () => mainText(receipt(result, { done: 'Motion opened' }));
   assert.match(text(), /View the motion, and send them its link/);
   members[1].active = true;

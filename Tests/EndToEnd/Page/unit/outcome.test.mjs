@@ -33,17 +33,15 @@ async function afterRejection(context, code, isFirst) {
 }
 
 for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown']) {
-  test(`the node reports ${state}`, async (context) => {
+  test(`the node reports ${state} without a proof`, async (context) => {
     responses['txs/status'] = { status: state, hash: 'aa', unused: false, detail: 'Why.' };
     responses['txs/bb/status'] = responses['txs/status'];
     const expected = { state, hash: 'aa', detail: 'Why.' };
     assert.deepEqual(await claimedOutcome(file), expected);
     assert.deepEqual(await outcomeOfHash('bb'), expected);
     responses['txs/aa'] = { hash: 'aa', code: state };
-    const isFinal = state === 'succeeded' || state === 'failed';
-    // Without a proof that it is no longer valid, it can still execute.
-    const open = state === 'expired' || state === 'replaced' ? { state: 'pending' } : expected;
-    const shown = isFinal ? { ...responses['txs/aa'], receipt: undefined } : open;
+    const hasEnded = state !== 'pending' && state !== 'unknown';
+    const shown = hasEnded ? { state: 'unknown', claimed: state } : expected;
     assert.deepEqual(await afterRejection(context, 'tx.sequence_too_low', false), shown);
     assert.deepEqual(await afterRejection(context, 'tx.superseded', true), shown);
   });

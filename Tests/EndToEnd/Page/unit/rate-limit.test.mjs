@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { module } from '../support/app.mjs';
+import { module, responses } from '../support/app.mjs';
 import { sender } from '../support/payer.mjs';
+import { execute } from '../support/prover.mjs';
 import { signed } from '../support/signing.mjs';
 
 const { client, contact, get, post } = await module('model/node');
@@ -14,16 +15,14 @@ const { plan } = await module('model/transactions/transaction');
  * Refuses requests as a proxy does, and collects the client's waits.
  * @type {(context: import('node:test').TestContext, count: number, after?: string) => number[]}
  */
-function refuse({ mock }, count, after, hash) {
+function refuse({ mock }, count, after, respond = () => Response.json({ code: 'ok' })) {
   const waits = [];
   const headers = after ? { 'Retry-After': after } : {};
   mock.method(Date, 'now', () => 0);
   mock.method(Math, 'random', () => 0.5);
   mock.method(globalThis, 'setTimeout', (resume, ms) => resume(waits.push(ms)));
-  mock.method(globalThis, 'fetch', async () =>
-    waits.length < count
-      ? new Response('<html>', { status: 429, headers })
-      : Response.json({ code: 'ok', hash }),
+  mock.method(globalThis, 'fetch', async (...request) =>
+    waits.length < count ? new Response('<html>', { status: 429, headers }) : respond(...request),
   );
   return waits;
 }
@@ -60,8 +59,8 @@ test('only read-only POST requests are repeated', async (context) => {
 
 test('a submission honours Retry-After and tells its caller each time', async (context) => {
   const { bytes } = await signed(await plan(sender, [{ type: 'claimStake' }]));
-  const { hashOf } = await module('client/light/blocks');
-  const waits = refuse(context, 2, '4', await hashOf('alt.txid.v1', bytes));
+  responses.txs = execute;
+  const waits = refuse(context, 2, '4', globalThis.fetch);
   const onSilence = context.mock.fn();
   await client.transactions.broadcast(bytes, { onRetry: onSilence });
   assert.deepEqual([waits, onSilence.mock.callCount()], [[6_000, 6_000], 2]);

@@ -11,7 +11,7 @@ import { blockProof, finalize } from '../support/prover.mjs';
 const { concat, integer } = await module('client/bytes');
 const { ProvenState } = await module('client/light/blocks');
 const { receiptsRoot } = await module('client/light/receipts');
-const { provenOutcome } = (await module('model/node')).client.transactions;
+const { checkedOutcome } = (await module('model/node')).client.transactions;
 const { bytesOf } = await module('client/wire');
 const { plan } = await module('model/transactions/transaction');
 
@@ -40,7 +40,8 @@ test('another lane expires by its state at the last valid height', async (contex
         : served && at === '100'
           ? { proof: await blockProof(served) }
           : null;
-    assert.equal((await provenOutcome(own, hash))?.state, expected, `${lane} at ${served}`);
+    const { state } = await checkedOutcome(own, { state: 'unknown', hash });
+    assert.equal(state, expected ?? 'unknown', `${lane} at ${served}`);
   }
 });
 

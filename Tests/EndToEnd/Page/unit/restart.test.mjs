@@ -333,7 +333,7 @@ test('a payment that release 0.4 signed again does not hide the first', async ()
   await restart(B, { sequence: 1 });
   const second = { ...first, file: first.file.replace(A, B), signed: '00' };
   await updateRecord(`payments.${B}`, () => [second]);
-  responses['txs/status'] = { status: 'expired' };
+  responses['txs/status'] = { status: 'pending' };
   const { state, previous } = await earlierAttempt(intent);
   assert.deepEqual([state, previous[0]?.state], ['pending', 'unsettled']);
 });

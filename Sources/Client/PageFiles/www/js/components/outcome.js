@@ -69,8 +69,8 @@ export const states = {
     'care',
     'alert',
     'Unknown to this node',
-    `This transaction may have been executed. Do not repeat it until you have checked the
-    account’s history, on an archive node if necessary.`,
+    `This node proves no outcome, so this transaction may have been executed. Do not repeat it
+    until you have checked on another node, or on an archive node if it is old.`,
   ],
 };
 
@@ -144,20 +144,17 @@ export function resumeButton(earlier, step, resend) {
 }
 
 /** @type {(result: Fields, next: [string, string]) => unknown} */
-function nextLink({ events = [], created, provenMotion }, next) {
-  if (provenMotion) return link(`motions/${provenMotion}`, 'See the motion');
-  // The user will fund this address, so it must not come from the node's events.
+function nextLink({ events = [], created, receipt: { motion, proposal } = {} }, next) {
+  // The user will share, vote on or fund these, so none may come from the node's events.
+  if (motion) return link(`motions/${motion}`, 'See the motion');
+  if (proposal) return link(`proposals/${proposal}`, 'See the proposal');
   if (created) {
     return created.type === 'createCommittee'
       ? link(`committees/${created.address}`, 'See the committee')
       : link(`keys/use?account=${created.address}`, 'Add the multisig to your wallet');
   }
-  for (const { type, proposal, motion } of events) {
-    if (type === 'motionOpened') return link(`motions/${motion}`, 'See the motion');
-    if (type === 'committeeDissolved') return link('committees', 'See all committees');
-    if (type === 'proposalSubmitted') return link(`proposals/${proposal}`, 'See the proposal');
-  }
-  return link(...next);
+  const isDissolved = [...events].some(({ type }) => type === 'committeeDissolved');
+  return isDissolved ? link('committees', 'See all committees') : link(...next);
 }
 
 /** @type {(result: Fields, deed: Fields & {next: [string, string]}) => unknown} */

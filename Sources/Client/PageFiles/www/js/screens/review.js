@@ -14,8 +14,7 @@ import { contact, pageProblem } from '../model/node.js';
 import { accounts, actAs, chain, learnCommittees, me, membershipIn }
   from '../model/session.js';
 import { withStorageLock } from '../model/storage.js';
-import { executeAtOnce, hasMotionChanged, openedMotion, plan, submit }
-  from '../model/transactions/transaction.js';
+import { executeAtOnce, hasMotionChanged, plan, submit } from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
@@ -125,7 +124,7 @@ async function signAndSend(page, texts, onRetry) {
   const { transaction, signatures, motion, result } = sent;
   if (!result) return location.replace(linkTo(wire.bytesOf(transaction), signatures));
   await recordResult(state.signed.attempt, result);
-  return await executeAtOnce(motion, result.provenMotion) ?? result;
+  return await executeAtOnce(motion, result) ?? result;
 }
 
 async function act(page, typed, isRetry = false) {
@@ -142,7 +141,7 @@ async function act(page, typed, isRetry = false) {
       if (result.events?.some(({ committee }) => committee)) await learnCommittees(0);
       page.set({ step: 'done', result });
       const { documents } = page.data.deed;
-      if (result.status === 'ok' && documents?.length && !openedMotion(result)) {
+      if (result.status === 'ok' && documents?.length && !result.opensMotion) {
         uploadAttachments(page, documents);
       }
     } else {
@@ -318,7 +317,7 @@ export function signingRows(page) {
 export function signingControls(page) {
   const { data: { deed }, state: { step, result } } = page;
   if (step !== 'done') return form(page);
-  return receipt(result, openedMotion(result) ? { ...deed, done: 'Motion opened' } : deed);
+  return receipt(result, result.opensMotion ? { ...deed, done: 'Motion opened' } : deed);
 }
 
 /** @type {(page: Record<string, any>, more?: unknown) => unknown} */

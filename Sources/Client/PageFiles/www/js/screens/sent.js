@@ -2,7 +2,7 @@
 // Reload and Back never offer to sign again.
 
 import { Problem, readJournalFile, wire } from '../client/index.js';
-import { client, get, pageProblem } from '../model/node.js';
+import { client, pageProblem } from '../model/node.js';
 import { chain } from '../model/session.js';
 import { attemptStatus, resendAttempt } from '../model/transactions/attempts.js';
 import { allFields } from '../components/details.js';
@@ -24,10 +24,11 @@ export async function load({ id, data }) {
     );
   }
   const { transaction } = readJournalFile(earlier.attempt.file, chain);
-  const isFinal = ['succeeded', 'failed'].includes(earlier.state) && earlier.hash;
-  const found = isFinal && (await get(`txs/${earlier.hash}`).catch(() => null));
-  const proven = found?.height && (await client.transactions.provenResult(transaction, found));
-  const result = proven && (await shown(transaction, proven));
+  // The journal keeps no receipts. Without one, the notice still shows the outcome.
+  const found =
+    ['succeeded', 'failed'].includes(earlier.state) &&
+    (await client.transactions.resultOfHash(transaction, earlier.hash).catch(() => null));
+  const result = found && (await shown(transaction, found));
   return { earlier, transaction, result };
 }
 

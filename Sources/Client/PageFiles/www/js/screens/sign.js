@@ -53,7 +53,7 @@ async function take({ state }, text) {
 async function standing(transaction) {
   const simulation = await transactions.simulate(transaction);
   const status = await get('status');
-  const outcome = await transactions.claimedOutcome(transaction);
+  const outcome = await transactions.outcomeOf({ transaction });
   return { simulation, status, outcome: outcome.state === 'unsent' ? null : outcome };
 }
 
@@ -171,15 +171,14 @@ function preconditions({ validUntil, expiresAtMs, rightsVersion }, { status, pac
 
 /**
  * A transaction file carries only the hashes of a proposal's attachments.
- * @param {{type: string}[]} actions
- * @param {{events: {type: string, proposal?: number}[]}} result
+ * @param {{documents?: object[], proposal?: number}[]} actions
+ * @param {import('../client/index.js').Result} result
  */
-function uploadReminder(actions, { events }) {
-  const submitted = events.find(({ type }) =>
-    ['proposalSubmitted', 'revisionPublished'].includes(type));
-  return submitted && actions.some(({ documents }) => documents?.length)
-    && caution('care', 'Voters need the attachments.',
-      link(`proposals/${submitted.proposal}`, 'Upload them on the proposal’s page'));
+function uploadReminder(actions, { status, receipt: proven }) {
+  const action = status === 'ok' && actions.find(({ documents }) => documents?.length);
+  const id = action && (action.proposal ?? proven?.proposal);
+  return id && caution('care', 'Voters need the attachments.',
+    link(`proposals/${id}`, 'Upload them on the proposal’s page'));
 }
 
 export function view(page) {

@@ -23,7 +23,7 @@ import { readRecord, updateRecord } from '../storage.js';
  *   until its success is proven
  * @property {boolean} [isShared] whether that attempt needs other people's signatures
  * @property {boolean} [isAbandoned] whether the user accepts, unproven, that it paid nothing
- * @property {string} [paidBy] the hash of the transaction that is said to have succeeded
+ * @property {string} [paidBy] the hash of the transaction that succeeded, final with `isProven`
  * @property {number} [motion] what that transaction opened, if the sender is a committee
  * @property {boolean} [isProven] whether a receipt proves both; absent in releases 0.3 and 0.4
  * @property {Slot[]} [slots] one for each attempt, oldest first; absent in releases 0.3 and 0.4

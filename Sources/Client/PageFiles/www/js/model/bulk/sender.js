@@ -16,7 +16,6 @@ import { withStorageLock } from '../storage.js';
 import {
   executeAtOnce,
   hasMotionChanged,
-  openedMotion,
   plan,
   resend,
   submit,
@@ -151,7 +150,7 @@ export const sendBatch = (id, index, reviewed) =>
       : resendBatch(batch));
     if (!result) return;
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
-    await recordOutcome(run, batch, { paidBy: result.hash, motion: openedMotion(result) });
+    await recordOutcome(run, batch, { paidBy: result.hash, motion: result.receipt?.motion });
     await proveBatch(run, batch, result.hash);
-    await executeAtOnce(reviewed?.motion, result.provenMotion);
+    await executeAtOnce(reviewed?.motion, result);
   });

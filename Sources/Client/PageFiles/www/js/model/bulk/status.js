@@ -6,7 +6,6 @@ import { isProven, motionOf } from '../light/seal.js';
 import { client, get } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
-import { openedMotion } from '../transactions/transaction.js';
 import { recordOutcome, savedRuns, slotsOf } from './journal.js';
 
 /** @import { Batch, Run } from './journal.js' */
@@ -54,9 +53,10 @@ const paysTheSame = (one, other) =>
  */
 export async function proveBatch(run, batch, hash) {
   const { transaction } = readFile(batch.file, chain);
-  const outcome = await client.transactions.provenOutcome(transaction, hash);
+  const outcome = await client.transactions.checkedOutcome(transaction, { state: 'unknown', hash });
+  if (!outcome.isVerified) return null;
   // An abandoned attempt can take the sequence of the next one, and pay the same rows.
-  if (outcome?.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
+  if (outcome.receipt?.isOK && paysTheSame(outcome.receipt.transaction, transaction)) {
     const { motion } = outcome.receipt;
     const slots = slotsOf(run, batch);
     // A restart is judged by the transaction that paid, which may expire at another height.
@@ -109,13 +109,12 @@ export async function statusOf(run, batch) {
   if (['unsent', 'queued', 'pending'].includes(state)) return { stage: 'signed' };
   const proven = await proveBatch(run, batch, hash ?? batch.paidBy);
   if (batch.isProven) return statusOf(run, batch);
-  if (proven) return { stage: 'unsigned', outcome: { ...proven, isVerified: true } };
-  if (state === 'succeeded' && hash && !batch.paidBy) {
-    const opens = transaction.actions[0].type === 'openMotion';
-    const result = opens ? await get(`txs/${hash}`).catch(ignoreMissing) : {};
-    await recordOutcome(run, batch, { paidBy: hash, motion: openedMotion(result) });
-  }
-  if (batch.motion) return statusOfMotion(batch, batch.motion);
+  if (proven) return { stage: 'unsigned', outcome: proven };
+  // A motion can outlast the proof of its receipt, so the user may have to trust the node's report.
+  const opens = state === 'succeeded' && hash && transaction.actions[0].type === 'openMotion';
+  const { events = [] } = opens ? await get(`txs/${hash}`).catch(ignoreMissing) : {};
+  const motion = batch.motion ?? [...events].find(({ type }) => type === 'motionOpened')?.motion;
+  if (motion) return statusOfMotion(batch, motion);
   // A replaced file is valid again if its lane resets.
   const isReplaced = state === 'replaced' && (!transaction.lane || isExpired(transaction, head));
   return unprovenStatus(batch, state === 'failed' || state === 'expired' || isReplaced);

@@ -30,8 +30,8 @@ import { resend } from './transaction.js';
  * @property {string} file the transaction file
  * @property {string} signed its signed bytes in hexadecimal
  * @property {number} atMs when it was signed, by this computer's clock
- * @property {string} [paidBy] its hash, once the node has reported its success
- * @property {boolean} [isProven] whether a receipt proved that success
+ * @property {string} [paidBy] its hash, once it has succeeded
+ * @property {boolean} [isProven] whether that success is verified; if not, it is checked again
  * @property {boolean} [isShared] whether it needs other people's signatures
  * @property {Fields} [labels] the texts and links of its result screen; release 0.4 stored none
  * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
@@ -116,10 +116,9 @@ export async function attemptStatus(id) {
 async function statusOf(attempt) {
   const { genesisHash, transaction } = readJournalFile(attempt.file, chain);
   const isCurrent = genesisHash === chain.genesisHash;
-  const paid = { state: /** @type {const} */ ('succeeded'), hash: attempt.paidBy };
-  if (isCurrent && attempt.isProven) return { attempt, ...paid, isVerified: true };
-  const subject = { transaction, genesisHash };
-  const outcome = await client.transactions.outcomeOf(subject, attempt.paidBy ? paid : undefined);
+  if (isCurrent && attempt.isProven)
+    return { attempt, state: 'succeeded', hash: attempt.paidBy, isVerified: true };
+  const outcome = await client.transactions.outcomeOf({ transaction, genesisHash });
   if (isCurrent) return { attempt, ...outcome };
   if (outcome.isVerified) return { attempt, state: 'undone' };
   return { attempt, state: outcome.isKept && attempt.isProven ? 'kept' : 'unsettled' };

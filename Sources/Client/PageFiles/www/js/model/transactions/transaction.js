@@ -77,14 +77,11 @@ export async function resend(transaction, bytes, onRetry) {
  * @type {(transaction: any, result: any, startMs?: number) => Promise<any>}
  */
 export const shown = async (transaction, result, startMs) => ({ ...result,
-  isVerified: Boolean(result.receipt), provenMotion: result.receipt?.motion,
+  isVerified: Boolean(result.receipt?.isTrusted),
+  opensMotion: transaction.actions[0].type === 'openMotion',
   seconds: startMs && duration(Date.now() - startMs),
   created: (await wire.createdAccounts(transaction, chain.prefix))
     .find(({ type }) => type !== 'createContract') });
-
-/** @param {{events?: Record<string, any>[], provenMotion?: number}} result */
-export const openedMotion = ({ events, provenMotion }) =>
-  provenMotion ?? events?.find(({ type }) => type === 'motionOpened')?.motion;
 
 /** @type {(content: object, executor: string) => Promise<Record<string, any>>} */
 export const simulateMotion = (content, executor) =>
@@ -130,10 +127,11 @@ export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
  * failure must not lead back to opening it. Its page shows why it is still open.
  * @param {Record<string, any> | undefined} motion of the plan
- * @param {number} [id] of the motion that the plan opened, only from a proof
+ * @param {import('../../client/index.js').Result} opening
  * @returns {Promise<Record<string, any> | undefined>} the result of a successful execution
  */
-export async function executeAtOnce(motion, id) {
+export async function executeAtOnce(motion, { receipt }) {
+  const id = receipt?.isTrusted && receipt.motion;
   if (!motion?.executesAtOnce || !id) return undefined;
   const { member, title: memo, feePayer } = motion;
   const action = { type: 'executeMotion', motion: id, contentHash: await wire.motionHash(motion) };
