@@ -145,8 +145,8 @@ export interface PlanOptions {
   isSponsored?: boolean;
   /** Whether a plan may lack signers. It then gets its own lane and a long expiry, for a file. */
   mayShare?: boolean;
-  /** The node's status, if the caller is already requesting it. */
-  head?: Promise<Head>;
+  /** Refuses an account's proof from an earlier block. */
+  heightMin?: number;
 }
 
 export interface Plan {

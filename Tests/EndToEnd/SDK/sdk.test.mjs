@@ -135,7 +135,7 @@ test('forged, substituted and replayed balances are rejected', async () => {
   assert.ok((await victim.balance(v1.address)) > 0n);
 });
 
-test('a node cannot obtain a ballot with forged content, fee or expiry', async () => {
+test('a node cannot obtain a ballot with forged content or fee', async () => {
   const mock = await mockNode(main);
   const wallet = await (await open(mock)).wallet(seed(1));
   const substitute = async (json) => Object.assign(json, await main.get('gov/proposals/2?proof=1'));
@@ -146,7 +146,6 @@ test('a node cannot obtain a ballot with forged content, fee or expiry', async (
     ['wallet.fee_limit', 'txs/simulate', set({ gasUsed: 1e7, pool: { leastFee: '900000' } })],
     ['node.bad_response', 'txs/simulate', set({ gasUsed: 1e9 })],
     ['node.bad_response', 'txs/simulate', set({ gasUsed: 'plenty' })],
-    ['node.bad_response', 'status', set({ height: 1e6 })],
   ]) {
     mock.edits = { [path]: edit };
     await fails(code, () => wallet.vote(1, 'yes'), path);

@@ -24,8 +24,6 @@ import { readAccount } from './reads.js';
 
 const FEE_MAX = 100_000n;
 const MEMO_BYTES_MAX = 256;
-/** How far the node's status may be ahead of the block that it has just proven. */
-const HEIGHT_LEAD_MAX = 10_000;
 const FIELDS =
   'genesisHash sender feePayer lane sequence validUntil gasLimit maxFee memo actions'.split(' ');
 
@@ -103,28 +101,20 @@ export function intentOf({ verifier, address }, actions, options) {
 }
 
 /**
- * The node supplies only the sequence, the height, and the gas and fee estimates.
+ * The node supplies only the number of pending transactions, and the gas and fee estimates.
  * @param {Account} account
  */
 export async function planOptions({ verifier, key }) {
   await verifier.refresh();
-  const head = verifier.identify().then((status) => {
-    ensure(
-      Number.isSafeInteger(status.height) && status.height <= verifier.height + HEIGHT_LEAD_MAX,
-      'The node reports a height far above its verified block. Use another node.',
-      'node.bad_response',
-    );
-    return status;
-  });
-  // The client awaits it only after its modules have loaded.
-  head.catch(() => {});
-  return { keys: [key], head, isSponsored: true };
+  return { keys: [key], isSponsored: true, heightMin: verifier.height };
 }
 
 /** @type {(error: unknown) => never} */
 export function rethrowFromPlan(error) {
   const { code, message } = Object(error);
   ensure(code !== 'client.cannot_sign', message, 'wallet.cannot_sign');
+  ensure(code !== 'client.unverified', message, 'proof.invalid');
+  ensure(code !== 'client.stale', message, 'proof.stale');
   rethrow(error);
 }
 

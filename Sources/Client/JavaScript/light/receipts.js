@@ -14,7 +14,7 @@ import { digits, record } from './result.js';
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
 /** @import {ProvenState} from './blocks.js' */
-/** @import {FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
+/** @import {Account, FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
 /** @typedef {Head & {protocolVersion: number, isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
@@ -95,16 +95,19 @@ function rulesOut({ transaction: other, height }, own) {
   return own.lane === 0 || (height <= lastHeight && lastHeight <= BigInt(other.validUntil));
 }
 
-/** @type {(client: Client, sender: string, at?: number) => Promise<Proven>} */
-async function provenAccount({ light, node }, sender, at) {
-  /** @type {{proof: Proof}} */
-  const { proof } = await node.get(`accounts/${sender}`, { proof: 1, at });
+/**
+ * `account` is the node's unverified response.
+ * @type {(client: Client, sender: string, at?: number) => Promise<Proven & {account: Account}>}
+ */
+export async function provenAccount({ light, node }, sender, at) {
+  /** @type {Account & {proof: Proof}} */
+  const { proof, ...account } = await node.get(`accounts/${sender}`, { proof: 1, at });
   const { header, known } = await (at === undefined
     ? light.blockOf(proof)
     : light.finalBlock(proof));
   const { height, time: timeMs, protocolVersion } = header;
   const state = light.stateOf(header.stateRoot, proof.records);
-  return { height, timeMs, protocolVersion, isTrusted: isTrusted(known), state };
+  return { height, timeMs, protocolVersion, isTrusted: isTrusted(known), state, account };
 }
 
 /**
@@ -112,7 +115,7 @@ async function provenAccount({ light, node }, sender, at) {
  * `height`, the transaction's `validUntil`, is an earlier use of the same lane number.
  * @type {(state: ProvenState, slot: Fields, height: number) => Promise<bigint>}
  */
-async function nextSequence(state, { sender, lane }, height) {
+export async function nextSequence(state, { sender, lane }, height) {
   if (!lane) {
     const account = await state.bytes(`010000${digits(sender)}`);
     return account ? new Reader(account).u64() : 0n;

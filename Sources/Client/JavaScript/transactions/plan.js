@@ -2,8 +2,10 @@
 
 import { alone, among, choose, keyOf, keysOf, useful } from '../accounts/signers.js';
 import { toHex, utf8 } from '../bytes.js';
-import { clientProblem } from '../connection.js';
+import { Problem, clientProblem } from '../connection.js';
+import { Refusal } from '../light/blocks.js';
 import { readIdentity } from '../light/genesis.js';
+import { nextSequence, provenAccount } from '../light/receipts.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '../protocol.js';
 import { hasTrait, traitsOf } from '../wire.js';
 import { estimate } from './gas.js';
@@ -11,6 +13,9 @@ import { lanesOf, slotForFile } from './lanes.js';
 
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */
+
+/** Matches `Mempool.Limits.perAccount`. A signature for a later sequence could execute much later. */
+const PENDING_MAX = 1_024n;
 
 /**
  * All who must sign, in the order in which a transaction lists them.
@@ -106,22 +111,30 @@ async function chooseSlot(client, account, head, { session, isWhole, isUrgent })
   return { lane: session.lane, sequence: live?.pendingSequence ?? 0, validUntil };
 }
 
+/** @type {(error: unknown) => never} */
+function rethrowUnverified(error) {
+  if (error instanceof Problem) throw error;
+  const reason = error instanceof Refusal ? error.message : 'The proof is missing or malformed.';
+  throw clientProblem('unverified', `Cannot verify the account. ${reason}`, 'Use another node.');
+}
+
 /**
- * Signs, stores and sends nothing.
+ * Signs, stores and sends nothing. The expiry counts from a verified block, and the node can only
+ * add pending transactions to the verified sequence.
  * @type {(client: Client, intent: T.Intent, options: T.PlanOptions) => Promise<T.Plan>}
  * @throws the problem that sending the transaction would meet
  */
-export async function plan(client, intent, { keys, payerKey, isSponsored, mayShare, ...options }) {
+export async function plan(client, intent, { keys, payerKey, isSponsored, mayShare, heightMin }) {
   const { chain, node } = client;
   const { sender, actions, feePayer, memo = '' } = intent;
   const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
-  const [account, payer, { height, timeMs }] = /** @type {[T.Account, T.Account, T.Head]} */ (
-    await Promise.all([
-      node.get(`accounts/${sender}`),
-      invitation || (feePayer && !isSponsored ? node.get(`accounts/${feePayer}`) : null),
-      options.head ?? node.get('status'),
-    ])
-  );
+  const [{ account, height, timeMs, state }, payer] = await Promise.all([
+    provenAccount(client, sender).catch(rethrowUnverified),
+    /** @type {Parameters<typeof setsOf>[3]} */ (invitation) ||
+      (feePayer && !isSponsored ? node.get(`accounts/${feePayer}`) : null),
+  ]);
+  if (height < (heightMin ?? 0))
+    throw clientProblem('stale', `The node returned stale data from block ${height}.`);
   const choice = await chooseSigners(client, actions, account, payer, keys);
   if (!choice.isWhole && !mayShare)
     throw clientProblem('cannot_sign', `The available keys cannot sign this for ${sender}.`);
@@ -144,5 +157,15 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
     actions,
     memo: toHex(utf8(memo)),
   });
+  // After the dry run, in which an honest node explains a used sequence that the caller chose.
+  const next = await nextSequence(state, estimated.transaction, height + 1).catch(
+    rethrowUnverified,
+  );
+  const { sequence } = estimated.transaction;
+  const ahead = BigInt(sequence) - next;
+  if (ahead < 0n || (ahead > PENDING_MAX && intent.sequence === undefined)) {
+    const detail = `The node accepts sequence ${sequence}, but proves that the next one is ${next}.`;
+    throw clientProblem('unverified', detail, 'Use another node.');
+  }
   return { ...estimated, ...choice, account, head, isShortened };
 }

@@ -1,6 +1,7 @@
 // An account that the web app's modules can sign for, on a node that accepts every dry run.
 
 import { module, responses } from './app.mjs';
+import { accountProof } from './prover.mjs';
 
 const { addressText } = await module('client/address');
 const { invitationKey } = await module('model/accounts/invitations');
@@ -13,6 +14,7 @@ chain.parameters = [{ name: 'fees.priceFloor', value: { numerator: 1, denominato
 export const account = {
   address: sender,
   pendingSequence: 0,
+  proof: await accountProof(sender),
   authority: { publicKey: keyring[0].publicKey },
 };
 Object.assign(responses, {

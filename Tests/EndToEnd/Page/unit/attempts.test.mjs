@@ -89,8 +89,9 @@ for (const [status, proof, expected] of [
 
 /** Makes the node prove a state until the test ends. */
 async function proveState(context, state) {
+  const { proof } = account;
   account.proof = await accountProof(sender, state);
-  context.after(() => delete account.proof);
+  context.after(() => Object.assign(account, { proof }));
 }
 
 for (const [status, proof, state] of [
@@ -181,6 +182,18 @@ test('neither an earlier attempt nor a full disk keeps a user from stopping a th
   assert.ok((await stop()).signed);
   disk.writesLeft = 0;
   assert.ok((await stop()).signed);
+});
+
+test('a review refuses a sequence that the account’s proof rules out', async (context) => {
+  await proveState(context, { sequence: 5 });
+  const { pendingSequence } = account;
+  context.after(() => Object.assign(account, { pendingSequence }));
+  for (const claimed of [4, 1_030]) {
+    account.pendingSequence = claimed;
+    await assert.rejects(plan(sender, payment.actions), { code: 'client.unverified' });
+  }
+  account.pendingSequence = 1_029;
+  assert.equal((await plan(sender, payment.actions)).transaction.sequence, 1_029);
 });
 
 const review = (deed) => prepareReview({ sender, ...deed }, new URLSearchParams());

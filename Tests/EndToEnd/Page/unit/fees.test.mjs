@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { module, responses } from '../support/app.mjs';
+import { accountProof } from '../support/prover.mjs';
 
 const { addressText } = await module('client/address');
 const { invitationKey } = await module('model/accounts/invitations');
@@ -16,10 +17,10 @@ const price = (multiple) => ({ numerator: multiple, denominator: 1_000 });
 /** @param {number} multiple of the floor, for the dry run's 10,000,000 gas */
 const mempool = (multiple) => ({ leastFee: `${multiple * 10_000}` });
 chain.parameters = [{ name: 'fees.priceFloor', value: price(1) }];
-responses.status = { height: 1, timeMs: 0 };
 responses[`accounts/${sender}`] = {
   address: sender,
   pendingSequence: 0,
+  proof: await accountProof(sender),
   authority: { publicKey: key.publicKey },
 };
 

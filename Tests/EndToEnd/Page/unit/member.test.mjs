@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { mainText, markup, module, responses } from '../support/app.mjs';
+import { accountProof } from '../support/prover.mjs';
 import { recorded } from '../support/recorded.mjs';
 
 const { invitationStake } = await module('model/accounts/joining');
@@ -238,6 +239,7 @@ test('an unaffordable proposal gets a review that explains why, and cannot be si
   responses[`accounts/${board.address}`] = {
     address: board.address,
     pendingSequence: 0,
+    proof: await accountProof(board.address),
     authority: { publicKey: erin.id },
   };
   session.keyring.push({ kind: 'ed25519', publicKey: erin.id });

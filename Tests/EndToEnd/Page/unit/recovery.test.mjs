@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
-import { blockProof } from '../support/prover.mjs';
+import { accountProof, blockProof } from '../support/prover.mjs';
 
 const { checkCode, hashOf, isKeyReplaced, recoveryProgress, requestRecovery, requestedRecovery } =
   await module('model/accounts/authority');
@@ -182,7 +182,8 @@ test('an account with cold keys is warned, and can still request signatures', as
   responses[`accounts/${me.address}/lanes`] = { items: [] };
   responses['txs/simulate'] = { code: 'ok', gasUsed: 1, events: [] };
   const account = { address: me.address, sequence: 0, pendingSequence: 0, lanes: [] };
-  responses[`accounts/${me.address}`] = { ...account, authority: foreign };
+  const proof = await accountProof(me.address);
+  responses[`accounts/${me.address}`] = { ...account, authority: foreign, proof };
   const planned = await plan(me.address, [{ type: 'claimStake' }]);
   const controls = signingControls({ state: {}, data: { ...planned, deed: { back: ['', ''] } } });
   assert.match(mainText(controls), /key was replaced.*Request signatures/);

@@ -12,7 +12,7 @@ import {
 } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
-import { blockProof, finalize, trustChain } from '../support/prover.mjs';
+import { accountProof, blockProof, finalize, trustChain } from '../support/prover.mjs';
 import { signed as sign } from '../support/signing.mjs';
 
 const { Writer, digest, fromHex, toHex } = await module('client/bytes');
@@ -251,9 +251,12 @@ test('a batch is undone only if none of its attempts was executed', async () => 
   assert.equal((await stagesOf(id))[0], 'blocked');
 });
 
-test('forged or missing records undo nothing', async () => {
+test('forged or missing records undo nothing', async (t) => {
   const id = await open();
   await pay(id, [0]);
+  const { proof } = account;
+  account.proof = await accountProof(sender, { sequence: 1 });
+  t.after(() => Object.assign(account, { proof }));
   await restart(B, { sequence: 1 }, { sequence: 0 });
   const path = `restarts/${A}/accounts/${sender}`;
   const absent = responses[path].records.map(({ key }) => ({ key, value: null, proof: '0000' }));
@@ -269,8 +272,6 @@ test('without the records, a verified current sequence can prove a batch undone'
   await pay(id, [0, 1]);
   await restart(B, { sequence: 1 }, null);
   t.mock.method(ProvenState.prototype, 'bytes', async () => new Writer().u64(1).bytes);
-  account.proof = await blockProof();
-  t.after(() => delete account.proof);
   assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned', 'unsigned']);
 });
 

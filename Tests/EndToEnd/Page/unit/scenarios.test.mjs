@@ -21,9 +21,12 @@ function plan(context, { sender, payer, actions, keys, blockLimit = 60_000_000, 
   context.mock.method(globalThis, 'fetch', async ({ pathname }, { body }) => {
     const account = [sender, payer].find((each) => each && pathname.endsWith(each.address));
     const simulated = body && dryRun(wire.transaction.read(new Reader(body, 'alth')));
-    return Response.json(account ?? simulated ?? { height: 1, timeMs: 0, items: [] });
+    return Response.json(account ? { ...account, proof: {} } : (simulated ?? { items: [] }));
   });
   const client = new Client({ url: 'http://node.test/' });
+  // The scenarios are about later steps, so any proof shows an empty state.
+  client.light.blockOf = async () => ({ header: { height: 1, time: 0 }, known: {} });
+  client.light.stateOf = () => ({ bytes: async () => null });
   const parameters = [
     { name: 'fees.priceFloor', value: { numerator: 1, denominator: 1_000 } },
     { name: 'block.gasLimit', value: `${blockLimit}` },
