@@ -254,3 +254,26 @@ test('a new request replaces another wallet’s request for the account', async 
   assert.equal(requestedRecovery(session.me.address), lost);
   assert.equal(await requester('done'), undefined);
 });
+
+test('a guardian who is asked to restore a former key is warned', async (context) => {
+  const { ProvenState } = await module('client/light/blocks');
+  const [{ forms }, { rights }] = [await module('screens/keys'), await module('screens/deeds')];
+  context.mock.method(ProvenState.prototype, 'bytes', async (recordKey) =>
+    recordKey.startsWith('020001') ? Buffer.from('03616c7406', 'hex') : null,
+  );
+  const balances = [{ asset: 0, amount: '0', symbol: 'alt', decimals: 6 }];
+  async function warning(address, history) {
+    const account = { address, sequence: '0', authority: { type: 'unknown' }, balances };
+    responses[`accounts/${address}`] = { ...account, sessions: [], proof: await blockProof() };
+    responses[`accounts/${address}/history`] = history && { items: history };
+    const deed = await forms.recover.deed({ account: address, keys: [{ key }] });
+    globalThis.sessionStorage = { getItem: () => JSON.stringify(deed) };
+    return mainText((await rights()).warning);
+  }
+  responses['txs/change'] = { actions: [{ signers: alone(own) }] };
+  const change = { tx: 'change', events: [{ type: 'authorityChanged', account: lost }] };
+  assert.match(await warning(lost, [change]), /has used this key before.*Do not approve/);
+  assert.match(await warning(me.address, []), /Do not approve/, 'no node can hide the first key');
+  assert.match(await warning(lost, null), /cannot tell/);
+  assert.equal(await warning(lost, []), '');
+});

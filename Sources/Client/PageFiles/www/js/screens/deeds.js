@@ -146,7 +146,8 @@ async function draftedActions() {
 
 export async function rights() {
   const draft = await learnKeys(draftOf('rights'));
-  return { done: 'Account updated', ...draft, terms: intents(draft.actions, draft.current) };
+  return { done: 'Account updated', ...draft, terms: intents(draft.actions, draft.current),
+    warning: draft.risk && caution(...draft.risk) };
 }
 
 // MARK: Stake

@@ -2,7 +2,8 @@
 
 import { addressBytes, among, idOf, inputText, keyOf, keyText, random, signersOf, toHex }
   from '../client/index.js';
-import { hashOf, homes, learnKeys, ownersOf, rightsOf } from '../model/accounts/authority.js';
+import { hashOf, homes, isUsedKey, learnKeys, ownersOf, rightsOf }
+  from '../model/accounts/authority.js';
 import { defaultAllowance } from '../model/governance/governance.js';
 import { asTyped, spanText } from '../model/text/format.js';
 import { renameKey } from '../model/keys.js';
@@ -70,6 +71,17 @@ async function signersFrom(values) {
 }
 
 /**
+ * An unreadable history must not keep a guardian from helping, so it only warns.
+ * @type {(account: object, set: {keys: {publicKey: string}[]}) => Promise<string[] | false>}
+ */
+const usedKeyRisk = (account, { keys }) =>
+  Promise.all(keys.map(({ publicKey }) => isUsedKey(account, publicKey))).then(
+    (used) => used.includes(true) && ['bad', 'This account has used this key before.',
+      'A thief may have it. Do not approve. Ask the owner in person for a key from a new wallet.'],
+    () => ['care', 'This node cannot tell whether the account has used this key before.',
+      'Confirm with the owner in person that the key is new.']);
+
+/**
  * Each has its `fields`, what they have at `first`, and the `deed` that follows from them.
  * `storage` is the record's price in minimum balances.
  */
@@ -134,10 +146,12 @@ export const forms = {
       const { account } = values;
       const set = await signersFrom(values);
       const hash = await hashOf(set);
-      const votes = (await verified(rightsOf(account))).recovery?.votes ?? [];
+      const ward = await verified(rightsOf(account));
+      const votes = ward.recovery?.votes ?? [];
       await loadLabels(votes.map(({ guardian }) => guardian));
       return { title: 'Approve recovery', command: `recover ${account} ${keysTyped(set)}`,
         done: 'Approval recorded', actions: [{ type: 'recoverAccount', account, signers: set }],
+        risk: await usedKeyRisk(ward, set),
         after: votes.map(({ guardian, signersHash }) => ['Guardian',
           `${whoText(guardian)} voted for ${signersHash === hash ? 'the same' : 'other'} keys.`]) };
     },
