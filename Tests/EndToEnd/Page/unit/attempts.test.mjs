@@ -264,3 +264,33 @@ test('a full journal forgets a success before an unconfirmed transaction', async
   const [first, second] = readRecord('payments.00');
   assert.deepEqual([first.id, second.id], [open.id, 1]);
 });
+
+test('an invitation’s link is kept until its acceptance is proven', async (context) => {
+  const { invitationKey } = await module('model/accounts/invitations');
+  const { bytesOf } = await module('client/wire');
+  const { chain } = await module('model/session');
+  const { load } = await module('screens/invite');
+  const [secret, from, { genesisHash }] = ['03'.repeat(32), address(4), chain];
+  const { transaction } = await plan(sender, [{ type: 'acceptInvitation', invitation: 1 }]);
+  chain.genesisHash = '00'.repeat(32);
+  context.after(() => Object.assign(chain, { genesisHash }));
+  const query = `${new URLSearchParams({ chain: chain.genesisHash, from, secret })}`;
+  const unsigned = Buffer.from(bytesOf(transaction)).toString('hex');
+  let saved = JSON.stringify({ step: 'review', query, account: sender, outcome: '', unsigned });
+  globalThis.sessionStorage = { getItem: () => saved, setItem: (_, text) => (saved = text) };
+  const { publicKey: key } = await invitationKey(secret);
+  const { fetch } = globalThis;
+  context.mock.method(globalThis, 'fetch', (url, options) =>
+    url.pathname.endsWith(key)
+      ? Response.json({ code: 'invitation.not_found' }, { status: 404 })
+      : fetch(url, options),
+  );
+  const events = [{ type: 'invitationAccepted', key, member: sender }];
+  responses[`accounts/${from}/history`] = { items: [{ events }] };
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  const page = { isOpen: () => false };
+  assert.equal((await load(page)).problem.code, 'page.unverified');
+  assert.ok(saved.includes(secret));
+  responses['txs/status'].hash = await finalize(bytesOf(transaction));
+  assert.equal((await load(page)).step, 'done');
+});

@@ -5,6 +5,7 @@
 import {
   Problem,
   addressBytes,
+  decoded,
   feeCeiling,
   hasCrypto,
   phrases,
@@ -126,12 +127,23 @@ async function loadStep() {
   // Verification starts once the user has agreed to the link's checkpoint.
   const { invitation, ending } = await findInvitation(invite, progress.step === 'review');
   if (!invitation) {
-    if (progress.outcome && ending?.member === progress.account) return finish();
+    if (progress.unsigned && ending?.member === progress.account) return finishIfProven(progress);
     if (ending?.member && isMine(ending.member)) return { step: 'accepted' };
     throw endedProblem(ending);
   }
   const data = { ...progress, invite, invitation };
   return progress.step === 'review' ? { ...data, ...(await loadReview(data)) } : data;
+}
+
+/**
+ * Finishing forgets the link, which still holds the tokens if the node has invented the acceptance.
+ * @param {Fields} progress
+ */
+async function finishIfProven({ unsigned }) {
+  const transaction = decoded(wire.transaction, unsigned, chain.prefix);
+  if ((await client.transactions.outcomeOf({ transaction })).state === 'succeeded') return finish();
+  const detail = 'The node reports that you have accepted this invitation, but gives no proof.';
+  throw pageProblem('unverified', detail, 'Keep the link, and check your wallet’s balance.');
 }
 
 /** @param {Fields} [ending] */
@@ -337,7 +349,7 @@ async function accept({ invite, invitation, account, name, validator, representa
     const outcome = validator
       ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
       : 'The tokens are in your wallet. Stake them to vote.';
-    saveProgress({ ...savedProgress(), outcome });
+    saveProgress({ ...savedProgress(), outcome, unsigned: toHex(wire.bytesOf(fresh.transaction)) });
     await actAs(toHex(addressBytes(account)));
   }
   const choices = { account, name, validator, representative };
@@ -434,7 +446,7 @@ const done = ({ data: { account, outcome } }) => [
 ];
 
 const accepted = () => [
-  heading('You have already accepted this invitation', 'The tokens are in your wallet.'),
+  heading('You have already accepted this invitation', 'Check the balance in your wallet.'),
   paragraph(link('wallet', 'Open the wallet', 'button')),
 ];
 
