@@ -133,8 +133,13 @@ export async function nextSequence(state, { sender, lane }, height) {
 async function provenSlot(client, transaction) {
   const { sender, lane, validUntil } = transaction;
   let head = await provenAccount(client, sender);
+  const { protocolVersion } = head;
   if (lane && head.height > validUntil) head = await provenAccount(client, sender, validUntil);
-  return { ...head, next: await nextSequence(head.state, transaction, validUntil) };
+  return {
+    ...head,
+    protocolVersion,
+    next: await nextSequence(head.state, transaction, validUntil),
+  };
 }
 
 /**
@@ -214,7 +219,7 @@ export async function checkedOutcome(client, own, claim) {
 
 /**
  * The ID in a receipt's event that continues with `fields`. A contract could emit the same bytes,
- * so callers first check that the transaction's actions cannot call one. IDs count from 1, and the
+ * so callers first check that the transaction's actions cannot call one. IDs are small, and the
  * zeros keep the end of another event from matching.
  * @type {(hex: string, tag: string, fields: string) => number | undefined}
  */

@@ -1,7 +1,7 @@
 // Sends signed transactions, and finds out what became of them.
 //
-// A node can report anything: whoever hears "executed" relies on it, and whoever hears "not executed"
-// pays again. So an outcome is proven or unknown.
+// A node can report anything: whoever hears "executed" relies on it, and whoever hears "not
+// executed" pays again. So an outcome is proven or unknown.
 
 import { Reader, digest, toHex } from '../bytes.js';
 import { Problem, clientProblem, sleep } from '../connection.js';

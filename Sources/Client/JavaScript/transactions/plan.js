@@ -14,7 +14,7 @@ import { lanesOf, slotForFile } from './lanes.js';
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */
 
-/** Matches `Mempool.Limits.perAccount`. A signature for a later sequence could execute much later. */
+/** Matches `Mempool.Limits.perAccount`. A later sequence could execute unexpectedly. */
 const PENDING_MAX = 1_024n;
 
 /**
@@ -164,7 +164,7 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
   const { sequence } = estimated.transaction;
   const ahead = BigInt(sequence) - next;
   if (ahead < 0n || (ahead > PENDING_MAX && intent.sequence === undefined)) {
-    const detail = `The node accepts sequence ${sequence}, but proves that the next one is ${next}.`;
+    const detail = `The node accepts sequence ${sequence}, but proves that the next is ${next}.`;
     throw clientProblem('unverified', detail, 'Use another node.');
   }
   return { ...estimated, ...choice, account, head, isShortened };

@@ -14,7 +14,8 @@ import { contact, pageProblem } from '../model/node.js';
 import { accounts, actAs, chain, learnCommittees, me, membershipIn }
   from '../model/session.js';
 import { withStorageLock } from '../model/storage.js';
-import { executeAtOnce, hasMotionChanged, plan, submit } from '../model/transactions/transaction.js';
+import { executeAtOnce, hasMotionChanged, plan, submit }
+  from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
