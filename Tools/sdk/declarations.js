@@ -5,7 +5,7 @@ import { PROVEN } from './src/proven.js';
 /** @typedef {Record<string, any>} Schema */
 
 /** Counters and times that the chain itself advances, so they never reach 2^53. */
-const CHAIN_NUMBER = /^(height|epoch|index|id|timeMs|snapshot|\w+Height)$/;
+const CHAIN_NUMBER = /^(height|epoch|index|id|proposal|motion|timeMs|snapshot|\w+Height)$/;
 /** Schemas whose numbers a user chooses. */
 const USER_SCHEMA = /^(Action|Condition|Schedule|Tranche|Origin|Intent|Written)/;
 

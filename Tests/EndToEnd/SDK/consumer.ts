@@ -25,6 +25,9 @@ for await (const event of client.events({ type: ['transferred', 'ballotCast'], s
   // @ts-expect-error: only a transfer has a recipient
   event.to;
 }
+for await (const event of client.events({ type: ['proposalStatusChanged', 'motionEnded'] })) {
+  expect<number>(event.type === 'motionEnded' ? event.motion : event.proposal);
+}
 await wallet.transfer(text, 1n).catch((error: unknown) => {
   if (error instanceof AlthingError) expect<string | undefined>(error.hash);
 });

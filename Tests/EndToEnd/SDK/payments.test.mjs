@@ -250,6 +250,31 @@ test('a session key’s expiry is proven by its lane at the last valid height', 
   await isFinalError('wallet.replaced', () => own.broadcast(rival));
 });
 
+test('the manual settles a session key’s payment whose expiry nobody can prove', async () => {
+  const [{ secret }, { address }] = [await emptyWallet(), await emptyWallet()];
+  await main.cli(`keys import cron --unencrypted --seed ${secret}`);
+  await main.cli('account grant cron --may pay --until 30d --daily 1hbr --from v1 -y');
+  const mock = await mockNode(main);
+  const [own, store] = [await open(mock), new Map()];
+  const wallet = await own.wallet(secret, { account: v1.address });
+  const variables = { client: own, trusted: client, wallet, store };
+  const { payOnce } = await runExample('Pay exactly once', variables, 'payOnce');
+  const { settle } = await runExample('Settle an unknown outcome', variables, 'settle');
+  const rent = ['Rent', address, 10_000n];
+  const validUntil = (await main.get('status')).height + 6;
+  const actions = [{ type: 'transfer', to: address, amount: 10_000n }];
+  store.set('Rent', await wallet.sign(await wallet.build(actions, { memo: 'Rent', validUntil })));
+  await advanceUntil(async () => (await main.get('status')).height > validUntil + 1);
+  // As every node responds 1,000 blocks later.
+  mock.replies[`accounts/${v1.address}`] = (response, { searchParams }) =>
+    searchParams.has('at') && reject('state.pruned')(response);
+  await fails('wallet.outcome_unknown', () => payOnce(...rent));
+  assert.equal(await settle(...rent), 'unpaid');
+  await payOnce(...rent);
+  assert.deepEqual([await settle(...rent), store.size], ['paid', 1]);
+  assert.equal(await client.balance(address), 10_000n);
+});
+
 longTest(
   'a session key’s replaced transaction is pending, because its lane can restart',
   async () => {

@@ -114,8 +114,8 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
   if (verified) throw new AlthingError('wallet.replaced', detail, { ...fields, replacedBy: hash });
   const hint = predatesRestart
     ? 'Check the account’s statement before you create a new transaction.'
-    : 'Broadcast the same bytes to another node. If none has a proof, check the account’s ' +
-      'statement on a node that you trust before you create a new transaction.';
+    : 'Broadcast the same bytes to another node, and do not create a new transaction. ' +
+      'If no node has a proof, see “Settle an unknown outcome” in the SDK manual.';
   throw new AlthingError('wallet.outcome_unknown', detail, { hint, ...fields, ...sent });
 }
 
