@@ -11,8 +11,8 @@ const [[alice, bob, grace], [crew], [vesting]] = [
 ];
 const payment = { type: 'transfer', to: alice, amount: 7n };
 const once = { timeoutMs: 1 };
-/** The default expiry is random, and a recorded receipt proves only the recorded transaction. */
-const replayable = { ...once, validUntil: world.height + 100_000 };
+// The expiry is random, and a recorded receipt proves only the recorded transaction.
+Math.random = () => 0.5;
 
 async function open() {
   const client = await connect(world.url, { genesisHash: world.genesisHash });
@@ -62,10 +62,10 @@ const operations = {
     return Boolean(status?.verified);
   },
   rank: ({ voter }) => voter.rank(2, [1, 2, 3], once),
-  propose: ({ wallet }) => wallet.propose({ title: 'Lunch', deposit: 10_000_000n }, replayable),
+  propose: ({ wallet }) => wallet.propose({ title: 'Lunch', deposit: 10_000_000n }, once),
   vote: ({ voter }) => voter.vote(7, 'no', once),
   openMotion: ({ wallet }) =>
-    wallet.openMotion({ committee: crew, title: 'Rent', actions: [payment] }, replayable),
+    wallet.openMotion({ committee: crew, title: 'Rent', actions: [payment] }, once),
   rejectMotion: ({ wallet }) => wallet.rejectMotion(2, once),
   async call({ client, wallet }) {
     const contract = await client.contract(vesting, { methods });
