@@ -38,7 +38,7 @@ public final class NodeClient: Sendable {
     let genesisHash: Digest
     let connection: NodeConnection
     let followed: Mutex<LightClient>
-    /// How long the chain has stood still, which turns its deadlines into dates.
+    /// How long the chain has been stalled, which turns its deadlines into dates.
     let stood = Mutex<UInt64>(0)
 
     /// Fetches the genesis.

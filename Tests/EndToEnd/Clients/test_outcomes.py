@@ -6,6 +6,7 @@ from pathlib import Path
 
 from addresses import address
 from cli import ProxyTestCase, net, quiet, relay, run, value
+from harness.devnet import Devnet
 from test_dishonest import balance, claim, reply, route
 
 
@@ -35,13 +36,15 @@ def account(name):
 
 
 class ProvenOutcomes(ProxyTestCase):
-    def keeper(self, sequence):
+    def keeper(self, sequence, accepts=False):
         """A node that proposes a sequence, keeps what is signed and reports an error."""
         kept = []
 
         def respond(request):
             if route(request) == "/v1/txs":
                 kept.append(request.body)
+                if accepts:
+                    return reply(request, 202, hash="00" * 32)
                 return reply(request, 422, code="fee.too_low", status=422, detail="No.")
             if route(request) == "/v1/txs/simulate":
                 return relay(request, edit=changing(code="ok", error=None, gasUsed="60000"))
@@ -111,11 +114,55 @@ class ProvenOutcomes(ProxyTestCase):
         (sent,) = set(re.findall(r"tx status (\w{64})", error))
         self.assertIn("can still execute", run("tx status -o table", sent).stdout)
         self.assertIn(f"{sent} may execute too", run(pay, "--dry-run").stderr)
-        run("tx cancel", sent)
+        run("tx wait --timeout 1s", sent, code=4)  # The honest node now queues it.
+        self.assertIn("could execute it first", run("tx cancel", sent).stderr)
         self.assertEqual(quiet("tx status --verify", sent), "replaced")
         self.assertNotIn("identical", run(pay).stderr)
         self.assertEqual(balance(address(7934)), 2)
         net.expect_error(f"tx cancel {sent}", "tx.not_found")
+
+    def test_an_accepted_signature_is_remembered_without_a_wait(self):
+        account("hasty")
+        pay = f"send {address(7935)} 2alt --from hasty --verify"
+        sent = quiet(pay, "--wait=none", "--node", self.keeper(2, accepts=True)[0])
+        self.assertIn(f"{sent} may execute too", run(pay, "--dry-run").stderr)
+
+    def test_no_error_or_field_replaces_a_proof(self):
+        paid = account("denied")
+
+        def respond(request):
+            if route(request) == f"/v1/txs/{paid}":
+                return reply(request, 422, code="bank.insufficient_funds", status=422, detail="No.")
+            if route(request).endswith(f"{paid}/status"):
+                return relay(request, edit=changing(status="expired", mayRevive=True))
+            return reply(request, 404) if is_receipt_proof(request) else relay(request)
+
+        node = self.serve(respond)
+        self.assertEqual(quiet("tx status --verify", paid, "--node", node), "unknown")
+        run("tx wait --verify", paid, "--node", node, code=4)
+
+    def test_an_old_state_cannot_bring_back_an_old_version(self):
+        chain = self.enterContext(Devnet("old-version"))
+        source = Path("version-4.json").resolve()
+        run("genesis new --chain-id old --kind main --protocol-version 4 --output", source)
+        chain.output(
+            f"devnet up --rules mainnet --ports {chain.first_port} --parameters-from {source}"
+        )
+        old = chain.height()
+
+        def respond(request):
+            if is_receipt_proof(request):
+                return reply(request, 404)
+            if route(request) == "/v1/chain" and "proof=1" in request.path and is_stale:
+                request.path += f"&at={old}"
+            request.relay(chain.node)
+
+        node, is_stale = self.serve(respond), False
+        pay = "send bob 1alt --from alice --verify --node"
+        self.assertIn("not verified: the result", chain.attempt(pay, node).stderr)
+        chain.output("devnet warp 11m")
+        is_stale = True
+        self.assertIn("tx.unconfirmed", chain.attempt(pay, node).stderr)
 
     def test_a_hidden_validator_selects_no_impostor(self):
         first, second = net.get("validators")["items"][:2]

@@ -30,7 +30,7 @@ extension TransactionBuilder {
         guard planner.cancelled == nil else { return [] }
         var succeeded: [UnconfirmedTransaction] = []
         for plan in plans {
-            let found = try await UnconfirmedTransaction.repeated(by: plan.transaction, self)
+            let found = try await UnconfirmedTransaction.repeated(by: plan, self)
             warn(found.map(\.warning))
             succeeded += found.filter(\.hasSucceeded).map(\.kept)
         }

@@ -24,6 +24,8 @@ package final class TransactionBuilder {
     package var isReviewed = false
     /// Called with each signed transaction before it leaves this process.
     package var willRelease: (Transaction) throws -> Void = { _ in }
+    /// Runs once the node has the transactions, before the wait for their results.
+    package var didSubmit: (() async throws -> Void)?
     /// What this builder signed and saw in a block. Created addresses are derived from these.
     package internal(set) var finalized: [Transaction] = []
     var shownWarnings: Set<String> = []
@@ -177,10 +179,11 @@ package final class TransactionBuilder {
         for (index, plan) in plans.enumerated() {
             try await failures.collect(of: plan.sender, isUnderway: true) {
                 // The others are final by the time that the last one is.
-                let isLast = index == plans.count - 1
+                let isLast = index == plans.count - 1 && didSubmit == nil
                 sent.append(try await sender.submit(plan, waits: isLast && options.wait == .final))
             }
         }
+        try await didSubmit?()
         if let motion = plans[0].transaction.openedMotion {
             let opened = try await sender.settle(sent, &failures, { _ in { _ in nil } }, paid: nil)
             return try await conclude(motion, openedBy: opened.first)

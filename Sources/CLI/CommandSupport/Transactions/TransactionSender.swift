@@ -145,7 +145,9 @@ struct TransactionSender {
     private func release(
         _ signed: SignedTransaction, waitingFor milliseconds: UInt64?, onceAccepted: () -> Void
     ) async throws -> Answered<TransactionJSON>? {
-        try await UnconfirmedTransaction.keeping(signed, builder, isLast: options.wait != .final) {
+        // A node can accept a transaction, and still hold it back.
+        let isLast = options.wait != .final && !client.isChecked
+        return try await UnconfirmedTransaction.keeping(signed, builder, isLast: isLast) {
             announce(signed.id)
             guard let milliseconds else {
                 try await client.send(signed)

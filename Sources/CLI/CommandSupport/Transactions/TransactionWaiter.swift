@@ -67,6 +67,10 @@ package struct TransactionWaiter {
                     if status == .unknown, error.code == "tx.not_found" { unknown = error }
                 }
             } catch let error as CommandError
+                where TransactionPlanner.takenSequence.contains(error.code)
+            {
+                reason = "the node says: \(error.message)"
+            } catch let error as CommandError
                 where error.exit == .notReached || error.code.hasPrefix("http.5")
             {
                 reason = "the node is not responding"
@@ -128,7 +132,7 @@ package struct TransactionWaiter {
     /// What a node says of a transaction that it takes again.
     private static let curable: Set = ["tx.dropped", "tx.not_found"]
     /// What a node says of a transaction that no block can contain any more.
-    fileprivate static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
+    private static let certain: Set = ["tx.expired", "tx.superseded", "tx.wrong_signers"]
 
     /// - Throws: what the node says if that is certain.
     private func checkFate(_ error: CommandError) throws {
@@ -158,15 +162,16 @@ package struct TransactionWaiter {
 }
 
 extension Client {
-    /// Runs `wait`. If the node reports that an accepted transaction will never execute, a verifying
-    /// client passes that on only with a proof.
+    /// Runs `wait`. A verifying client passes on an error about an accepted transaction only with a
+    /// proof that it will never execute.
     func provingEnd<Value>(
         of hash: Digest, _ sent: SignedTransaction?, _ wait: () async throws -> Value
     ) async throws -> Value {
         do {
             return try await wait()
         } catch let error as CommandError
-            where isChecked && TransactionWaiter.certain.contains(error.code)
+            where isChecked && error.exit != .timedOut && !error.isOutage
+            && !TransactionPlanner.takenSequence.contains(error.code)
         {
             let chain = try await ChainInfo(self)
             if let sent, let claim = try? await status(of: sent).unmarked(.checkedLocally).value,
@@ -175,7 +180,7 @@ extension Client {
             {
                 throw error
             }
-            guard !requiresProof(on: chain) else {
+            guard await !requiresProof(on: chain) else {
                 throw CommandError.unproven(hash, as: "rejected (\(error.code))")
             }
             throw CommandError(

@@ -12,6 +12,9 @@ import Terminal
 ///
 /// `tx wait`, `tx status` and `tx cancel` find it by its hash, and repeating it causes a warning.
 package struct UnconfirmedTransaction {
+    /// An entry is deleted once this many later sequences of its lane are proven used.
+    private static let sequencesKept: UInt64 = 64
+
     private let directory: String
     private let hash: Digest
 
@@ -62,20 +65,25 @@ package struct UnconfirmedTransaction {
         return (Array(bytes.prefix(32)), signed)
     }
 
-    /// The kept transactions that do the same as `new`, and are not known to be without effect.
-    static func repeated(by new: Transaction, _ builder: TransactionBuilder) async throws
+    /// The kept transactions that do the same as a plan, and may have an effect.
+    static func repeated(by plan: TransactionPlan, _ builder: TransactionBuilder) async throws
         -> [(kept: Self, warning: String, hasSucceeded: Bool)]
     {
         let (client, chain, home) = (builder.client, builder.chain, builder.options.client.home)
+        let new = plan.transaction
         let names = try? FileManager.default.contentsOfDirectory(
             atPath: HomeEntry.unconfirmed.path(in: Home.path(home)))
         var found: [(kept: Self, warning: String, hasSucceeded: Bool)] = []
         for hash in (names ?? []).sorted().compactMap({ Digest(hex: $0) }) {
             let kept = Self(hash, home: home)
             guard let (genesisHash, signed) = kept.stored, genesisHash == chain.genesisHash.bytes,
-                case let old = signed.transaction,
-                (old.sender, old.actions, old.memo) == (new.sender, new.actions, new.memo)
+                case let old = signed.transaction, old.sender == new.sender
             else { continue }
+            guard (old.actions, old.memo) == (new.actions, new.memo) else {
+                let end = old.sequence.advanced(clampingBy: sequencesKept)
+                if old.lane == new.lane, end < plan.provenSequence ?? 0 { kept.remove() }
+                continue
+            }
             let status = try? await client.status(of: signed).unmarked(.checkedLocally).value
             if let status, [.failed, .expired, .replaced].contains(status.status),
                 status.mayRevive != true, try await client.isRuledOut(old, status, chain)

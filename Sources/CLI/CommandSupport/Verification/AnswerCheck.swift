@@ -12,6 +12,9 @@ import Terminal
 /// Finds out by this program what a node should have answered: from records of the state that a
 /// quorum of the validators signed (<doc:Proofs>). So the word of the node counts for nothing.
 package actor AnswerCheck {
+    /// How far a node's newest state may be behind the epochs that this home has followed.
+    private static let lagEpochsMax: UInt64 = 8
+
     private let home: String
     /// Whether the person asked for it: then an answer without a proof is an error.
     private let isDemanded: Bool
@@ -26,6 +29,10 @@ package actor AnswerCheck {
     private(set) var newest: Header?
     /// How long the chain has stood still, which turns its deadlines into dates.
     private(set) var stood: UInt64?
+    /// Whether this command has accepted a response without a proof.
+    private(set) var lacksProof = false
+    /// Whether it has accepted an old state as the newest, whose rules may have been replaced.
+    private(set) var hasOldState = false
 
     init(
         home: String, isDemanded: Bool, signs: Bool = false, from checkpoint: Checkpoint?,
@@ -61,6 +68,7 @@ package actor AnswerCheck {
             given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
             (block, state) = try await verify(given, through: node)
             try block.header.check(answers: request.query, floor: floor)
+            if !request.query.contains(where: { $0.0 == "at" }) { try checkAge(of: block.header) }
         } catch is BlockTrustError {
             throw CommandError(
                 "proof.stale", "the node proved an outdated or wrong block for \(target)",
@@ -79,6 +87,12 @@ package actor AnswerCheck {
             say("not verified: the timeline, effects and ballots of archived proposals")
         }
         return derived.outcome
+    }
+
+    private func checkAge(of header: Header) throws(BlockTrustError) {
+        guard header.epoch.advanced(by: Self.lagEpochsMax) >= chain?.client.nextEpoch ?? .zero
+        else { throw .staleBlock(header.height) }
+        if header.timestamp.advanced(by: Header.ageMax) < .now { hasOldState = true }
     }
 
     /// A record from the proof of the last response; nil if its absence is proven.
@@ -131,6 +145,7 @@ package actor AnswerCheck {
 
     private func giveUp<Value>(_ reason: String) throws -> Value? {
         guard !isDemanded, !signs else { throw AnswerCheck.missing(reason) }
+        lacksProof = true
         say("warning: not verified: \(reason)")
         return nil
     }

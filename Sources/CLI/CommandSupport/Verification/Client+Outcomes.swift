@@ -23,8 +23,11 @@ extension Client {
     }
 
     /// Whether an outcome without a proof is unknown. Nodes of older chains may serve no receipts.
-    package func requiresProof(on chain: ChainInfo) -> Bool {
-        isChecked && chain.revision.servesReceiptProofs
+    package func requiresProof(on chain: ChainInfo) async -> Bool {
+        guard let check else { return false }
+        // An old or unproven state could name a version that the chain has left.
+        let (isUnproven, isOld) = await (check.lacksProof, check.hasOldState)
+        return chain.revision.servesReceiptProofs || isUnproven || isOld
     }
 
     /// The node's status of a transaction, corrected by proofs, or unknown if it needs one.
@@ -45,8 +48,8 @@ extension Client {
             let executed = status == .expired ? nil : own == nil ? hash : claim.hash
             return try Answered(JSON(sent: TransactionStatusJSON(status, hash: executed)))
         }
-        let isOpen = [.pending, .unknown].contains(claim.status) || claim.mayRevive == true
-        guard requiresProof(on: chain), !isOpen else { return claimed.marked }
+        let isOpen = [.pending, .unknown].contains(claim.status)
+        guard !isOpen, await requiresProof(on: chain) else { return claimed.marked }
         let note = "The node reports \"\(claimed.marked.status.rawValue)\", but does not prove it."
         return try Answered(JSON(sent: TransactionStatusJSON(.unknown, note: note)))
     }
@@ -65,7 +68,7 @@ extension Client {
     }
 
     /// The proven result of a finalized transaction. On older chains, the node's result counts
-    /// with a warning if the state bears it out.
+    /// with a warning if the state supports it.
     ///
     /// - Throws: `tx.unconfirmed`.
     package func confirm(
@@ -81,7 +84,7 @@ extension Client {
             guard let proven = try await verifiedReceipt(of: hash) else { continue }
             return try Answered(JSON(sent: await result(proven, chain)))
         }
-        var isPlausible = claimed.hash == hash && !requiresProof(on: chain)
+        var isPlausible = await !requiresProof(on: chain) && claimed.hash == hash
         if isPlausible, let sent {
             isPlausible = try await hasLeftTraces(sent, succeeded: claimed.status == "ok", chain)
         }
@@ -125,7 +128,7 @@ extension Client {
     package func hasSucceeded(
         _ transaction: Transaction, _ status: TransactionStatusJSON, _ chain: ChainInfo
     ) async throws -> Bool {
-        guard requiresProof(on: chain) else {
+        guard await requiresProof(on: chain) else {
             return try await hasLeftTraces(transaction, succeeded: true, chain)
         }
         return try await provenOutcome(of: transaction, status, chain) == .succeeded
@@ -150,7 +153,8 @@ extension Client {
             return ProvenOutcome(of: own, try await verifiedReceipt(of: hash)?.inclusion, nil)
         }
         guard status.status == .expired else { return nil }
-        return ProvenOutcome(of: own, nil, try? await provenSlot(of: own, chain))
+        let slot = try? await provenSlot(of: own, chain)
+        return await check?.lacksProof == false ? ProvenOutcome(of: own, nil, slot) : nil
     }
 
     private func provenSlot(of own: Transaction, _ chain: ChainInfo) async throws

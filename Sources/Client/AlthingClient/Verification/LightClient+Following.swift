@@ -62,7 +62,8 @@ extension LightClient {
                 let base = previous?.end?.header
                 past = try epoch(
                     before: past, proof, base: base?.genesisHash == genesisHash ? base?.hash : nil,
-                    at: now)
+                    // A hash authenticates this time, which a warped devnet may have moved ahead.
+                    at: max(now, proof.end?.header.timestamp ?? now))
             }
             if let past, past.epoch <= header.epoch { return past }
         }

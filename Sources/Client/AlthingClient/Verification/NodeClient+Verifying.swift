@@ -71,7 +71,7 @@ extension NodeClient {
         return receipt
     }
 
-    /// False once the trusting period has expired. Sending then takes the node's word.
+    /// False once the trusting period has expired. Sending then trusts the node.
     public var canVerify: Bool { isDevnet || light.isTrusted(at: Self.now) }
 
     /// The proven result of a transaction that the node reports as finalized.

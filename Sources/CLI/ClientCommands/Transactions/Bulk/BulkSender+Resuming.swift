@@ -218,7 +218,7 @@ extension TransactionBuilder {
                 motion.contentHash == attempt.openedMotion?.hash, motion.unverified != true,
                 motion.author.text == chain.text(attempt.sender)
             else { continue }
-            if motion.wasDiscarded && client.isChecked || client.requiresProof(on: chain),
+            if await client.requiresProof(on: chain) || motion.wasDiscarded && client.isChecked,
                 (try? await provenMotion(of: attempt, hash)) != id
             {
                 continue

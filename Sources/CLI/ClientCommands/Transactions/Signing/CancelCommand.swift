@@ -11,15 +11,15 @@ extension TransactionCommand {
             commandName: "cancel",
             abstract: "Invalidate a saved or unconfirmed transaction, and its copies.",
             discussion: """
-                Uses up its sequence with a transfer from the account to itself. This needs \
-                the account's usual signatures; collect them with --save. Anybody can still submit \
-                it until the cancellation is final.
+                Uses up the transaction's sequence with a transfer from the account to itself. \
+                This needs the account's usual signatures; collect them with --save. Anybody can \
+                still submit the transaction until the cancellation is final.
 
                 Example:
                   althing tx cancel payment.json
                 """)
 
-        @Argument(help: "A file from --save or --write-to, or the hash of an unconfirmed one.")
+        @Argument(help: "A file from --save or --write-to, or a transaction's hash.")
         var file: String
         @OptionGroup var options: WriteOptions
 
@@ -34,9 +34,6 @@ extension TransactionCommand {
                     ?? target.sender == target.sender
             else { throw ValidationError("only its sender can cancel it; leave out --from") }
             options.sender = options.sender ?? chain.text(target.sender)
-            if !TransactionCommand.isFile(file), options.sends, options.wait == .final {
-                try await fillGap(before: target)
-            }
             let builder = try await TransactionBuilder(options, isUrgent: true)
             let lanes = try await client.list(
                 Routes.lanes, chain.text(target.sender), limit: Limits.allLanesMax)
@@ -50,6 +47,7 @@ extension TransactionCommand {
                 target, dryRun: try await client.simulate(target).unmarked(.ledgerChecksIt).code)
             if let error = await client.orderError(for: target) { throw error }
             builder.planner.cancelled = target
+            if !TransactionCommand.isFile(file) { try await fillGap(before: target, builder) }
             try await builder.send(
                 [.cancellation(by: target.sender)],
                 summary: "cancel \(printable(file)) with a transfer to the account itself")
@@ -63,26 +61,35 @@ extension TransactionCommand {
             let kept = UnconfirmedTransaction(hash, home: options.client.home)
             guard let signed = try await kept.signed(on: client) else {
                 throw CommandError(
-                    "tx.not_found", "this home has no unconfirmed transaction \(hash)",
+                    "tx.not_found", "this home directory has no unconfirmed transaction \(hash)",
                     hint: "cancel it where it was signed, or check it with "
                         + NextCommand.text(["tx", "status", hash.hex]), exit: .notFound)
             }
             return signed.transaction
         }
 
-        /// A dishonest node may have had a later sequence signed, which the next payment would unlock.
-        private func fillGap(before target: Transaction) async throws {
-            guard target.lane == 0 else { return }
-            let builder = try await TransactionBuilder(options)
-            let next = try await builder.planner.sequence(of: target.sender, lane: 0, proven: nil)
+        /// A dishonest node may have had a later sequence signed. The cancellation goes to the node
+        /// first, because using up the sequences before it also unlocks the target.
+        private func fillGap(before target: Transaction, _ builder: TransactionBuilder) async throws
+        {
+            guard target.lane == 0, options.sends else { return }
+            let filler = try await TransactionBuilder(options)
+            let next = try await filler.planner.sequence(of: target.sender, lane: 0, proven: nil)
             guard next < target.sequence else { return }
-            for sequence in next..<target.sequence {
-                var filler = target
-                filler.sequence = sequence
-                builder.planner.cancelled = filler
-                try await builder.send(
-                    [.cancellation(by: target.sender)],
-                    summary: "use up sequence \(sequence), to reach \(target.sequence)")
+            builder.warn([
+                "this also uses up the sequences from \(next), so a node that kept the signature "
+                    + "could execute it first. It is safer to send nothing from this account until "
+                    + "block \(target.validUntil)"
+            ])
+            filler.isReviewed = true
+            builder.didSubmit = {
+                for sequence in next..<target.sequence {
+                    var slot = target
+                    slot.sequence = sequence
+                    filler.planner.cancelled = slot
+                    try await filler.send(
+                        [.cancellation(by: target.sender)], summary: "use up sequence \(sequence)")
+                }
             }
         }
     }

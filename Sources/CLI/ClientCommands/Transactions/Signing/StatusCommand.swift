@@ -114,8 +114,11 @@ extension Client {
         }
         // A node of release 0.2 has no status route.
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        let found =
-            (try? await status(of: unsigned).marked.value) ?? TransactionStatusJSON(.unknown)
+        var found = TransactionStatusJSON(.unknown)
+        if let claimed = try? await status(of: unsigned) {
+            found = try await checked(claimed, of: nil, transaction, ChainInfo(self)).value
+        }
+        let source = isChecked && found.status != .expired ? "the node reports that " : ""
         if outdated.contains(code), found.hash == nil {
             throw CommandError(
                 code, "the file was not signed for the account's current keys and guardians",
@@ -127,7 +130,9 @@ extension Client {
             case .failed: "this file or a copy of it was sent, and failed"
             case .replaced: "the file was cancelled or replaced"
             case .expired, .pending, .unknown:
-                code == "tx.expired" ? "the file has expired" : "the file's sequence is used"
+                source
+                    + (code == "tx.expired"
+                        ? "the file has expired" : "the file's sequence is used")
             }
         let show = found.hash.map { " See: " + NextCommand.text(["tx", "show", $0.hex]) }
         throw CommandError(code, message, hint: printable(found.detail) + (show ?? ""))
