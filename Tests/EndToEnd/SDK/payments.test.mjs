@@ -108,7 +108,7 @@ test('no verdict is final before a verified block supports it', async () => {
     assert.equal(error.signed, signed);
   }
   mock.edits[`accounts/${wallet.address}`] = set({ proof: undefined });
-  assert.equal(await statusOf(signed, own), 'pending', 'withholding the proof changes nothing');
+  assert.equal(await statusOf(signed, own), 'unknown', 'without a proof, nothing is known');
   assert.equal((await client.broadcast(signed)).code, 'ok');
   delete mock.edits['txs/status'];
   const { hash } = await client.transactionStatus(signed);

@@ -115,7 +115,7 @@ test('what the page does not know of an action is refused', () => {
   const grant = (may) => `010d0400${'11'.repeat(32)}${may}${'00'.repeat(8)}010000`;
   decoded(wire.actions, grant('0f'));
   // A right, an action, a decision, a kind of key and of petition that are none, and a byte more.
-  for (const hex of [grant('1f'), '010d06', '012700', `010d0503${'11'.repeat(33)}`,
+  for (const hex of [grant('1f'), '010d07', '012700', `010d0503${'11'.repeat(33)}`,
     `0109${'00'.repeat(8)}02`, '010d0100']) {
     assert.throws(() => decoded(wire.actions, hex, 'alth'), RangeError, hex);
   }
