@@ -66,7 +66,6 @@ export interface Proof {
 
 export interface Header {
   bytes: Uint8Array;
-  protocolVersion: number;
   genesisHash: string;
   epoch: number;
   height: number;

@@ -180,6 +180,14 @@ test('a proof that is late still counts', async () => {
   assert.equal((await wallet.transfer(v1.address, 1)).code, 'ok');
 });
 
+test('from version 5, a used sequence does not replace a result’s proof', async () => {
+  const { mock, wallet } = await behindMock();
+  mock.edits.txs = ({ hash }) => {
+    mock.replies[`txs/${hash}/proof`] = reject('not_found');
+  };
+  await fails('wallet.outcome_unknown', () => wallet.transfer(v1.address, 1));
+});
+
 test('before version 5, a result without its proof needs a used sequence', async () => {
   const mock = await mockNode(dev);
   const wallet = await (await open(mock)).wallet(await dev.cli('keys export alice'));

@@ -28,8 +28,7 @@ export function readHeader(reader) {
   const number = (at) => Number(new Reader(fixed.subarray(at)).u64());
   const hash = (at) => toHex(fixed.subarray(at, at + 32));
   return {
-    bytes: concat(fixed, [rest.length], rest), protocolVersion: new Reader(fixed).u16(),
-    genesisHash: hash(2), epoch: number(34),
+    bytes: concat(fixed, [rest.length], rest), genesisHash: hash(2), epoch: number(34),
     height: number(42), parentHash: hash(66), time: number(98), stateRoot: hash(140),
     receiptsRoot: hash(172), setHash: hash(204), nextSetHash: hash(236),
   };

@@ -2,26 +2,30 @@
 // signed again under another sequence only if a proof shows that it had no effect and never will.
 
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
-import { list, struct, u16, u64 } from '../codec.js';
+import { bytes, list, struct, u16, u64 } from '../codec.js';
 import { Problem } from '../connection.js';
 import { RULES } from '../definitions.js';
 import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
 import { hashOf, refuseUnless } from './blocks.js';
 import { isTrusted } from './chain.js';
-import { digits, record } from './result.js';
+import { digits, record, versionHash } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
 /** @import {ProvenState} from './blocks.js' */
 /** @import {Account, FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
-/** @typedef {Head & {protocolVersion: number, isTrusted: boolean, state: ProvenState}} Proven */
+/** @typedef {Head & {isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
+const VERSION_KEY = '050047';
+/** Matches `Header.ageMax`. */
+const AGE_MAX_MS = 600_000;
 /** The tags of events, in hexadecimal. Each continues with an ID. */
 const [MOTION_OPENED, INVITATION_RETURNED, PROPOSAL_SUBMITTED] = ['3402', '3304', '2000'];
 
 const receiptCosts = struct({ gasUsed: u64, fee: u64 });
+const versionRecord = struct({ number: u16, hash: bytes, since: u64 });
 const laneTable = struct({
   dueAfter: u64,
   lanes: list(struct({ lane: u16, next: u64, validUntil: u64 })),
@@ -68,16 +72,8 @@ async function provenReceipt({ chain, light, node }, hash) {
   const hex = toHex(fromHex(response.receipt));
   const isOK = receipt.u8() === 0;
   const fee = isOK ? String(receiptCosts.read(receipt).fee) : undefined;
-  const ids = await createdIDs(transaction, hex);
-  return {
-    transaction,
-    isOK,
-    height: header.height,
-    fee,
-    ...ids,
-    hex,
-    isTrusted: isTrusted(known),
-  };
+  const [{ height }, ids] = [header, await createdIDs(transaction, hex)];
+  return { transaction, isOK, height, fee, ...ids, hex, isTrusted: isTrusted(known) };
 }
 
 /** @type {(one: Fields, other: Fields) => boolean} */
@@ -105,9 +101,24 @@ export async function provenAccount({ light, node }, sender, at) {
   const { header, known } = await (at === undefined
     ? light.blockOf(proof)
     : light.finalBlock(proof));
-  const { height, time: timeMs, protocolVersion } = header;
   const state = light.stateOf(header.stateRoot, proof.records);
-  return { height, timeMs, protocolVersion, isTrusted: isTrusted(known), state, account };
+  return { height: header.height, timeMs: header.time, isTrusted: isTrusted(known), state, account };
+}
+
+/**
+ * Whether a recent block proves a protocol version whose nodes may serve no receipt proofs. The
+ * number in a header only counts upgrades, which can skip versions.
+ * @param {Client} client
+ */
+async function predatesReceiptProofs({ light, node }) {
+  /** @type {{proof: Proof}} */
+  const { proof } = await node.get('upgrade', { proof: 1 });
+  const { header, known } = await light.blockOf(proof);
+  if (!isTrusted(known) || Date.now() - header.time > AGE_MAX_MS) return false;
+  const version = await record(light.stateOf(header.stateRoot, proof.records), VERSION_KEY, versionRecord);
+  const earlier = Array.from({ length: RULES.servesReceiptProofs - 1 }, (_, at) => versionHash(at + 1));
+  // Version 1 has no record.
+  return !version || (await Promise.all(earlier)).includes(version.hash);
 }
 
 /**
@@ -133,13 +144,8 @@ export async function nextSequence(state, { sender, lane }, height) {
 async function provenSlot(client, transaction) {
   const { sender, lane, validUntil } = transaction;
   let head = await provenAccount(client, sender);
-  const { protocolVersion } = head;
   if (lane && head.height > validUntil) head = await provenAccount(client, sender, validUntil);
-  return {
-    ...head,
-    protocolVersion,
-    next: await nextSequence(head.state, transaction, validUntil),
-  };
+  return { ...head, next: await nextSequence(head.state, transaction, validUntil) };
 }
 
 /**
@@ -208,8 +214,7 @@ export async function checkedOutcome(client, own, claim) {
   const isUnused = slot && slot.next <= BigInt(own.sequence);
   if (claim.state === 'succeeded' || claim.state === 'failed') {
     // Nodes of older chains may serve no receipts. A used sequence is then all that can be proven.
-    const isOlder = slot?.isTrusted && slot.protocolVersion < RULES.servesReceiptProofs;
-    if (isOlder && !isUnused) return claim;
+    if (slot && !isUnused && (await predatesReceiptProofs(client).catch(unproven))) return claim;
   } else if (slot && !isExpired(own, slot) && (own.lane || isUnused)) {
     // A lane other than 0 can restart, which makes a replaced transaction valid again.
     return { state: 'pending' };

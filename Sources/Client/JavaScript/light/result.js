@@ -157,6 +157,9 @@ export async function record(state, recordKey, type) {
  */
 export const stalledMs = async (state) => Number(await state.amount('000003'));
 
+/** @param {number} name */
+export const versionHash = async (name) => toHex(await digest('alt.version.v1', utf8(`${name}`)));
+
 const versionHistory = list(struct({ version: hash, since: u64 }));
 
 /**
@@ -166,7 +169,7 @@ const versionHistory = list(struct({ version: hash, since: u64 }));
  */
 export async function recordsTenures(state) {
   const latest = (await record(state, '000004', versionHistory))?.at(-1);
-  return Boolean(latest) && latest.version !== toHex(await digest('alt.version.v1', utf8('4')));
+  return Boolean(latest) && latest.version !== (await versionHash(4));
 }
 
 // MARK: Display fields, as a node computes them

@@ -29,9 +29,8 @@ export const trustChain = (kind = 'dev') =>
 trustChain();
 
 /** The proof of a finalized block. It has no records, so tests mock `ProvenState`. */
-export async function blockProof(height = 1, root = ZERO, { stateRoot = ZERO, version = 5 } = {}) {
+export async function blockProof(height = 1, root = ZERO, stateRoot = ZERO) {
   const header = new Uint8Array(349);
-  header.set(integer(version, 2));
   header.set(fromHex(stateRoot), 140);
   header.set(integer(height, 8), 42);
   header.set(fromHex(root), 172);
@@ -41,19 +40,30 @@ export async function blockProof(height = 1, root = ZERO, { stateRoot = ZERO, ve
   return { header: toHex(header), descendants: [], finalization, records: [] };
 }
 
-/** The proof of a state whose only record is an account's sequence in lane 0. */
-export async function accountProof(address, { sequence = 0, height, version } = {}) {
-  const [key, lanes] = ['010000', '010001'].map((kind) => kind + digits(address));
-  const value = toHex(integer(sequence, 8));
+/** The proof of a state with one record, and of the absence of the key `absent`. */
+async function recordProof(key, value, absent, height) {
   const leaf =
     (await hashOf('alt.key.v1', fromHex(key))) + (await hashOf('alt.value.v1', fromHex(value)));
   const stateRoot = await hashOf('alt.leaf.v1', fromHex(leaf));
   const proof = `0001${leaf}`;
   const records = [
     { key, value, proof },
-    { key: lanes, value: null, proof },
+    { key: absent, value: null, proof },
   ];
-  return { ...(await blockProof(height, ZERO, { stateRoot, version })), records };
+  return { ...(await blockProof(height, ZERO, stateRoot)), records };
+}
+
+/** The proof of a state whose only record is an account's sequence in lane 0. */
+export function accountProof(address, { sequence = 0, height } = {}) {
+  const [key, lanes] = ['010000', '010001'].map((kind) => kind + digits(address));
+  return recordProof(key, toHex(integer(sequence, 8)), lanes, height);
+}
+
+/** The proof of a protocol version, with the number 4, as after an upgrade from version 3. */
+export async function versionProof(name) {
+  if (name === '1') return recordProof('ff', '00', '050047');
+  const hash = await hashOf('alt.version.v1', utf8(name));
+  return recordProof('050047', `0400${hash}${'00'.repeat(8)}`, 'ff');
 }
 
 /** The response of an honest node to a submission. */

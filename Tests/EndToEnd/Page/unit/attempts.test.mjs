@@ -6,7 +6,7 @@ import { clearSiteData, mainText, markup, module, responses } from '../support/a
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
-import { accountProof, execute, finalize, trustChain } from '../support/prover.mjs';
+import { accountProof, execute, finalize, trustChain, versionProof } from '../support/prover.mjs';
 
 const { earlierAttempt, recordAttempt, rethrowAsRepetition, resendAttempt } = await module(
   'model/transactions/attempts',
@@ -87,10 +87,14 @@ for (const [status, proof, expected] of [
   });
 }
 
-/** Makes the node prove a state until the test ends. */
-async function proveState(context, state) {
+/** Makes the node prove a state until the test ends. Its blocks have the time 0. */
+async function proveState(context, { sequence, version, ageMs = 600_000, records }) {
   const { proof } = account;
-  account.proof = await accountProof(sender, state);
+  account.proof = await accountProof(sender, { sequence });
+  responses.upgrade = version && {
+    proof: { ...(await versionProof(version)), ...(records && { records }) },
+  };
+  context.mock.method(Date, 'now', () => ageMs);
   context.after(() => Object.assign(account, { proof }));
 }
 
@@ -98,7 +102,11 @@ for (const [status, proof, state] of [
   ['ok', 'another payment', { sequence: 0 }],
   ['ok', 'nothing', { sequence: 999 }],
   ['failed', 'nothing', { sequence: 999 }],
-  ['ok', 'nothing', { sequence: 0, version: 4 }],
+  ['ok', 'nothing', { sequence: 0, version: '4' }],
+  ['ok', 'nothing', { sequence: 999, version: '5' }],
+  ['ok', 'nothing', { sequence: 999, version: '6-draft-1' }],
+  ['ok', 'nothing', { sequence: 999, version: '4', ageMs: 600_001 }],
+  ['ok', 'nothing', { sequence: 999, version: '5', records: [] }],
 ]) {
   const name = `“${status}” with a proof of ${proof} in the state ${JSON.stringify(state)}`;
   test(`the result ${name} is unknown, until an honest node settles it`, async (context) => {
@@ -115,13 +123,15 @@ for (const [status, proof, state] of [
   });
 }
 
-test('a result is unverified before version 5, and is checked again', async (context) => {
-  const attempt = await reported('ok', 'nothing');
-  await proveState(context, { sequence: 999, version: 4 });
-  assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
-  responses['txs/status'] = { status: 'unknown', unused: true };
-  assert.equal((await earlierAttempt(payment)).state, 'unsent');
-});
+for (const version of ['1', '4']) {
+  test(`a result is unverified in version ${version}, and is checked again`, async (context) => {
+    const attempt = await reported('ok', 'nothing');
+    await proveState(context, { sequence: 999, version });
+    assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
+    responses['txs/status'] = { status: 'unknown', unused: true };
+    assert.equal((await earlierAttempt(payment)).state, 'unsent');
+  });
+}
 
 test('after the trusting period, a result needs its proof and is unverified', async (context) => {
   const attempt = await reported('ok', 'success');
