@@ -134,6 +134,25 @@ test('the recipe stops if a node executes a payment and denies it', async () => 
   assert.equal(await client.balance(address), 10_000n);
 });
 
+test('a node cannot use the codes that let a program pay again', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const signed = await wallet.sign(await wallet.build(payment()));
+  await own.broadcast(signed);
+  mock.replies.txs = reject('tx.sequence_too_low');
+  for (const code of ['wallet.expired', 'wallet.replaced']) {
+    mock.replies['txs/status'] = reject(code);
+    assert.equal((await fails('node.bad_response', () => own.broadcast(signed))).signed, signed);
+  }
+  mock.replies.txs = reject('wallet.expired');
+  assert.ok((await fails('node.bad_response', () => wallet.transfer(v1.address, 1))).hash);
+
+  mock.replies = {};
+  const draft = await wallet.build(payment());
+  const failing = await wallet.sign({ ...draft, actions: payment(10n ** 15n) });
+  mock.edits.txs = set({ code: 'wallet.expired' });
+  await fails('tx.failed', () => own.broadcast(failing));
+});
+
 /** Drops every submission, and reports a result for it. */
 function invent(mock, code) {
   const result = () => ({ hash: hashOf(mock.sent.at(-1)), code, height: 1, events: [] });

@@ -20,6 +20,7 @@ import {
   checkOptions,
   ensure,
   fromNode,
+  isNodeCode,
   isTransient,
   parsed,
 } from './errors.js';
@@ -127,7 +128,8 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
 export async function receiptOf({ chain }, transaction, { receipt, ...result }, sent) {
   if (receipt && !receipt.isTrusted) throw new AlthingError('trust.expired', LAPSED, sent);
   const { code, error, hint } = Object(result);
-  if (code !== 'ok') throw new AlthingError(code, error, { hint, receipt: result, ...sent });
+  const reason = isNodeCode(code) ? code : 'tx.failed';
+  if (code !== 'ok') throw new AlthingError(reason, error, { hint, receipt: result, ...sent });
   const created = await createdAccounts(transaction, chain.prefix);
   return { ...Object(result), created: created.map(({ address }) => address) };
 }

@@ -3,6 +3,12 @@
 export const LAPSED =
   'The trusting period has expired. Connect with a recent checkpoint from a trusted source.';
 
+/**
+ * A program pays again after `wallet.expired`, so a node must not use the SDK's own codes.
+ * @param {unknown} code
+ */
+export const isNodeCode = (code) => typeof code === 'string' && !/^(client|wallet)\./.test(code);
+
 export class AlthingError extends Error {
   name = 'AlthingError';
 
@@ -25,8 +31,7 @@ export class AlthingError extends Error {
 export function fromNode(error) {
   if (error instanceof AlthingError) return error;
   const { code, message, hint, status, details, facts } = error;
-  const isFromNode = typeof code === 'string' && !code.startsWith('client.');
-  return isFromNode && status !== undefined
+  return isNodeCode(code) && status !== undefined
     ? new AlthingError(code, message, { hint, status, details, facts })
     : new AlthingError('node.bad_response', 'The response is malformed.', { cause: error });
 }
