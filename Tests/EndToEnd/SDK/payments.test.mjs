@@ -191,10 +191,11 @@ test('the recipe keeps a payment whose success is invented', async () => {
   assert.equal(await client.balance(address), 10_000n);
 });
 
-test('a proof that is late still counts', async () => {
+test('a proof that is late still counts, also after lost submissions', async () => {
   const { mock, wallet } = await behindMock();
+  mock.replies.txs = (response) => mock.sent.length <= 3 && lose(response);
   mock.edits.txs = ({ hash }) => {
-    mock.replies[`txs/${hash}/proof`] = mock.sent.length === 1 ? reject('not_found') : undefined;
+    mock.replies[`txs/${hash}/proof`] = mock.sent.length === 4 ? reject('not_found') : undefined;
   };
   assert.equal((await wallet.transfer(v1.address, 1)).code, 'ok');
 });

@@ -125,7 +125,7 @@ export async function broadcast(client, bytes, options = {}) {
   const { isFirst = false, genesisHash, timeoutMs = Infinity, onRetry } = options;
   const transaction = wire.transaction.read(new Reader(bytes, client.chain.prefix));
   const deadline = Date.now() + timeoutMs;
-  for (let count = 0; ; count += 1) {
+  for (let count = 0, unproven = 0; ; count += 1) {
     const subject = { transaction, bytes, genesisHash };
     try {
       return await attempt(client, subject, isFirst && count === 0);
@@ -135,7 +135,7 @@ export async function broadcast(client, bytes, options = {}) {
       const isPending =
         cause.outcome?.state === 'pending' && !cause.isFirst && timeoutMs < Infinity;
       const mayBeProven =
-        cause.code === 'client.unproven' && count < PROOF_RETRIES && Date.now() < deadline;
+        cause.code === 'client.unproven' && ++unproven <= PROOF_RETRIES && Date.now() < deadline;
       if (cause instanceof Problem && !cause.isTransient && !isPending && !mayBeProven) throw cause;
       if (Date.now() >= deadline)
         throw Object.assign(clientProblem('unconfirmed', 'The outcome is unknown.'), { cause });
