@@ -224,8 +224,6 @@ export interface Outcome {
   detail?: string;
   /** False after the trusting period, or without a receipt before protocol version 5. */
   isVerified?: boolean;
-  /** With `unknown`: what the node reports without a proof. */
-  claimed?: Outcome['state'];
   receipt?: Receipt;
   /** For a transaction that predates a restart: whether the kept blocks used its sequence. */
   isKept?: boolean;

@@ -109,6 +109,8 @@ test('no verdict is final before a verified block supports it', async () => {
   }
   mock.edits[`accounts/${wallet.address}`] = set({ proof: undefined });
   assert.equal(await statusOf(signed, own), 'unknown', 'without a proof, nothing is known');
+  mock.edits['txs/status'] = set({ status: 'unknown', hash: 'aa', unused: false });
+  assert.equal((await own.transactionStatus(signed)).hash, null);
   assert.equal((await client.broadcast(signed)).code, 'ok');
   delete mock.edits['txs/status'];
   const { hash } = await client.transactionStatus(signed);

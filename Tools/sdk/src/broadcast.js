@@ -34,6 +34,7 @@ import {
 const TIMEOUT_MS = 120_000;
 /** A signature list of this length or more names the kind of each key. */
 const KINDED_SIGNATURES = 64;
+const UNPROVEN = 'The node gives no proof of the outcome.';
 const OPEN = 'It may still be executed. Broadcast it again; do not create a new one.';
 
 /** @type {(bytes: Uint8Array) => Promise<Sent>} */
@@ -67,7 +68,7 @@ async function readSigned({ chain, ancestry }, signed) {
 
 /** @type {(outcome: Outcome, predatesRestart: boolean) => SDK.TransactionStatus} */
 function statusOf(outcome, predatesRestart) {
-  const { state, claimed = state, hash = null, detail, isVerified: verified = false } = outcome;
+  const { state, hash = null, detail, isVerified: verified = false } = outcome;
   if (state === 'unsent' || state === 'queued' || state === 'pending')
     return { status: 'pending', hash: null, detail: detail ?? OPEN, verified };
   if (outcome.isVerified === false)
@@ -75,10 +76,7 @@ function statusOf(outcome, predatesRestart) {
   const effect = verified ? 'a proof shows that it has no effect' : 'may have been executed';
   const text = predatesRestart
     ? `The transaction predates a chain restart, and ${effect}.`
-    : (detail ??
-      (verified
-        ? `A proof shows the status “${state}”.`
-        : `The node reports the status “${claimed}”, but gives no proof.`));
+    : (detail ?? (verified ? `A proof shows the status “${state}”.` : UNPROVEN));
   return { status: state, hash, detail: text, verified };
 }
 

@@ -210,7 +210,8 @@ export async function checkedOutcome(client, own, claim) {
     const facts = state === 'expired' ? { hash: null } : { hash, receipt };
     return { state, ...facts, detail: state === claim.state ? detail : undefined, isVerified };
   }
-  if (claim.state === 'pending' || claim.state === 'unknown') return claim;
+  if (claim.state === 'pending') return claim;
+  if (claim.state === 'unknown') return { state: 'unknown', detail };
   const isUnused = slot && slot.next <= BigInt(own.sequence);
   if (claim.state === 'succeeded' || claim.state === 'failed') {
     // Nodes of older chains may serve no receipts. A used sequence is then all that can be proven.
@@ -219,7 +220,7 @@ export async function checkedOutcome(client, own, claim) {
     // A lane other than 0 can restart, which makes a replaced transaction valid again.
     return { state: 'pending' };
   }
-  return { state: 'unknown', claimed: claim.state };
+  return { state: 'unknown' };
 }
 
 /**

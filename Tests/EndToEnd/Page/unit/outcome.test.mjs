@@ -40,8 +40,8 @@ for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'u
     assert.deepEqual(await claimedOutcome(file), expected);
     assert.deepEqual(await outcomeOfHash('bb'), expected);
     responses['txs/aa'] = { hash: 'aa', code: state };
-    const hasEnded = state !== 'pending' && state !== 'unknown';
-    const shown = hasEnded ? { state: 'unknown', claimed: state } : expected;
+    const unknown = { state: 'unknown', ...(state === 'unknown' && { detail: 'Why.' }) };
+    const shown = state === 'pending' ? expected : unknown;
     assert.deepEqual(await afterRejection(context, 'tx.sequence_too_low', false), shown);
     assert.deepEqual(await afterRejection(context, 'tx.superseded', true), shown);
   });
