@@ -66,12 +66,12 @@ async function readSigned({ chain, ancestry }, signed) {
   throw new AlthingError('chain.mismatch', message, await identified(bytes));
 }
 
-/** @type {(outcome: Outcome, predatesRestart: boolean) => SDK.TransactionStatus} */
+/** @type {(outcome: Outcome | undefined, predatesRestart: boolean) => SDK.TransactionStatus} */
 function statusOf(outcome, predatesRestart) {
-  const { state, hash = null, detail, isVerified: verified = false } = outcome;
+  const { state = 'unsent', hash = null, detail, isVerified: verified = false } = outcome ?? {};
   if (state === 'unsent' || state === 'queued' || state === 'pending')
     return { status: 'pending', hash: null, detail: detail ?? OPEN, verified };
-  if (outcome.isVerified === false)
+  if (outcome?.isVerified === false)
     return { status: 'unknown', hash: null, detail: LAPSED, verified };
   const effect = verified ? 'a proof shows that it has no effect' : 'may have been executed';
   const text = predatesRestart
@@ -102,10 +102,7 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
     throw new AlthingError('wallet.unconfirmed', message, { cause, ...sent });
   }
   const predatesRestart = code === 'client.restarted';
-  const { status, hash, detail, verified } = statusOf(
-    outcome ?? { state: 'unsent' },
-    predatesRestart,
-  );
+  const { status, hash, detail, verified } = statusOf(outcome, predatesRestart);
   // Nothing with this sequence is in the mempool, so the node's reason stands.
   if (isFirst || status === 'pending') throw Object.assign(cause, sent);
   const fields = predatesRestart ? {} : { cause };

@@ -3,10 +3,7 @@
 export const LAPSED =
   'The trusting period has expired. Connect with a recent checkpoint from a trusted source.';
 
-/**
- * A program pays again after `wallet.expired`, so a node must not use the SDK's own codes.
- * @param {unknown} code
- */
+/** @param {unknown} code must not be the SDK's: a program pays again after `wallet.expired` */
 export const isNodeCode = (code) => typeof code === 'string' && !/^(client|wallet)\./.test(code);
 
 export class AlthingError extends Error {

@@ -14,7 +14,7 @@ import { digits, record, versionHash } from './result.js';
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
 /** @import {ProvenState} from './blocks.js' */
-/** @import {Account, FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
+/** @import {FinalState, Head, Outcome, Proof, Receipt, Transaction} from '../types.js' */
 /** @typedef {Head & {isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
@@ -72,7 +72,8 @@ async function provenReceipt({ chain, light, node }, hash) {
   const hex = toHex(fromHex(response.receipt));
   const isOK = receipt.u8() === 0;
   const fee = isOK ? String(receiptCosts.read(receipt).fee) : undefined;
-  const [{ height }, ids] = [header, await createdIDs(transaction, hex)];
+  const { height } = header;
+  const ids = await createdIDs(transaction, hex);
   return { transaction, isOK, height, fee, ...ids, hex, isTrusted: isTrusted(known) };
 }
 
@@ -92,17 +93,17 @@ function rulesOut({ transaction: other, height }, own) {
 }
 
 /**
- * `account` is the node's unverified response.
- * @type {(client: Client, sender: string, at?: number) => Promise<Proven & {account: Account}>}
+ * The state that a route proves, and its unverified `response`.
+ * @type {(client: Client, path: string, at?: number) => Promise<Proven & {response: any}>}
  */
-export async function provenAccount({ light, node }, sender, at) {
-  /** @type {Account & {proof: Proof}} */
-  const { proof, ...account } = await node.get(`accounts/${sender}`, { proof: 1, at });
-  const { header, known } = await (at === undefined
-    ? light.blockOf(proof)
-    : light.finalBlock(proof));
+export async function provenState({ light, node }, path, at) {
+  /** @type {{proof: Proof}} */
+  const { proof, ...response } = await node.get(path, { proof: 1, at });
+  const block = at === undefined ? light.blockOf(proof) : light.finalBlock(proof);
+  const { header, known } = await block;
   const state = light.stateOf(header.stateRoot, proof.records);
-  return { height: header.height, timeMs: header.time, isTrusted: isTrusted(known), state, account };
+  const { height, time: timeMs } = header;
+  return { height, timeMs, isTrusted: isTrusted(known), state, response };
 }
 
 /**
@@ -110,15 +111,14 @@ export async function provenAccount({ light, node }, sender, at) {
  * number in a header only counts upgrades, which can skip versions.
  * @param {Client} client
  */
-async function predatesReceiptProofs({ light, node }) {
-  /** @type {{proof: Proof}} */
-  const { proof } = await node.get('upgrade', { proof: 1 });
-  const { header, known } = await light.blockOf(proof);
-  if (!isTrusted(known) || Date.now() - header.time > AGE_MAX_MS) return false;
-  const version = await record(light.stateOf(header.stateRoot, proof.records), VERSION_KEY, versionRecord);
-  const earlier = Array.from({ length: RULES.servesReceiptProofs - 1 }, (_, at) => versionHash(at + 1));
+async function predatesReceiptProofs(client) {
+  const head = await provenState(client, 'upgrade');
+  if (!head.isTrusted || Date.now() - head.timeMs > AGE_MAX_MS) return false;
+  const version = await record(head.state, VERSION_KEY, versionRecord);
+  for (let name = 1; name < RULES.servesReceiptProofs; name += 1)
+    if (version?.hash === (await versionHash(name))) return true;
   // Version 1 has no record.
-  return !version || (await Promise.all(earlier)).includes(version.hash);
+  return !version;
 }
 
 /**
@@ -143,8 +143,9 @@ export async function nextSequence(state, { sender, lane }, height) {
  */
 async function provenSlot(client, transaction) {
   const { sender, lane, validUntil } = transaction;
-  let head = await provenAccount(client, sender);
-  if (lane && head.height > validUntil) head = await provenAccount(client, sender, validUntil);
+  const path = `accounts/${sender}`;
+  let head = await provenState(client, path);
+  if (lane && head.height > validUntil) head = await provenState(client, path, validUntil);
   return { ...head, next: await nextSequence(head.state, transaction, validUntil) };
 }
 
@@ -175,7 +176,7 @@ export async function sequenceAtRestart(client, genesisHash, slot) {
   if (next !== undefined) return next > BigInt(sequence) ? 'used' : 'unused';
   if (lane) return undefined;
   // The sequence of lane 0 never decreases, so the current one is an upper bound.
-  const bound = await provenAccount(client, sender)
+  const bound = await provenState(client, `accounts/${sender}`)
     .then((head) => (head.isTrusted ? nextSequence(head.state, slot, head.height) : undefined))
     .catch(unproven);
   return bound !== undefined && bound <= BigInt(sequence) ? 'unused' : undefined;
@@ -201,9 +202,8 @@ export function decideOutcome(own, receipt, slot) {
 export async function checkedOutcome(client, own, claim) {
   const { hash = null, detail } = claim;
   const receipt = hash ? await provenReceipt(client, hash).catch(unproven) : undefined;
-  const slot = decideOutcome(own, receipt)
-    ? undefined
-    : await provenSlot(client, own).catch(unproven);
+  const isDecided = decideOutcome(own, receipt);
+  const slot = isDecided ? undefined : await provenSlot(client, own).catch(unproven);
   const state = decideOutcome(own, receipt, slot);
   if (state) {
     const isVerified = [receipt, slot].every((each) => !each || each.isTrusted);
@@ -254,9 +254,7 @@ async function createdIDs({ sender, actions }, receipt) {
  */
 export async function isCancelledBy(client, hash, funder, key) {
   const receipt = await provenReceipt(client, hash).catch(unproven);
-  /** @type {Fields[]} */
-  const actions = receipt?.transaction.actions ?? [];
   if (!receipt?.isOK || !receipt.isTrusted) return false;
-  if (actions.some(({ type }) => type !== 'cancelInvitation')) return false;
+  if (receipt.transaction.actions.some(({ type }) => type !== 'cancelInvitation')) return false;
   return eventID(receipt.hex, INVITATION_RETURNED, digits(funder) + key) !== undefined;
 }

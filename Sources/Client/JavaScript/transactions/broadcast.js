@@ -126,9 +126,8 @@ export async function broadcast(client, bytes, options = {}) {
   const transaction = wire.transaction.read(new Reader(bytes, client.chain.prefix));
   const deadline = Date.now() + timeoutMs;
   for (let count = 0, unproven = 0; ; count += 1) {
-    const subject = { transaction, bytes, genesisHash };
     try {
-      return await attempt(client, subject, isFirst && count === 0);
+      return await attempt(client, { transaction, bytes, genesisHash }, isFirst && count === 0);
     } catch (error) {
       /** @type {Rejection} */
       const cause = Object(error);

@@ -5,7 +5,7 @@ import { toHex, utf8 } from '../bytes.js';
 import { Problem, clientProblem } from '../connection.js';
 import { Refusal } from '../light/blocks.js';
 import { readIdentity } from '../light/genesis.js';
-import { nextSequence, provenAccount } from '../light/receipts.js';
+import { nextSequence, provenState } from '../light/receipts.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '../protocol.js';
 import { hasTrait, traitsOf } from '../wire.js';
 import { estimate } from './gas.js';
@@ -128,8 +128,8 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
   const { chain, node } = client;
   const { sender, actions, feePayer, memo = '' } = intent;
   const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
-  const [{ account, height, timeMs, state }, payer] = await Promise.all([
-    provenAccount(client, sender).catch(rethrowUnverified),
+  const [{ response: account, height, timeMs, state }, payer] = await Promise.all([
+    provenState(client, `accounts/${sender}`).catch(rethrowUnverified),
     /** @type {Parameters<typeof setsOf>[3]} */ (invitation) ||
       (feePayer && !isSponsored ? node.get(`accounts/${feePayer}`) : null),
   ]);
@@ -158,10 +158,8 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
     memo: toHex(utf8(memo)),
   });
   // After the dry run, in which an honest node explains a used sequence that the caller chose.
-  const next = await nextSequence(state, estimated.transaction, height + 1).catch(
-    rethrowUnverified,
-  );
-  const { sequence } = estimated.transaction;
+  const { lane, sequence } = estimated.transaction;
+  const next = await nextSequence(state, { sender, lane }, height + 1).catch(rethrowUnverified);
   const ahead = BigInt(sequence) - next;
   if (ahead < 0n || (ahead > PENDING_MAX && intent.sequence === undefined)) {
     const detail = `The node accepts sequence ${sequence}, but proves that the next is ${next}.`;
