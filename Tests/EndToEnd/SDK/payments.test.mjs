@@ -115,7 +115,9 @@ test('no verdict is final before a verified block supports it', async () => {
   delete mock.edits['txs/status'];
   const { hash } = await client.transactionStatus(signed);
   mock.replies[`txs/${hash}/proof`] = (response) => response.writeHead(503).end('{}');
-  assert.equal((await own.transactionStatus(signed)).verified, false);
+  await fails('node.unreachable', () => own.transactionStatus(signed));
+  mock.replies[`txs/${hash}/proof`] = reject('not_found');
+  assert.equal(await statusOf(signed, own), 'unknown');
 });
 
 test('the recipe stops if a node executes a payment and denies it', async () => {
