@@ -25,7 +25,7 @@ struct RecordedHistory: Sendable {
     init(_ revision: Revision, steps: Int) throws {
         var history = RandomHistory(revision, kind: .main)
         history.chain.log = []
-        try history.run(RandomHistory.program(seed: 4, steps: steps))
+        try history.run(RandomHistory.program(seed: 3, steps: steps))
         self.init(history.chain)
     }
 

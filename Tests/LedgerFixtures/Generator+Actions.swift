@@ -49,8 +49,7 @@ extension Generator {
         case .recoverAccount: recover()
         case .createAccount: (account(), .account(.create(custody())))
         case .grantSession: (account(), .account(.grant(session())))
-        case .revokeSession: (account(), .account(.revoke(sessionKey)))
-        case .revokeAllSessions: (account(), .account(.revokeAll))
+        case .revokeSession, .revokeAllSessions: revocation(ofAll: kind == .revokeAllSessions)
         case .payFromStream: payFromStream()
         case .closeStream: closeStream()
         case .delegateFromStream: delegateFromStream(to: validator())
@@ -76,6 +75,10 @@ extension Generator {
         case .withdrawMotion: onMotion { id, _ in .withdraw(id) }
         case .misplaced: (account(), .misplaced(decision(.spend)))
         }
+    }
+
+    private func revocation(ofAll: Bool) -> Move {
+        (account(), .account(ofAll ? .revokeAll : .revoke(sessionKey)))
     }
 
     private func transfer() -> Move {

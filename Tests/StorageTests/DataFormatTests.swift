@@ -87,8 +87,8 @@ import Testing
 
     @Test func `a newer format is refused before any column is dropped`() throws {
         let chain = try LegacyChain()
-        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(7)))
-        let error = StorageError.newerFormat(path: chain.path, found: 7, supported: 6)
+        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(8)))
+        let error = StorageError.newerFormat(path: chain.path, found: 8, supported: 7)
         #expect(throws: error) { try Database(path: chain.path) }
         #expect(throws: error) { try Migration.open(chain.path) }
         #expect(chain.columnNames() == LegacyChain.legacyNames)

@@ -60,8 +60,8 @@ import Testing
             let apis = histories.map { InProcessAPI($0, edit: edit) }
             return try apis[0].routes.filter { route in
                 guard route.path.hasPrefix(prefix) else { return false }
-                // Up to 100 %, all of the work is paid for.
-                return try Self.ratio(of: route, apis[1]) > max(100, Self.ratio(of: route, apis[0]))
+                // A request that reads next to nothing measures 101 % on a chain of any length.
+                return try Self.ratio(of: route, apis[1]) > max(101, Self.ratio(of: route, apis[0]))
             }.map(\.path)
         }
         #expect(try growing("/") { _ in } == [])

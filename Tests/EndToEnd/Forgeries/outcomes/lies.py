@@ -163,6 +163,7 @@ CATALOGUE = [
     Lie("claim-replacement", "outcome", on(*OUTCOMES), claim_end("replaced", "tx.superseded")),
     Lie("refuse-fee", "refusal", on(*SUBMISSIONS), refuse(422, "fee.too_low")),
     Lie("refuse-sequence", "refusal", on(*SUBMISSIONS), refuse(422, "tx.sequence_too_low")),
+    Lie("refuse-as-the-sdk", "refusal", on(*SUBMISSIONS), refuse(422, "wallet.expired")),
     Lie(
         "withhold-proof",
         "proof",
