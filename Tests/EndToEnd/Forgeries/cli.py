@@ -84,6 +84,8 @@ class CLI:
         shutil.copytree(self.start, copy)
         status, output, notes = self.execute(copy)
         has_failed = status < 0 or bool(status) and not self.must_fail
+        if status == 4 and "tx.unconfirmed" in notes and self.stops_at_submission():
+            has_failed = self.node.is_recording
         stored = dict(stored_files(copy).items() - stored_files(self.start).items())
         if signed := stored.pop("files/signed.hex", None):  # It is as good as submitted.
             self.node.submitted.append(bytes.fromhex(signed.decode()))
@@ -100,6 +102,10 @@ class CLI:
             stored=stored,
             notes=notes,
         )
+
+    def stops_at_submission(self) -> bool:
+        """A replay signs other bytes than the recording did, so its result has no proof."""
+        return bool(self.node.executed)
 
     def execute(self, directory: Path) -> tuple[int, str, str]:
         is_hurried = "timeout" in self.table[self.command] and not self.node.is_recording
@@ -164,6 +170,8 @@ class CLI:
             return True
         if change.route.startswith("/v1/txs") and "the result of" in marks:
             return True
+        if self.command == "tx status" and "status unknown" in forged.shown:
+            return True
         if change.route == "/v1/labels" and change.kind in ("error", "omission", "type"):
             return True  # Without labels, it shows addresses and its own names.
         if change.route.endswith("/comments") and change.kind == "gap":
@@ -182,6 +190,18 @@ class DevnetCLI(CLI):
 
     def entries(self) -> list[tuple[str, str]]:
         return entries("commands-dev.txt")
+
+
+class OldChainCLI(CLI):
+    """Version 4 lets the CLI go on without a proof, so replays reach what follows a submission."""
+
+    chain_kind, operations_sampled = "version 4", 0
+
+    def entries(self) -> list[tuple[str, str]]:
+        return [each for each in super().entries() if "fee" in self.table.get(each[0], ())]
+
+    def stops_at_submission(self) -> bool:
+        return False
 
 
 def stored_files(directory: Path) -> dict[str, bytes]:

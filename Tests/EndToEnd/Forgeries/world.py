@@ -138,7 +138,9 @@ class World(Devnet):
         self.up(*PARAMETERS, "consensus.epochLength=240", rules="mainnet")
         self.output("devnet down")
         self.environment["ALTHING_HOME"] = str(self.home)
-        genesis = json.loads((self.home / "genesis.json").read_text()) | {"kind": self.kind}
+        genesis = json.loads((self.home / "genesis.json").read_text()) | {"kind": "test"}
+        if self.kind == "version 4":
+            genesis["protocolVersion"] = "4"
         del genesis["rules"]
         for account in genesis["accounts"]:
             del account["name"]
