@@ -34,7 +34,7 @@ test('the library’s README pays, with a proof', async () => {
     /```js\n.*?\n(.*?)```/s,
   );
   const seed = library.fromHex((await newWallet()).secret);
-  const variables = { althing: library, seed, recipient: v1.address };
+  const variables = { library, seed, recipient: v1.address };
   const body = `${code.replace('http://127.0.0.1:7070', main.url)}; return result;`;
   const run = new (async () => {}).constructor(...Object.keys(variables), body);
   assert.equal((await run(...Object.values(variables))).receipt.isOK, true);
