@@ -140,6 +140,20 @@ class ProvenOutcomes(ProxyTestCase):
         node = self.serve(respond)
         self.assertEqual(quiet("tx status --verify", paid, "--node", node), "unknown")
         run("tx wait --verify", paid, "--node", node, code=4)
+        for path, code in [(f"/v1/txs/{paid}", "node.answer"), ("/v1/chain", "tx.failed")]:
+
+            def refuse(request, path=path, code=code):
+                if route(request) == path:
+                    return reply(request, 422, code=code, status=422, detail="No.")
+                return relay(request)
+
+            run("tx wait --verify", paid, "--node", self.serve(refuse), code=4)
+
+    def test_a_cancellation_unlocks_no_other_signature(self):
+        account("twice-ahead")
+        pay = f"send {address(7936)} 2alt --from twice-ahead --verify --wait=none --node"
+        first, _ = (quiet(pay, self.keeper(each, accepts=True)[0]) for each in (3, 4))
+        self.assertIn("send nothing", run("tx cancel", first, code=6).stderr)
 
     def test_an_old_state_cannot_bring_back_an_old_version(self):
         chain = self.enterContext(Devnet("old-version"))

@@ -4,7 +4,9 @@ export const LAPSED =
   'The trusting period has expired. Connect with a recent checkpoint from a trusted source.';
 
 /** @param {unknown} code must not be the SDK's: a program pays again after `wallet.expired` */
-export const isNodeCode = (code) => typeof code === 'string' && !/^(client|wallet)\./.test(code);
+export const isNodeCode = (code) =>
+  typeof code === 'string' &&
+  !/^(client|wallet|input|signer|trust|proof)\.|^chain\.mismatch$/.test(code);
 
 export class AlthingError extends Error {
   name = 'AlthingError';

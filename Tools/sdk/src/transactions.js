@@ -13,7 +13,7 @@ import {
   toHex,
   utf8,
 } from './client/index.js';
-import { AlthingError, checkOptions, ensure, rethrow, unsigned } from './errors.js';
+import { AlthingError, checkOptions, ensure, isNodeCode, rethrow, unsigned } from './errors.js';
 import { readAccount } from './reads.js';
 
 /** @import * as SDK from './types.js' */
@@ -136,7 +136,7 @@ export async function simulate(verifier, transaction) {
   const request = verifier.client.transactions.simulate(encoderForm(verifier, transaction));
   const simulation = await verifier.fromThisChain(request);
   const { code, error, hint, facts } = Object(simulation);
-  ensure(typeof code === 'string', 'The response is malformed.', 'node.bad_response');
+  ensure(isNodeCode(code), 'The response is malformed.', 'node.bad_response');
   if (code !== 'ok') throw new AlthingError(code, error, { hint, facts });
   return simulation;
 }

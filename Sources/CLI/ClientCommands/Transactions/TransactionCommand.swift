@@ -71,7 +71,7 @@ package struct TransactionCommand: Decodable {
                 timeout, "--timeout", code: "timeout.invalid")
             let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
             let kept = UnconfirmedTransaction(hash, home: options.home)
-            let sent = try await kept.signed(on: client)
+            let sent = try await client.lookingUp(hash) { try await kept.signed(on: client) }
             let (result, chain) = try await waiter.confirmedResult(of: hash, sent: sent)
             kept.remove()
             TransactionView(chain: chain).showResult(result, options)

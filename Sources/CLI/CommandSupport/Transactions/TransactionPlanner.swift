@@ -434,7 +434,7 @@ package struct TransactionPlanner {
             warnings.append("the file expires early, with its lane, on \(WhenText.time(end))")
         }
         (standing.lane, standing.sequence) = (slot.lane, slot.sequence)
-        standing.validUntil = slot.validUntil
+        (standing.validUntil, standing.provenSequence) = (slot.validUntil, nil)
         standing.reservation = (outstanding, warnings)
     }
 

@@ -27,8 +27,11 @@ package struct TransactionWaiter {
         let claimed = try await client.provingEnd(of: hash, sent) {
             if let claimed { claimed } else { try await result(of: hash, sent: sent, since: start) }
         }
-        let chain = if let known { known } else { try await ChainInfo(client) }
-        return (try await client.confirm(claimed, of: hash, sent: sent?.transaction, chain), chain)
+        return try await client.lookingUp(hash) {
+            let chain = if let known { known } else { try await ChainInfo(client) }
+            let result = try await client.confirm(claimed, of: hash, sent: sent?.transaction, chain)
+            return (result, chain)
+        }
     }
 
     /// - Parameters:
@@ -162,6 +165,19 @@ package struct TransactionWaiter {
 }
 
 extension Client {
+    /// Runs requests that serve to prove an outcome, whose errors must not pass for that outcome.
+    package func lookingUp<Value>(_ hash: Digest, _ requests: () async throws -> Value)
+        async throws -> Value
+    {
+        do {
+            return try await requests()
+        } catch let error as CommandError
+            where isChecked && (error.exit == .failed || error.exit == .notFound)
+        {
+            throw CommandError.unproven(hash, as: "rejected (\(error.code))")
+        }
+    }
+
     /// Runs `wait`. A verifying client passes on an error about an accepted transaction only with a
     /// proof that it will never execute.
     func provingEnd<Value>(
@@ -170,12 +186,12 @@ extension Client {
         do {
             return try await wait()
         } catch let error as CommandError
-            where isChecked && error.exit != .timedOut && !error.isOutage
+            where isChecked && error.exit != .timedOut && error.exit != .notReached
             && !TransactionPlanner.takenSequence.contains(error.code)
         {
-            let chain = try await ChainInfo(self)
+            let chain = try await lookingUp(hash) { try await ChainInfo(self) }
             if let sent, let claim = try? await status(of: sent).unmarked(.checkedLocally).value,
-                let outcome = try await provenOutcome(of: sent.transaction, claim, chain),
+                let outcome = try? await provenOutcome(of: sent.transaction, claim, chain),
                 outcome == .expired || outcome == .replaced
             {
                 throw error

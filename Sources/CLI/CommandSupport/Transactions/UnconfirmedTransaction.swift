@@ -65,20 +65,29 @@ package struct UnconfirmedTransaction {
         return (Array(bytes.prefix(32)), signed)
     }
 
+    /// The kept transactions of one sender on the builder's chain.
+    package static func all(of sender: Address, _ builder: TransactionBuilder)
+        -> [SignedTransaction]
+    {
+        let home = builder.options.client.home
+        let names = try? FileManager.default.contentsOfDirectory(
+            atPath: HomeEntry.unconfirmed.path(in: Home.path(home)))
+        return (names ?? []).sorted().compactMap { Digest(hex: $0) }
+            .compactMap { Self($0, home: home).stored }
+            .filter { $0.genesisHash == builder.chain.genesisHash.bytes }
+            .map(\.signed).filter { $0.transaction.sender == sender }
+    }
+
     /// The kept transactions that do the same as a plan, and may have an effect.
     static func repeated(by plan: TransactionPlan, _ builder: TransactionBuilder) async throws
         -> [(kept: Self, warning: String, hasSucceeded: Bool)]
     {
         let (client, chain, home) = (builder.client, builder.chain, builder.options.client.home)
         let new = plan.transaction
-        let names = try? FileManager.default.contentsOfDirectory(
-            atPath: HomeEntry.unconfirmed.path(in: Home.path(home)))
         var found: [(kept: Self, warning: String, hasSucceeded: Bool)] = []
-        for hash in (names ?? []).sorted().compactMap({ Digest(hex: $0) }) {
+        for signed in all(of: new.sender, builder) {
+            let (hash, old) = (signed.id, signed.transaction)
             let kept = Self(hash, home: home)
-            guard let (genesisHash, signed) = kept.stored, genesisHash == chain.genesisHash.bytes,
-                case let old = signed.transaction, old.sender == new.sender
-            else { continue }
             guard (old.actions, old.memo) == (new.actions, new.memo) else {
                 let end = old.sequence.advanced(clampingBy: sequencesKept)
                 if old.lane == new.lane, end < plan.provenSequence ?? 0 { kept.remove() }

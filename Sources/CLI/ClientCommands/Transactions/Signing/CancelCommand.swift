@@ -19,6 +19,9 @@ extension TransactionCommand {
                   althing tx cancel payment.json
                 """)
 
+        /// A mempool holds no transaction that is this many sequences ahead.
+        private static let gapMax: UInt64 = 64
+
         @Argument(help: "A file from --save or --write-to, or a transaction's hash.")
         var file: String
         @OptionGroup var options: WriteOptions
@@ -72,10 +75,22 @@ extension TransactionCommand {
         /// first, because using up the sequences before it also unlocks the target.
         private func fillGap(before target: Transaction, _ builder: TransactionBuilder) async throws
         {
-            guard target.lane == 0, options.sends else { return }
+            guard target.lane == 0 else { return }
             let filler = try await TransactionBuilder(options)
             let next = try await filler.planner.sequence(of: target.sender, lane: 0, proven: nil)
             guard next < target.sequence else { return }
+            let open = UnconfirmedTransaction.all(of: target.sender, builder).map(\.transaction)
+                .filter { $0.lane == 0 && $0.sequence >= next }
+            guard target.sequence - next < Self.gapMax,
+                open.allSatisfy({ $0.sequence == target.sequence })
+            else {
+                let end = open.map(\.validUntil).max() ?? target.validUntil
+                throw CommandError(
+                    "tx.queued",
+                    "using up the sequences from \(next) could execute an unconfirmed transaction",
+                    hint: "send nothing from this account until block \(end), when it has expired",
+                    exit: .refused)
+            }
             builder.warn([
                 "this also uses up the sequences from \(next), so a node that kept the signature "
                     + "could execute it first. It is safer to send nothing from this account until "
