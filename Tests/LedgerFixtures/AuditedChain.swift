@@ -270,6 +270,7 @@ struct AuditedChain {
     func audit() throws(AuditFailure) {
         let violations = Invariants.violations(over: state)
         try require(violations.isEmpty, "\(violations)")
+        try require(State(over: state).hasSoundKeyLinks, "a key link is wrong")
         let recorded = Queries.supply(over: state).value
         try require(recorded == supply, "the supply is \(recorded), events explain \(supply)")
         if genesis.revision.reportsEveryMovement {

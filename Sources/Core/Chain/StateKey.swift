@@ -12,7 +12,7 @@ public enum StateModule: UInt16, CaseIterable, Sendable {
     case contracts = 6
 }
 
-/// The schema: every key that the state has, with the type of its value.
+/// The schema: every key that the state has, except those of `KeyLink`, with its value's type.
 ///
 /// As bytes: the module (u16, little-endian), one byte for the kind within the module, then the
 /// key's own fields. Integers inside keys are big-endian, so that the order of the bytes is the

@@ -28,6 +28,7 @@ enum BlockSteps {
     ) {
         collect(collectedFees, in: &state)
         Epochs.end(&state, context: context, rules: rules, election: election, known: known)
+        if rules.revision.linksStakeKeys { KeyLinks.extend(in: &state) }
     }
 
     /// Fees wait with the collector until rewards pay them out.

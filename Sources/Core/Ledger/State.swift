@@ -67,14 +67,22 @@ public struct State {
 
     /// A value that has no encoding.
     func bytes(at key: StateKey) -> [UInt8]? {
-        overlay.value(for: key.bytes)
+        value(for: key.bytes)
+    }
+
+    func value(for key: [UInt8]) -> [UInt8]? {
+        overlay.value(for: key)
     }
 
     mutating func write(_ key: StateKey, bytes: [UInt8]) {
+        write(key: key.bytes, bytes: bytes)
+    }
+
+    mutating func write(key: [UInt8], bytes: [UInt8]) {
         guard require(bytes.count <= StateLimits.valueBytesMax, "a value fits the state") else {
             return
         }
-        change(key.bytes, to: bytes)
+        change(key, to: bytes)
     }
 
     /// - Parameter value: nil removes the entry.
@@ -83,6 +91,9 @@ public struct State {
     private mutating func change(_ key: [UInt8], to value: [UInt8]?) -> Int {
         writtenByteCount &+= UInt64(key.count + (value?.count ?? 0))
         record(key)
+        if KeyLink.isLinked(key), KeyLinks.update(key, willExist: value != nil, in: &overlay) {
+            charge(GasSchedule.keyLink)
+        }
         let number = if let value { overlay.set(key, to: value) } else { overlay.remove(key) }
         charge(change: number)
         return number

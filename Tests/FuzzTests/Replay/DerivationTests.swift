@@ -68,4 +68,30 @@ import Testing
         }
         #expect(detected > 200)
     }
+
+    @Test func `a node cannot misstate voting power by withholding records with their links`()
+        async throws
+    {
+        let api = InProcessAPI(try InProcessAPI.shared.get().history)
+        let (state, route) = (api.history.state, Routes.weight.description)
+        let votes = GovernanceQueries.proposals(status: nil, before: nil, limit: 100, over: state)
+        var attempts = 0
+        for (view, member) in zip(votes, Community.members + Community.members) {
+            let address = member.text(prefix: api.history.chain.genesis.prefix)
+            let path = PathParameters(route, ["\(view.proposal.id)", address])
+            let target = route.path.replacing(":id", with: "\(view.proposal.id)")
+                .replacing(":address", with: address)
+            let body = Data(try api.send(InProcessAPI.Call(target: target + "?proof=1")).body)
+            let proof = try JSONDecoder().decode(Proven.self, from: body).proof
+            let (records, header) = (try proof.stateRecords(), try proof.block().header)
+            let whole = try #require(try await derive(route, path, records, header))
+            #expect(!whole.hasLists, "\(target)")
+            for key in records.map(\.key) where KeyLink.isLinked(key) {
+                let rest = records.filter { $0.key != key && $0.key != KeyLink.recordKey(of: key) }
+                #expect(try await derive(route, path, rest, header) == nil, "\(target)")
+                attempts += 1
+            }
+        }
+        #expect(attempts > 10)
+    }
 }

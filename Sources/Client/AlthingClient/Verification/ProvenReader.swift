@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import Foundation
 import LightClient
@@ -38,14 +39,37 @@ final class ProvenReader: StateReader, Sendable {
 
     func value(for key: [UInt8]) -> [UInt8]? {
         if let entry = state.withLock({ $0?.entry(for: key) }) { return entry.value }
-        state.withLock { $0 = nil }
-        reportIncomplete()
-        pthread_exit(nil)
+        abandon()
     }
 
     func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
+        if KeyLink.isLinked(from: lower, to: upper), let key = firstLinkedKey(from: lower) {
+            guard BytesKey.precedes(key, upper) else { return nil }
+            return value(for: key).map { StateEntry(key: key, value: $0) }
+        }
         lists.store(true, ordering: .relaxed)
         return state.withLock { $0?.firstEntry(from: lower, to: upper) }
+    }
+
+    /// Nil if the chain may have no link there. A node must not withhold one that exists.
+    private func firstLinkedKey(from lower: [UInt8]) -> [UInt8]? {
+        let record = state.withLock {
+            $0?.firstEntry(from: KeyLink.recordKey(of: lower), to: KeyLink.records.upper)
+        }
+        let link = record.map { KeyLink(recordKey: $0.key, value: $0.value) }
+        if let link, link.isFirst(from: lower) { return link.key }
+        let version = state.withLock { $0?.proven(.upgrades(.version), as: ProtocolVersion.self) }
+        guard version.flatMap({ Revision(version: $0.hash) })?.linksStakeKeys == true else {
+            return nil
+        }
+        if value(for: KeyLink.recordKey(of: KeyLink.end)) != nil { abandon() }
+        return nil
+    }
+
+    private func abandon() -> Never {
+        state.withLock { $0 = nil }
+        reportIncomplete()
+        pthread_exit(nil)
     }
 }
 

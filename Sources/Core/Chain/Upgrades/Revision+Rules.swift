@@ -142,3 +142,9 @@ extension Revision {
     /// Every node that can run this version serves receipt proofs, so clients may insist on them.
     public var servesReceiptProofs: Bool { self >= .five }
 }
+
+// The rules that protocol version 6 introduces.
+extension Revision {
+    /// Key links prove that the records behind an account's voting power are complete.
+    public var linksStakeKeys: Bool { self >= .six }
+}

@@ -38,7 +38,18 @@ final class StateRecorder: StateReader, Sendable {
     func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
         let entry = base.firstEntry(from: lower, to: upper)
         if let entry { note(entry.key) }
+        if KeyLink.isLinked(from: lower, to: upper) { noteLink(from: lower) }
         return entry
+    }
+
+    /// Records the link which shows that a search skipped nothing, or that there is none yet.
+    private func noteLink(from lower: [UInt8]) {
+        let link = base.firstEntry(from: KeyLink.recordKey(of: lower), to: KeyLink.records.upper)
+        if let link, KeyLink(recordKey: link.key, value: link.value).isFirst(from: lower) {
+            note(link.key)
+        } else {
+            note(KeyLink.recordKey(of: KeyLink.end))
+        }
     }
 
     private func note(_ key: [UInt8]) {
