@@ -32,6 +32,19 @@ export class Problem extends Error {
 export const clientProblem = (code, detail, hint) =>
   new Problem({ code: `client.${code}`, detail, hint });
 
+/** @type {(value: unknown) => string | undefined} */
+export const textOf = (value) => (typeof value === 'string' ? value : undefined);
+
+/**
+ * A node must not speak with this library's own codes.
+ * @type {(fields: Record<string, any>, status: number) => Problem}
+ */
+export function nodeProblem({ code, detail, title, hint, ...rest }, status) {
+  const own = /^client\./.test(textOf(code) ?? '') ? 'node.bad_response' : textOf(code);
+  const texts = { detail: textOf(detail), title: textOf(title), hint: textOf(hint) };
+  return new Problem({ ...rest, ...texts, code: own }, status);
+}
+
 /** @type {(milliseconds: number) => Promise<void>} */
 export const sleep = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
@@ -64,7 +77,7 @@ async function rateLimitProblem(response) {
   const hint = 'Wait a minute, then try again.';
   const fields = { code: 'request.rate_limited', detail: 'Rate limit exceeded.', ...body, hint };
   const retryInMs = withJitter(Math.max(waitMs || 0, 1_000));
-  return Object.assign(new Problem(fields, 429), { retryInMs });
+  return Object.assign(nodeProblem(fields, 429), { retryInMs });
 }
 
 export class Connection {
@@ -155,7 +168,7 @@ export class Connection {
     // A proxy responds for a node that is gone.
     health.isLost = status === 502 || (status >= 500 && !Object(body).code);
     if (!health.isLost) health.at = Date.now();
-    if (!ok) throw new Problem(Object(body), status);
+    if (!ok) throw nodeProblem(Object(body), status);
     return /** @type {never} */ (body);
   }
 }

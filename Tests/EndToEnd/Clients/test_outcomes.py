@@ -155,6 +155,48 @@ class ProvenOutcomes(ProxyTestCase):
         first, _ = (quiet(pay, self.keeper(each, accepts=True)[0]) for each in (3, 4))
         self.assertIn("send nothing", run("tx cancel", first, code=6).stderr)
 
+    def test_a_cancellation_warns_of_the_signature_that_it_unlocks(self):
+        account("next-in-line")
+        pay = f"send {address(7937)} 2alt --from next-in-line --verify --wait=none --node"
+        first, second = (quiet(pay, self.keeper(each, accepts=True)[0]) for each in (1, 2))
+        self.assertIn("saved file", run("tx cancel --save gap.json", second, code=6).stderr)
+        self.assertIn("sequence 2 execute", run("tx cancel", first).stderr)
+
+    def test_a_repeated_submission_needs_a_receipt(self):
+        account("again")
+        run(f"send {address(7938)} 2alt --from again --write-to again.hex")
+        sent = quiet("tx submit again.hex")
+        run("tx wait", sent)
+
+        def respond(request):
+            if route(request) == f"/v1/txs/{sent}":
+                return relay(request, edit=changing(status="failed"))
+            return reply(request, 404) if is_receipt_proof(request) and hides else relay(request)
+
+        node, hides = self.serve(respond), True
+        run("tx submit again.hex --verify --node", node, code=4)
+        hides = False
+        shown = net.attempt("tx submit again.hex --verify --node", node)
+        self.assertNotIn("already failed", shown.stderr)
+
+    def test_no_http_status_ends_an_accepted_transaction(self):
+        account("statuses")
+        for amount, status in enumerate((503, 504, 422), start=2):
+            accepted = []
+
+            def respond(request, status=status, accepted=accepted):
+                if route(request) == "/v1/txs" and "wait" in request.path:
+                    accepted.append(request)
+                    return reply(request, status, code="tx.expired", status=status, detail="No.")
+                if accepted and status == 422 and route(request) == "/v1/chain":
+                    return reply(request, 404)
+                return relay(request)
+
+            pay = f"send {address(7939)} {amount}alt --from statuses --verify --node"
+            shown = net.attempt(pay, self.serve(respond))
+            self.assertIn(shown.returncode, (0, 4), shown.stderr)
+            self.assertNotIn("error[tx.expired]", shown.stderr)
+
     def test_an_old_state_cannot_bring_back_an_old_version(self):
         chain = self.enterContext(Devnet("old-version"))
         source = Path("version-4.json").resolve()

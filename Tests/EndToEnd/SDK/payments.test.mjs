@@ -147,6 +147,12 @@ test('a node cannot use the codes that let a program pay again', async () => {
     mock.replies['txs/status'] = reject(code);
     assert.equal((await fails('node.bad_response', () => own.broadcast(signed))).signed, signed);
   }
+  const unreadable = JSON.stringify({ status: 'unknown', detail: { toString: 0 } });
+  mock.replies['txs/status'] = (response) => response.end(unreadable);
+  assert.ok((await fails('wallet.outcome_unknown', () => own.broadcast(signed))).hash);
+  mock.replies['txs/simulate'] = reject('client.cannot_sign');
+  await fails('node.bad_response', () => wallet.transfer(v1.address, 1));
+  mock.replies = {};
   mock.replies.txs = reject('wallet.expired');
   assert.ok((await fails('node.bad_response', () => wallet.transfer(v1.address, 1))).hash);
 

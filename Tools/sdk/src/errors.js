@@ -17,7 +17,8 @@ export class AlthingError extends Error {
    * @param {object} [fields]
    */
   constructor(code, message, fields) {
-    super(message);
+    // A node's text must not keep this error, and with it a transaction's hash, from being built.
+    super(typeof message === 'string' ? message : 'The node gave no valid reason.');
     Object.assign(this, fields);
     this.code = code;
   }

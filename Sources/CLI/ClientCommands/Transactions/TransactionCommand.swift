@@ -122,12 +122,11 @@ package struct TransactionCommand: Decodable {
                 }
                 // A script waits for the hash that -q prints, so it gets none of a refused one.
                 if !options.quiet { show() }
-                let earlier = try? await client.unverified(Routes.transaction, signed.id).marked
-                    .value
+                let earlier = try await earlierResult(of: signed, client)
                 if let earlier, earlier.status == "failed" {
                     Console.note("this transaction has already failed; a retry needs a new file")
                     try TransactionView.checkSuccess(earlier)
-                } else if earlier?.height != nil {
+                } else if earlier != nil {
                     options.output.note([
                         "this transaction has already succeeded; it is not repeated"
                     ])
@@ -147,6 +146,22 @@ package struct TransactionCommand: Decodable {
                 }
             }
             if options.format == .table { options.output.note([TransactionView.submitted]) }
+        }
+
+        /// Nil unless the node reports that the transaction is in a block already.
+        private func earlierResult(of signed: SignedTransaction, _ client: Client) async throws
+            -> TransactionJSON?
+        {
+            let claimed = try? await client.unverified(Routes.transaction, signed.id)
+                .unmarked(.checkedLocally)
+            guard let claimed, claimed.height != nil || claimed.status == "failed" else {
+                return nil
+            }
+            return try await client.lookingUp(signed.id) {
+                let chain = try await ChainInfo(client)
+                return try await client
+                    .confirm(claimed, of: signed.id, sent: signed.transaction, chain).value
+            }
         }
 
         private func read() async throws -> [[UInt8]] {

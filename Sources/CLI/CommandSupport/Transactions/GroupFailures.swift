@@ -32,11 +32,13 @@ struct GroupFailures {
         guard failures.isEmpty else { throw error }
     }
 
-    /// With the code of the first; what is the same for all is said once.
+    /// With the code of the first unknown outcome, or else of the first failure. What is the same for
+    /// all is said once.
     ///
     /// - Precondition: somebody failed.
     var error: CommandError {
-        guard let first = failures.first?.error else {
+        let open = failures.first { $0.error.exit == .timedOut || $0.error.isOutage }?.error
+        guard let first = open ?? failures.first?.error else {
             preconditionFailure("an error is of somebody")
         }
         let isSame = failures.allSatisfy { $0.error.message == first.message }
@@ -44,7 +46,7 @@ struct GroupFailures {
         let message =
             "the command failed for \(failures.count) of \(count) accounts:\n  "
             + lines.joined(separator: "\n  ")
-        // A hint is for one of them, and may say that nothing was sent.
-        return CommandError(first.code, message, exit: first.exit)
+        // Any other hint is for one of them, and may say that nothing was sent.
+        return CommandError(first.code, message, hint: open?.hint, exit: first.exit)
     }
 }

@@ -171,10 +171,14 @@ extension Client {
     {
         do {
             return try await requests()
-        } catch let error as CommandError
-            where isChecked && (error.exit == .failed || error.exit == .notFound)
-        {
-            throw CommandError.unproven(hash, as: "rejected (\(error.code))")
+        } catch let error as CommandError where isChecked && !error.leavesOutcomeOpen {
+            let unproven = CommandError.unproven(hash, as: "final")
+            // The hint of a fork says where its evidence is.
+            let isFork = error.code == "proof.fork"
+            throw CommandError(
+                isFork ? error.code : unproven.code,
+                "cannot verify the outcome of \(hash): \(error.message)",
+                hint: isFork ? error.hint : unproven.hint, exit: unproven.exit)
         }
     }
 
@@ -186,12 +190,13 @@ extension Client {
         do {
             return try await wait()
         } catch let error as CommandError
-            where isChecked && error.exit != .timedOut && error.exit != .notReached
+            where isChecked && !error.leavesOutcomeOpen
             && !TransactionPlanner.takenSequence.contains(error.code)
         {
             let chain = try await lookingUp(hash) { try await ChainInfo(self) }
             if let sent, let claim = try? await status(of: sent).unmarked(.checkedLocally).value,
-                let outcome = try? await provenOutcome(of: sent.transaction, claim, chain),
+                let outcome = try await lookingUp(
+                    hash, { try await provenOutcome(of: sent.transaction, claim, chain) }),
                 outcome == .expired || outcome == .replaced
             {
                 throw error
@@ -203,5 +208,13 @@ extension Client {
                 error.code, error.message,
                 hint: "this is not verified; confirm it with `tx status` on a node that you trust")
         }
+    }
+}
+
+extension CommandError {
+    /// A node chooses its own codes and statuses, so the exit code alone does not show this.
+    fileprivate var leavesOutcomeOpen: Bool {
+        exit == .notReached && isOutage
+            || exit == .timedOut && ["tx.timeout", "tx.unconfirmed", "proof.fork"].contains(code)
     }
 }

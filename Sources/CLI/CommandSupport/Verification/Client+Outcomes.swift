@@ -177,6 +177,12 @@ extension Client {
         return ProvenOutcome.Slot(next: own.sequence, at: height, block.timestamp)
     }
 
+    /// A height that the chain has reached: for a verifying client, the newest proven one.
+    package func reachedHeight() async throws -> Height {
+        if let check { return await check.newest?.height ?? .genesis }
+        return try await unverified(Routes.status).unmarked(.advice).height
+    }
+
     /// The node's latest checkpoint. Others will trust it, so its block must be final.
     package func checkpoint() async throws -> Checkpoint? {
         let claimed = try await unverified(Routes.status).unmarked(.checkedLocally).checkpoint

@@ -1,7 +1,7 @@
 // Estimates a transaction's gas and fee, as `GasTrial.swift` does.
 
 import { concat } from '../bytes.js';
-import { Problem, clientProblem } from '../connection.js';
+import { clientProblem, nodeProblem } from '../connection.js';
 import { bytesOf, hasTrait } from '../wire.js';
 import { atPrice, automaticFee } from './fees.js';
 
@@ -66,8 +66,8 @@ export async function estimate(client, draft) {
     simulate(client, { ...draft, gasLimit, maxFee: atPrice(gasLimit, floor) }),
   );
   const { code, error, gasUsed, pool, congestion } = simulation;
-  if (code !== 'ok') throw new Problem({ ...simulation, detail: error }, 422);
-  if (pool && !pool.leastFee) throw new Problem({ ...pool, detail: pool.error }, 503);
+  if (code !== 'ok') throw nodeProblem({ ...simulation, detail: error }, 422);
+  if (pool && !pool.leastFee) throw nodeProblem({ ...pool, detail: pool.error }, 503);
   if (!(Number(gasUsed) <= limit))
     throw clientProblem(
       'bad_response',

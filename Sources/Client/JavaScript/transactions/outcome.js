@@ -2,6 +2,7 @@
 // the node's data rules execution out, because a user who reads that will pay again.
 
 import { concat } from '../bytes.js';
+import { textOf } from '../connection.js';
 import { isExpired } from '../protocol.js';
 import { bytesOf } from '../wire.js';
 import { lanesOf } from './lanes.js';
@@ -18,7 +19,8 @@ const UNKNOWN = { state: 'unknown' };
 function fromResponse(response) {
   const { status, hash, detail, unused, queued } = Object(response);
   if (unused) return { state: queued ? 'queued' : 'unsent' };
-  return { state: STATES.includes(status) ? status : 'unknown', hash, detail };
+  const state = STATES.includes(status) ? status : 'unknown';
+  return { state, hash: textOf(hash), detail: textOf(detail) };
 }
 
 /** @type {(client: Client, hash: string) => Promise<Outcome>} */

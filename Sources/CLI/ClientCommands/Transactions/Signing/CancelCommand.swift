@@ -78,16 +78,29 @@ extension TransactionCommand {
             guard target.lane == 0 else { return }
             let filler = try await TransactionBuilder(options)
             let next = try await filler.planner.sequence(of: target.sender, lane: 0, proven: nil)
-            guard next < target.sequence else { return }
-            let open = UnconfirmedTransaction.all(of: target.sender, builder).map(\.transaction)
-                .filter { $0.lane == 0 && $0.sequence >= next }
-            guard target.sequence - next < Self.gapMax,
-                open.allSatisfy({ $0.sequence == target.sequence })
-            else {
-                let end = open.map(\.validUntil).max() ?? target.validUntil
+            let height = try await filler.client.reachedHeight()
+            let others = UnconfirmedTransaction.all(of: target.sender, builder).map(\.transaction)
+                .filter { $0.lane == 0 && $0.sequence >= next && $0.sequence != target.sequence }
+                .filter { $0.actions != [.cancellation(by: target.sender)] }
+                .filter { $0.validUntil >= height }
+            guard next < target.sequence else {
+                // They may be honest payments that wait behind the target, so this only warns.
+                guard let following = others.first(where: { $0.sequence == next + 1 }) else {
+                    return
+                }
+                return builder.warn([
+                    "this lets the unconfirmed transaction with sequence \(following.sequence) "
+                        + "execute; check it with `tx status` before you pay again"
+                ])
+            }
+            guard target.sequence - next < Self.gapMax, others.isEmpty, options.file == nil else {
+                let end = (others + [target]).map(\.validUntil).max() ?? target.validUntil
                 throw CommandError(
                     "tx.queued",
-                    "using up the sequences from \(next) could execute an unconfirmed transaction",
+                    options.file == nil
+                        ? "using up the sequences from \(next) could execute an unconfirmed "
+                            + "transaction"
+                        : "one saved file cannot use up the sequences from \(next)",
                     hint: "send nothing from this account until block \(end), when it has expired",
                     exit: .refused)
             }
