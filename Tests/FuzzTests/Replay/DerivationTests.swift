@@ -1,5 +1,6 @@
 import API
 import Chain
+import Cryptography
 import Foundation
 import Ledger
 import StateQueries
