@@ -65,7 +65,8 @@ import Testing
         // The fee collector's balance is the only entry more, beside what blocks write down of
         // themselves: lane 0 was not used.
         let own = chain.height.value + 1
-        #expect(chain.state.entries.count == entries + 1 + Int(own))
+        let unlinked = chain.state.entries.filter { !$0.key.starts(with: KeyLink.records.lower) }
+        #expect(unlinked.count == entries + 1 + Int(own))
     }
 
     @Test func `a forgotten lane lets nothing return`() throws {

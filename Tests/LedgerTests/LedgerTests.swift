@@ -279,10 +279,13 @@ import Testing
     }
 
     @Test func `an empty block writes down nothing but itself`() throws {
+        var chain = chain
+        // The first block also links the keys of the genesis.
+        try chain.append()
         let execution = try chain.execute([])
         #expect(execution.outcome.receiptsRoot == .zero)
         // Its place among the recent blocks, and whose slot it was.
-        let own: [StateKey] = [.staking(.recentBlock(1)), .staking(.participation(.zero))]
+        let own: [StateKey] = [.staking(.recentBlock(2)), .staking(.participation(.zero))]
         #expect(execution.changes.writes.map(\.key) == own.map(\.bytes))
     }
 

@@ -27,8 +27,8 @@ public enum GasSchedule {
     static let furtherAction: UInt64 = 8_000
     /// For updating the sum that is delegated to a representative: up to three uncached records.
     static let delegatedSum: UInt64 = 15_000
-    /// For adding a key's link and, in advance, for removing it. Removals cost nothing, because they
-    /// depend on the epoch and would make a dry run's gas unreliable.
+    /// For adding a key's link and, in advance, for removing it. Removals cost nothing, because
+    /// they depend on the epoch and would make a dry run's gas unreliable.
     static let keyLink: UInt64 = 10_000
     /// For adding or removing the index entry of a committee's member.
     static let membership: UInt64 = 15_000

@@ -32,8 +32,8 @@ struct GroupFailures {
         guard failures.isEmpty else { throw error }
     }
 
-    /// With the code of the first unknown outcome, or else of the first failure. What is the same for
-    /// all is said once.
+    /// With the code of the first unknown outcome, or else of the first failure. What is the same
+    /// for all is said once.
     ///
     /// - Precondition: somebody failed.
     var error: CommandError {
