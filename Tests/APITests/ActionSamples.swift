@@ -3,7 +3,7 @@ import Cryptography
 
 /// One of each action, with all that it may say.
 enum ActionSamples {
-    static let all = beforeVersionFour + ofVersionFour
+    static let all = beforeVersionFour + ofVersionFour + ofVersionSix
 
     private static let beforeVersionFour =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }
@@ -37,6 +37,7 @@ enum ActionSamples {
         .misplaced(appointment), .misplaced(election), .submitProposal(seating(appointment)),
         .community(.propose(ProposalSubmission(seating(election)), discussion: Milliseconds.day)),
     ]
+    private static let ofVersionSix = [Action.misplaced(.committee(.suspend(name: "board")))]
 
     private static func motion(_ actions: Action...) -> Action {
         let content = MotionContent(

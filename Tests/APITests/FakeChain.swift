@@ -88,8 +88,13 @@ final class FakeChain: Sendable {
 
     /// - Parameter kind: only on a chain of development every block moves the chain's own clock by
     ///   all that passed.
-    init(kind: ChainKind = .development, revision: Revision = .newest) {
-        genesis = FakeChain.makeGenesis(kind, revision)
+    init(
+        kind: ChainKind = .development, revision: Revision = .newest,
+        edit: (inout Genesis) -> Void = { _ in }
+    ) {
+        var genesis = FakeChain.makeGenesis(kind, revision)
+        edit(&genesis)
+        self.genesis = genesis
         var content = Content()
         content.state.apply(Ledger.genesis(genesis).changes)
         self.content = Mutex(content)

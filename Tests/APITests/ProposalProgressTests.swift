@@ -183,6 +183,7 @@ struct KindRoutesTests {
         .community(.describe(PublicProfile())),
         .committee(.appoint(Appointment(name: "a", roster: Roster([to], threshold: 1)))),
         .committee(.elect(ElectionPlan(name: "a", seats: 1, threshold: 1))),
+        .committee(.suspend(name: "a")),
     ]
 
     @Test func `the kinds have fields, bounds, groups and tracks`() async throws {

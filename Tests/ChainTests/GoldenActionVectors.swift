@@ -81,6 +81,7 @@ enum GoldenActionVectors {
         ("action.closeStream", ["0f010700000000000000"]),
         ("action.withdrawMotion", ["10080700000000000000"]),
         ("action.electCommittee", ["3101016105030900000000000000"]),
+        ("action.suspendCommittee", ["31020161"]),
         ("action.describe", ["300301610000"]),
         (
             "action.pauseContract",

@@ -16,6 +16,7 @@ enum GoldenActions {
             ("closeStream", Action.community(.closeStream(StreamID(7)))),
             ("withdrawMotion", Action.committee(.withdraw(MotionID(7)))),
             ("electCommittee", Action.misplaced(.committee(.elect(GoldenCommitteeTests.plan)))),
+            ("suspendCommittee", Action.misplaced(.committee(.suspend(name: "a")))),
             ("describe", Action.misplaced(.community(.describe(PublicProfile(name: "a"))))),
             (
                 "proposeWithDocuments",

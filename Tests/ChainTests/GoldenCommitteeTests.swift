@@ -61,6 +61,7 @@ import Testing
         let appointment = Appointment(name: "a", roster: roster, term: 9)
         try expect(Decision.committee(.appoint(appointment)), "31 00 0161 02 B A 01 #9")
         try expect(Decision.committee(.elect(Self.plan)), "31 01 0161 05 03 #9")
+        try expect(Decision.committee(.suspend(name: "a")), "31 02 0161")
     }
 
     @Test func `committees and their events`() throws {
@@ -83,6 +84,9 @@ import Testing
             .motionEnded(motion, committee: a, .voided): "04 #7 A 05",
             .nominated(proposal, candidate: a, deposit: Amount(5)): "05 #8 A #5",
             .candidacyEnded(proposal, candidate: a, wasDisplaced: true): "06 #8 A 01",
+            .motionWaiting(motion, committee: a, until: Timestamp(9)): "07 #7 A #9",
+            .motionsHeld(proposal, committee: a): "08 #8 A",
+            .suspended(committee: a, until: Timestamp(9), voided: [motion]): "09 A #9 01 #7",
         ]
         for (event, bytes) in events { try expect(Event.committee(event), "34 " + bytes) }
         #expect(
@@ -125,6 +129,20 @@ import Testing
         try expect(SeatingTerms(vacancies: [vacancy]), "00 01 0161 02 B A 01 #0 01 #8")
     }
 
+    @Test func `waits, holds and the roles of votes`() throws {
+        var oversight = CommitteeOversight()
+        oversight.waits = [MotionWait(motion, start: Timestamp(1), delay: 2)]
+        oversight.hold = SuspensionVote(proposal: proposal, openedAt: Timestamp(2))
+        oversight.suspendedUntil = Timestamp(9)
+        try expect(oversight, "01 #7 #1 #3 #5 01 #8 #2 00 01 #9")
+        let roles: KeyValuePairs<OversightRole, String> = [
+            .appointment: "00", .election(isRegular: true, ratification: proposal): "01 01 01 #8",
+            .ratification(election: proposal): "02 #8", .suspension(committee: a): "03 A",
+            .recall: "04",
+        ]
+        for (role, bytes) in roles { try expect(role, bytes) }
+    }
+
     @Test func `state keys`() {
         let keys: KeyValuePairs<CommitteeKey, String> = [
             .committee(a): "80 A", .elected(a): "81 A",
@@ -133,7 +151,11 @@ import Testing
             .motionExpiry(Timestamp(9), motion): "86 0000000000000009 0000000000000007",
             .candidates(proposal): "87 0000000000000008", .tenure(a): "88 A",
             .filledVacancy(a): "89 A", .seatingTerms(proposal): "8a 0000000000000008",
-            .endedMotion(motion): "8b 0000000000000007",
+            .endedMotion(motion): "8b 0000000000000007", .delay: "8c",
+            .role(proposal): "8d 0000000000000008", .oversight(a): "8e A",
+            .hold(a, Height(3), proposal): "8f A 0000000000000003 0000000000000008",
+            .fundedSuspension(deposit: Amount(1), proposal): "90 fffffffffffffffe 0000000000000008",
+            .slotlessSnapshot(Height(3), proposal): "91 0000000000000003 0000000000000008",
         ]
         let module = Array(StateKey.lastProposal.bytes.prefix(2)).hex
         for (key, bytes) in keys {

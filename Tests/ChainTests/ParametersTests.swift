@@ -141,7 +141,9 @@ import Testing
 
     @Test func `whoever changes the rules of decisions needs the constitution`() {
         for id in ParameterID.allCases where id.name.hasPrefix("gov.") {
-            #expect(id.definition.track == .constitution)
+            // Only lowering the delay needs it, as `SuspensionTests` shows.
+            #expect(
+                id.definition.track == (id == .general(.committeeDelay) ? .people : .constitution))
         }
         #expect(ParameterID(name: "staking.unbonding")?.definition.track == .constitution)
         #expect(ParameterID(name: "consensus.blockInterval")?.definition.track == .protocol)

@@ -19,7 +19,9 @@ import Testing
     private static let count: UInt64 = 70
 
     /// Each motion opens in one block. In the next, it executes; every third is withdrawn.
-    private static func history(_ revision: Revision) throws -> RecordedHistory {
+    ///
+    /// - Parameter spammers: how many other committees first execute a motion each.
+    private static func history(_ revision: Revision, spammers: Int = 0) throws -> RecordedHistory {
         var chain = AuditedChain(Community.genesis(revision, Parameters.standard.rehearsal))
         chain.log = []
         let (alice, bob) = (Community.members[0], Community.members[1])
@@ -30,7 +32,23 @@ import Testing
         let create = CommitteeAction.create(name: "crew", Roster([alice, bob], threshold: 2))
         let funds = Action.transfer(to: crew, asset: .native, amount: Amount(Community.token))
         try send([.committee(create), funds], from: alice)
-        for id in (1...count).map({ MotionID($0) }) {
+        for index in 0..<spammers {
+            let spammer = Community.members[2]
+            let address = Address(
+                creator: spammer, lane: 0, sequence: UInt64(2 * index), actionIndex: 0)
+            let refund = Action.transfer(to: spammer, asset: .native, amount: Amount(1))
+            let content = MotionContent(
+                committee: address, title: "Spam", actions: Array(repeating: refund, count: 10))
+            let setup: [Action] = [
+                .committee(.create(name: "spam", Roster([spammer], threshold: 1))),
+                .transfer(to: address, asset: .native, amount: Amount(Community.token)),
+                .committee(.open(content, lifetime: Motion.defaultLifetime)),
+            ]
+            try send(setup, from: spammer)
+            let id = MotionID(UInt64(index + 1))
+            try send([.committee(.execute(id, contentHash: content.hash))], from: spammer)
+        }
+        for id in (1...count).map({ MotionID($0 + UInt64(spammers)) }) {
             let content = MotionContent(
                 committee: crew, title: "Invoice",
                 actions: [.transfer(to: bob, asset: .native, amount: Amount(id.value))])
@@ -199,8 +217,21 @@ import Testing
         let size = UInt64(records(in: store)[0].motion.contentBytes)
         try sync(store, budget: 4 * 10 * size, peers: [GovernanceArchive(source).page])
         #expect(records(in: store).map(\.motion) == records(of: history).map(\.motion))
-        #expect(records(in: store).filter { $0.encodedContent != nil }.count == 10)
+        let withdrawn = records(in: store).filter { $0.motion.end?.status == .withdrawn }
+        #expect(withdrawn.count == 23 && withdrawn.count { $0.encodedContent != nil } == 10)
         try sync(store, peers: [GovernanceArchive(source).page])
         #expect(records(in: store) == records(of: history))
+    }
+
+    @Test func `spam from new committees does not displace a committee's payments`() throws {
+        let history = try Self.history(.newest, spammers: 8)
+        let payments = records(of: history).filter {
+            $0.motion.committee == Self.crew && $0.motion.end?.status == .executed
+        }
+        // The spam alone exceeds the budget, and comes first.
+        let store = try history.node()
+        try sync(store, budget: 4 * UInt64(records(of: history)[0].motion.contentBytes))
+        let kept = payments.map { MotionArchive(store).motion($0.motion.id, withContent: true) }
+        #expect(payments.count == 46 && kept == payments)
     }
 }

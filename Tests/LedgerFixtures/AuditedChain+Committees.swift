@@ -54,6 +54,34 @@ extension AuditedChain {
             count(from: first, to: .lastMotion) == memberships, "a former member is still indexed")
     }
 
+    /// Checks that no wait, hold or half of a ratified election outlives what it belongs to.
+    func auditOversight() throws(AuditFailure) {
+        let records = State(over: state)
+        func isUnfinished(_ id: ProposalID) -> Bool {
+            records.read(.proposal(id), as: Proposal.self)?.status.isFinal == false
+        }
+        for view in CommitteeQueries.overseen(over: state) {
+            let waits = view.oversight?.waits.map(\.motion) ?? []
+            try require(
+                waits.allSatisfy(view.committee.isQueued) && Set(waits).count == waits.count,
+                "a wait outlives its motion")
+            let votes = ([view.oversight?.hold] + (view.oversight?.rallies ?? [])).compactMap(
+                \.?.proposal)
+            try require(votes.allSatisfy(isUnfinished), "a committee names an ended suspension")
+        }
+        for entry in records.entries(in: StateKeyRange(.governance, kind: 143), limit: .max) {
+            try require(isUnfinished(ProposalID(endOf: entry.key)), "a hold outlives its vote")
+        }
+        for entry in records.entries(in: StateKeyRange(.governance, kind: 141), limit: .max) {
+            guard
+                case .ratification(let election) = State.decode(entry.value, as: OversightRole.self)
+            else { continue }
+            try require(
+                isUnfinished(election) == isUnfinished(ProposalID(endOf: entry.key)),
+                "election \(election) and its ratification did not end together")
+        }
+    }
+
     /// Checks the motions that a block ends against its events and payments. Call this before the
     /// block is applied.
     func auditMotions(in executed: ExecutedBlock) throws(AuditFailure) {
@@ -96,6 +124,7 @@ extension AuditedChain {
             seats: tally.seats, threshold: tally.threshold, votes: tally.votes.map { _ in 0 })
         for ballot in ballots { recount.add(ballot.power, by: ballot.allocation ?? Allocation([])) }
         try require(
-            recount == tally && tally.total == vote.tally.yes, "an election does not add up")
+            recount.votes == tally.votes && tally.total == vote.tally.yes,
+            "an election does not add up")
     }
 }

@@ -10,6 +10,7 @@ extension AuditedChain {
         try auditVotes()
         try auditProposalDeposits()
         try auditCommittees()
+        try auditOversight()
         // Earlier versions accept payments that nobody can take out again.
         guard genesis.revision >= .three else { return }
         try auditBalances()
@@ -103,7 +104,8 @@ extension AuditedChain {
         for track in Track.allCases {
             let count = State(over: state).read(.openCount(track), as: UInt64.self) ?? 0
             try require(
-                count == open.count { $0.track == track }, "the slots of \(track) are miscounted")
+                count == open.count { $0.track == track && $0.vote?.takesSlot == true },
+                "the slots of \(track) are miscounted")
         }
         for proposal in open {
             guard let vote = proposal.vote else { continue }

@@ -44,7 +44,7 @@ extension Generator {
     }
 
     /// Few names, so that committees are seated again.
-    private func electedName() -> String { dice.usually(["board", "council"]) ?? text() }
+    func electedName() -> String { dice.usually(["board", "council"]) ?? text() }
 
     private func term() -> UInt64 { dice.oneIn(2) ? 0 : duration() &* 20 }
 

@@ -50,6 +50,7 @@ extension Generator {
         case .describe: .community(.describe(publicProfile()))
         case .appointCommittee: .committee(.appoint(appointment()))
         case .electCommittee: .committee(.elect(electionPlan()))
+        case .suspendCommittee: .committee(.suspend(name: electedName()))
         case .misplaced: .misplaced(action(.transfer).action)
         }
     }

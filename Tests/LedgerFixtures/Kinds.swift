@@ -94,7 +94,7 @@ enum DecisionKind: CaseIterable {
     case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, pause, resume
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
     case storeCode, createContract, callContract, migrateContract, setKeeper
-    case budget, grant, vesting, describe, appointCommittee, electCommittee
+    case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
     case misplaced
 
     init(_ decision: Decision) {
@@ -120,6 +120,7 @@ enum DecisionKind: CaseIterable {
             case .community(.describe): .describe
             case .committee(.appoint): .appointCommittee
             case .committee(.elect): .electCommittee
+            case .committee(.suspend): .suspendCommittee
             case .contract(.store): .storeCode
             case .contract(.create): .createContract
             case .contract(.call): .callContract

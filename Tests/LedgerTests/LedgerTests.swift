@@ -284,8 +284,10 @@ import Testing
         try chain.append()
         let execution = try chain.execute([])
         #expect(execution.outcome.receiptsRoot == .zero)
-        // Its place among the recent blocks, and whose slot it was.
-        let own: [StateKey] = [.staking(.recentBlock(2)), .staking(.participation(.zero))]
+        // Its parent's hash, its own place among the recent blocks, and whose slot it was.
+        let own: [StateKey] = [
+            .staking(.recentBlock(1)), .staking(.recentBlock(2)), .staking(.participation(.zero)),
+        ]
         #expect(execution.changes.writes.map(\.key) == own.map(\.bytes))
     }
 

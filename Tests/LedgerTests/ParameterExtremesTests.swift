@@ -122,6 +122,8 @@ import Testing
     func `SEC-14 any value is refused or lived with`(
         _ id: ParameterID, revision: Revision
     ) throws {
+        // Earlier versions have no record for it, and refuse it before a proposal is prepared.
+        guard id != .general(.committeeDelay) || revision.overseesCommittees else { return }
         let fresh = try chain(revision)
         var appliedCount = 0
         let now = Queries.parameters(over: fresh.state)[id]

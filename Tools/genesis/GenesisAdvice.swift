@@ -75,7 +75,7 @@ struct GenesisAdvice {
     var warnings: [String] {
         [
             treasuryWarnings, accountWarnings, endpointWarnings, reachabilityWarnings,
-            powerWarnings, feeWarnings, periodWarnings, safeguardWarnings,
+            powerWarnings, feeWarnings, periodWarnings, safeguardWarnings, delayWarnings,
             genesis.committeeSummaries.flatMap(\.warnings), Electorate(genesis).warnings,
         ].flatMap(\.self)
     }
@@ -85,6 +85,16 @@ struct GenesisAdvice {
         return [
             "the treasury is empty, so proposals can spend only its later share of inflation and "
                 + "fees; fund it with `genesis create --treasury` or `genesis set treasury=AMOUNT`"
+        ]
+    }
+
+    private var delayWarnings: [String] {
+        guard genesis.kind == .main, genesis.revision.overseesCommittees,
+            genesis.parameters.committeeDelay == 0
+        else { return [] }
+        return [
+            "elected committees' motions run at once, so holders cannot stop a payment; make them "
+                + "wait with `genesis set gov.committeeDelay=3d`"
         ]
     }
 

@@ -71,6 +71,7 @@ export const PROPOSAL_ACTIONS = {
   describe: [[48, 3], { name: text, statement: text, link: text }, { since: 3 }],
   appointCommittee: [[49, 0], { name: text, members: list(address), threshold: u8, term: u64 }, { since: 4 }],
   electCommittee: [[49, 1], { name: text, seats: u8, threshold: u8, term: u64 }, { since: 4 }],
+  suspendCommittee: [[49, 2], { name: text }, { since: 6 }],
 };
 
 /** @type {Table} what decodes inside a motion */

@@ -62,6 +62,12 @@ enum Amendments {
             try pause.perform(context, in: &state)
         case .cancel(let id):
             let old = try Governance.proposal(id, in: state)
+            // Cancelling an election or its ratification has ended the other one too.
+            if old.steps.last?.height == block.height,
+                old.steps.last?.reason?.code == Reason.endedWith(id).code
+            {
+                return
+            }
             guard !old.status.isFinal else { throw .governance(.tooLateToCancel(id, old.status)) }
             var proposal = old
             proposal.deposit.refund = .all

@@ -38,7 +38,11 @@ public enum GasSchedule {
     static let motionByte: UInt64 = 40
     /// For finding the winners before and after any ballot in an election.
     static let electionBallot: UInt64 = 60_000
-    /// For an appointment or election, executed or tried.
+    /// For reading and rewriting a committee's waits, with any ballot on its suspension.
+    static let suspensionBallot: UInt64 = 40_000
+    /// For starting a motion's wait, which also moves its expiry.
+    static let motionWait: UInt64 = 40_000
+    /// For an appointment, election or suspension, executed or tried.
     static let seating: UInt64 = 100_000
 
     /// For each record of the past that a vote, a petition or a claim reads: a search. In RocksDB

@@ -45,7 +45,7 @@ private enum GenesisState {
         into state: inout State
     ) throws {
         state.write(.chainFacts, genesis.facts)
-        state.write(.parameters, genesis.parameters)
+        Decisions.store(genesis.parameters, in: &state)
         state.write(.asset(.native), genesis.nativeAsset)
         guard let supply = genesis.supply else {
             preconditionFailure("the sums of a checked genesis fit")

@@ -28,11 +28,11 @@ public struct Rules: Hashable, Sendable {
         guard let facts = state.read(.chainFacts, as: ChainFacts.self) else {
             corruptStorage("a state has the facts of its chain")
         }
+        // Who does not know the rules executes no block; for questions the newest are as good.
+        let revision = Upgrades.revision(in: state) ?? .newest
         self.init(
-            facts: facts, parameters: Decisions.parameters(in: state),
-            pauses: Pauses.table(in: state),
-            // Who does not know the rules executes no block; for questions the newest are as good.
-            revision: Upgrades.revision(in: state) ?? .newest)
+            facts: facts, parameters: Decisions.parameters(in: state, revision),
+            pauses: Pauses.table(in: state), revision: revision)
     }
 
     /// What a header of the next block carries as its gas limit.

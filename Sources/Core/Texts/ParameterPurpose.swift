@@ -69,6 +69,8 @@ extension GeneralParameter {
         case .yieldMax: "The most that inflation mints in a year, as a share of the bonded stake."
         case .secondCall:
             "Whether a vote with clear support but low turnout gets a second call (1) or not (0)."
+        case .committeeDelay:
+            "How long an elected committee's approved motions wait, so that holders can object."
         case .depositBase: "The base deposit; each track requires a multiple of it."
         case .depositPeriod: "The deposit period: how long a proposal has to collect its deposit."
         case .outflowFloorSmall:

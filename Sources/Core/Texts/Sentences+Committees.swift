@@ -52,6 +52,21 @@ extension Sentences {
         committee.would_freeze
             Your resignation would permanently freeze the committee {committee} and its funds.
             - Replace yourself with `committee set-members`, or run `committee dissolve`.
+        committee.seated_since
+            The committee {committee} was seated after this vote opened.
+            - Submit a new proposal if it also concerns the new members.
+        committee.suspended
+            Holders have suspended the committee {committee} until {until}.
+            - An election or appointment ends the suspension sooner.
+        suspension.not_alone
+            A suspension must be its proposal's only action, with no conditions or discussion.
+            - Submit the other actions in a separate proposal.
+        suspension.not_cancellable
+            Proposal {proposal} is a suspension, which its proposer cannot cancel.
+            - Vote No instead. Other holders may rely on it to hold a motion.
+        suspension.own
+            A committee cannot vote on its own suspension.
+            - Its members can vote with their own accounts.
         motion.title
             The motion's title is invalid.
             - Use one line of 1 to 256 bytes.
@@ -82,6 +97,15 @@ extension Sentences {
         motion.below_threshold
             Motion {motion} has too few approvals: it needs {missing} more.
             - Ask the other members. Anyone whose keys changed after approving must approve again.
+        motion.waiting
+            Motion {motion} waits until {until}, so that holders can object.
+            - Run `committee execute` after that time.
+        motion.held
+            Motion {motion} is held until proposal {proposal}, a suspension, has ended.
+            - `gov show` gives the end of that vote.
+        motion.needs_wait
+            Motion {motion} must wait for objections, but its wait has lapsed or never began.
+            - Run `committee approve` again to start the wait.
         election.seats
             An election needs 1 to 16 seats, and a threshold that is a majority of them.
             - For example, use 5 seats and a threshold of 3.
@@ -128,6 +152,14 @@ extension Sentences {
             there were fewer candidates than the threshold
         election.awaits_appointment
             the election waits for the result of an earlier appointment, proposal {proposal}
+        election.ratification_demanded
+            holders have demanded a yes/no vote on the winners
+        election.awaits_ratification
+            the winners are seated if their ratification, proposal {proposal}, passes
+        election.ratifies
+            this vote ratifies the winners of election {proposal}
+        election.ended_with
+            an election and its ratification end together; see proposal {proposal}
         election.no_mandate
             too few candidates had enough votes to be seated
 

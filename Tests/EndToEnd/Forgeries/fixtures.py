@@ -126,6 +126,39 @@ class Fixtures:
     def spare_committee(self) -> str:
         return self.do("committee create spare --members erin,judy --threshold 2 --from erin")
 
+    @property
+    def committee_with_due_motion(self) -> str:
+        address = self.do("committee create payers --members erin,judy --threshold 2 --from erin")
+        self.do(f"send {address} 5alt --from erin")
+        motion = self.do(f"send frank 1alt --as {address} --from erin")
+        self.do(f"committee approve {motion} --no-execute --from judy")
+        return address
+
+    @cached_property
+    def elected_committee(self) -> str:
+        """Its motions wait for a day."""
+        self.queued("appoint council --members erin --threshold 1", "param gov.committeeDelay=1d")
+        self.world.play("devnet warp 22h\ndevnet warp 10s")  # The people track votes for a day.
+        self.do("send council 50alt --from erin")
+        return "council"
+
+    @property
+    def waiting_motion(self) -> str:
+        return self.do(f"send frank 1alt --as {self.elected_committee} --from erin")
+
+    @property
+    def contested_motion(self) -> str:
+        """A replay cannot change over time, so the suspension must already be open."""
+        motion = self.waiting_motion
+        path = f"gov/proposals/{self.do('gov propose suspend council --from grace')}"
+        self.tick_until("the vote", lambda: self.world.get(path)["status"] == "voting")
+        return motion
+
+    @property
+    def with_waiting_motion(self) -> str:
+        """Adds no argument."""
+        return self.waiting_motion and ""
+
     # Proposals
 
     @property

@@ -28,15 +28,17 @@ import Testing
         #expect(book.committees.contains { !$0.committee.queue.isEmpty })
         #expect(book.committees.contains { $0.committee.isElected })
         var inMotions: Set<ActionKind> = []
-        var missing = Set(ActionKind.allCases)
-        for seed in 0..<UInt8(4) {
+        var missing = Set(ActionKind.allCases).subtracting([
+            .misplaced, .executeProposal, .claimReturn,
+        ])
+        for seed in 0..<UInt8(8) where seed < 4 || !missing.isEmpty {
             let input = [seed] + Self.input(for: .ledger, seed: UInt64(seed)).dropFirst()
             let history = try FuzzTarget.history(after: input)
             missing.subtract(history.succeededActions)
             inMotions.formUnion(history.succeededInMotions)
         }
         #expect(inMotions.count >= 10)
-        #expect(missing.subtracting([.misplaced, .executeProposal, .claimReturn]) == [])
+        #expect(missing == [])
     }
 
     @Test(.slow) func `the API target gets past the checks of every route`() throws {

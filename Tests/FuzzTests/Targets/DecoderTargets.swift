@@ -43,7 +43,7 @@ struct Decoder: Sendable {
 }
 
 extension FuzzTarget {
-    /// The first byte chooses the decoder.
+    /// The first byte chooses the decoder; after 255, the second byte adds to it.
     static func decoders(
         _ name: String, _ summary: String, bytesMax: Int,
         _ decoders: @escaping @Sendable () -> [Decoder]
@@ -53,12 +53,16 @@ extension FuzzTarget {
             name: name, summary: summary, bytesMax: bytesMax,
             seeds: {
                 list.value.enumerated().flatMap { index, decoder in
-                    decoder.seeds.map { [UInt8(index)] + $0 }
+                    decoder.seeds.map {
+                        (index < 255 ? [UInt8(index)] : [255, UInt8(index - 255)]) + $0
+                    }
                 }
             },
             run: { (bytes) throws(FuzzFailure) in
-                guard let first = bytes.first, Int(first) < list.value.count else { return }
-                try list.value[Int(first)].check(Array(bytes.dropFirst()))
+                let prefix = bytes.prefix(bytes.first == 255 ? 2 : 1)
+                let index = prefix.reduce(0) { $0 + Int($1) }
+                guard !prefix.isEmpty, index < list.value.count else { return }
+                try list.value[index].check(Array(bytes.dropFirst(prefix.count)))
             })
     }
 

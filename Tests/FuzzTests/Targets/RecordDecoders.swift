@@ -40,7 +40,8 @@ extension FuzzTarget {
             _ = ($0.winners(of: .max, minYes: Ratio(1, 2)), $0.mandate)
         },
         Decoder(Tenure.self), Decoder(VoteOrder.self), Decoder(SeatingTerms.self),
-        Decoder(SeatingTerms.Vacancy.self),
+        Decoder(SeatingTerms.Vacancy.self), Decoder(CommitteeOversight.self),
+        Decoder(MotionWait.self), Decoder(SuspensionVote.self), Decoder(OversightRole.self),
         Decoder(Committee.Seating.self, [.init(height: Height(1), row: Track.people.standardRow)]),
     ]
 

@@ -54,7 +54,7 @@ import Testing
 
     @Test func `open budgets add up, and each column takes its strictest track permanently`() throws
     {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         let net = world.net
         try net.send(.give(500_000, to: board))
         for tracks in [[Track.spendMedium], [.spendMedium, .spendLarge]] {
@@ -70,7 +70,7 @@ import Testing
     }
 
     @Test func `more than 256 open streams take the constitution track`() throws {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         for _ in 0..<32 {
             let id = try world.net.propose(Array(repeating: .budgeting(1), count: 8))
             try world.net.vote(.allYes, on: id, by: Community.operators[..<3])
@@ -107,11 +107,23 @@ import Testing
     func `a membership vote expires if its rules tighten`(budget: UInt64, status: ProposalStatus)
         throws
     {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         _ = try world.net.approve(.budgeting(budget))
         try world.net.skip(days: 6)
         #expect(try world.net.skipToEnd(of: world.net.approve(.appointing(others))) == status)
         #expect((world.committee?.roster == others) == (status == .executed))
+    }
+
+    /// A medium spend has only a longer period and timelock than the people track.
+    @Test(arguments: [(5_000, .executed), (20_000, .expired)] as [(UInt64, ProposalStatus)])
+    func `from version 6, only a higher threshold expires a membership vote`(
+        budget: UInt64, status: ProposalStatus
+    ) throws {
+        let net = try CommitteeWorld(term: 0).net
+        let funding = try net.approve(.budgeting(budget))
+        try net.wait(for: funding, toLeave: .voting)
+        #expect(try net.skipToEnd(of: net.approve(.appointing(others))) == status)
+        #expect(try net.proposal(funding).status == .executed)
     }
 
     @Test(arguments: [(500, .executed), (5_000, .failed)] as [(UInt64, ProposalStatus)])
@@ -130,7 +142,7 @@ import Testing
     @Test func `smaller budgets do not unlock a large one for members seated during its vote`()
         throws
     {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         let net = world.net
         let swap = try net.approve(.appointing(others))
         try net.skip(days: 7)
@@ -167,7 +179,7 @@ import Testing
     }
 
     @Test func `a seating is compared with each funding vote, not with their sum`() throws {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         _ = try world.net.approve(.appointing(others))
         try world.net.skip(days: 2)
         let budgets = try (0..<2).map { _ in try world.net.approve(.budgeting(600)) }
@@ -192,7 +204,7 @@ import Testing
     }
 
     @Test func `an election cannot hand a funded committee to a single winner`() throws {
-        let net = try CommitteeWorld(term: 0).net
+        let net = try CommitteeWorld(term: 0, revision: .five).net
         func propose(_ election: Decision) throws -> String {
             try net.attempt(
                 .propose(.of([[election]]), discussion: Milliseconds.day), by: Mainnet.alice)

@@ -135,6 +135,28 @@ import Testing
         #expect(try net.attempt(net.chain.signed(ballot, sessionKey: key)) == "ok")
     }
 
+    @Test func `with too few winners the sitting members stay`() throws {
+        try world.openVote(candidates: 3)
+        try world.cast(10_000, by: 0..<12)
+        #expect(try net.skipToEnd(of: id) == .rejected)
+        #expect(try net.proposal(id).steps.last?.told == .noMandate)
+        #expect(world.board?.roster == CommitteeWorld.trio)
+    }
+}
+
+/// `RatificationTests` and `ElectionModelTests` cover the rules that replace these.
+@Suite struct VersionFiveElectionTests {
+    private let day = Milliseconds.day
+    private let nominees = ElectionWorld.nominees
+    private let world: ElectionWorld
+
+    private var net: Mainnet { world.net }
+    private var id: ProposalID { world.id }
+
+    init() throws {
+        world = try ElectionWorld(.electing(term: 90 * day), revision: .five)
+    }
+
     /// Of 600,000 Yes votes, the minimum share is 50,000.
     @Test(arguments: [(5_000, 3), (4_999, 2)] as [(UInt64, Int)])
     func `the minimum share decides the seat and the forfeit`(weight: UInt64, seated: Int) throws {
@@ -155,14 +177,6 @@ import Testing
         try world.cast(5_200 - weight, 4_800, weight, by: 3..<4)
         try net.skipToEnd(of: id)
         #expect(world.board?.roster.members == Array(nominees[..<seated]))
-    }
-
-    @Test func `with too few winners the sitting members stay`() throws {
-        try world.openVote(candidates: 3)
-        try world.cast(10_000, by: 0..<12)
-        #expect(try net.skipToEnd(of: id) == .rejected)
-        #expect(try net.proposal(id).steps.last?.told == .noMandate)
-        #expect(world.board?.roster == CommitteeWorld.trio)
     }
 
     @Test(arguments: PetitionKind.allCases)

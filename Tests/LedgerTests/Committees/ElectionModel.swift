@@ -24,7 +24,7 @@ struct ElectionModel {
 
     let seats: Int
     let threshold: Int
-    let isVersionFour: Bool
+    let version: Int
     /// In nomination order.
     var candidates: [(account: Address, deposit: UInt64)] = []
     var stake: [Address: UInt64] = [:]
@@ -36,7 +36,12 @@ struct ElectionModel {
     private(set) var votes: [UInt64] = []
 
     /// The sitting committee is 2 of 3, and no vote has seated it.
-    var rules: Rules { isVersionFour || threshold == 2 && seats == 3 ? .people : .constitution }
+    private var keepsStructure: Bool { threshold == 2 && seats == 3 }
+    var rules: Rules { version != 5 || keepsStructure ? .people : .constitution }
+
+    var needsRatification: Bool {
+        version >= 6 && !winners.isEmpty && (!keepsStructure || winners.count < seats)
+    }
 
     // MARK: Nominations
 
@@ -99,7 +104,8 @@ struct ElectionModel {
     var yes: UInt64 { votes.reduce(0, +) }
 
     func hasMinimumShare(_ candidate: Int) -> Bool {
-        votes[candidate] * 4 * UInt64(seats) >= max(1, yes)
+        let weight = votes[candidate] * 4 * UInt64(seats)
+        return version >= 6 ? 100 * weight >= rules.quorum * total : weight >= max(1, yes)
     }
 
     func hasQuota(_ candidate: Int) -> Bool { votes[candidate] * UInt64(seats + 1) > yes }
@@ -115,7 +121,7 @@ struct ElectionModel {
     /// The leaders who remain after weak ones have been dropped for lack of a mandate.
     var survivors: [Int] {
         var rest = leaders.sorted { (votes[$0], $1) > (votes[$1], $0) }
-        while !hasMandate(rest), let weakest = rest.last, !isVersionFour || !hasQuota(weakest) {
+        while !hasMandate(rest), let weakest = rest.last, version > 4 || !hasQuota(weakest) {
             rest.removeLast()
         }
         return rest

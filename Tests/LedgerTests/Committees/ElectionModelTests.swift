@@ -8,7 +8,7 @@ import Testing
 @testable import LedgerFixtures
 
 @Suite struct ElectionModelTests {
-    @Test(arguments: [Revision.four, .newest])
+    @Test(arguments: [Revision.four, .five, .newest])
     func `counters equal a recount, and the winners are those of the model`(revision: Revision)
         throws
     {
@@ -73,7 +73,7 @@ private struct ElectionRun {
         let seats = dice.pick([1, 2, 3, 3, 5, 5, 7])
         var model = ElectionModel(
             seats: seats, threshold: dice.usually([seats / 2 + 1]) ?? seats,
-            isVersionFour: revision == .four)
+            version: revision == .four ? 4 : revision == .five ? 5 : 6)
         let setup = Community.accounts.map { account -> [Action] in
             model.stake[account] = 100_000 * Community.token
             if dice.oneIn(3) {
@@ -155,6 +155,7 @@ private struct ElectionRun {
     }
 
     mutating func close() throws {
+        if model.version >= 6 { try ratify() }
         let (status, winners, votes) = (try net.skipToEnd(of: world.id), model.winners, model.votes)
         let roster = try #require(world.board).roster
         note(model.obstacle ?? "seated")
@@ -171,7 +172,7 @@ private struct ElectionRun {
                 note("tie for the last seat", if: count == lowest && !winners.contains(candidate))
                 guard count * UInt64(model.seats + 1) > yes else { continue }
                 // From version 5, the mandate can need that seat to stay empty.
-                let mayBeDropped = !model.isVersionFour && winners.count < model.leaders.count
+                let mayBeDropped = model.version > 4 && winners.count < model.leaders.count
                 try #require(roster.members.contains(candidate) || mayBeDropped, seed)
                 note("quota")
             }
@@ -186,6 +187,16 @@ private struct ElectionRun {
             try #require(net.units(of: account) + loss == 10_000 * Community.token, seed)
         }
         try net.chain.audit()
+    }
+
+    private func ratify() throws {
+        for _ in 0..<30
+        where try net.ratification(of: world.id) == nil && !net.proposal(world.id).status.isFinal {
+            try net.skip(days: 1)
+        }
+        let ratification = net.ratification(of: world.id)
+        try #require((ratification != nil) == model.needsRatification, seed)
+        if let ratification { try net.vote(.allYes, on: ratification, by: Community.accounts) }
     }
 
     private func split() -> ElectionModel.Choice {

@@ -17,13 +17,18 @@ struct ElectionWorld {
     /// When the last fifth of the nominations begins.
     let lock: Timestamp
 
-    /// - Parameter prepare: runs before the voting snapshot.
+    /// - Parameters:
+    ///   - term: of the sitting board; by default, one in which the election is regular.
+    ///   - prepare: runs before the voting snapshot.
     init(
         _ plan: Decision = .electing(), revision: Revision = .newest,
-        prepare: (Mainnet) throws -> Void = { _ in }
+        term: UInt64? = nil, prepare: (Mainnet) throws -> Void = { _ in },
+        edit: (inout Genesis) -> Void = { _ in }
     ) throws {
+        let term = term ?? (revision.overseesCommittees ? 100 * Milliseconds.day : 0)
         net = try Mainnet(revision, age: 0) {
-            $0.committees = [Appointment(name: "board", roster: CommitteeWorld.trio)]
+            $0.committees = [Appointment(name: "board", roster: CommitteeWorld.trio, term: term)]
+            edit(&$0)
             $0.accounts += Self.nominees.map {
                 GenesisAccount(address: $0, balances: [AssetBalance(amount: .whole(10_000))])
             }

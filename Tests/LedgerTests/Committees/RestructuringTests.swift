@@ -36,7 +36,7 @@ import Testing
     func `an election can succeed appointed members 90 days before their term ends`(
         early: UInt64, track: Track
     ) throws {
-        let world = try CommitteeWorld(term: 0)
+        let world = try CommitteeWorld(term: 0, revision: .five)
         try world.net.enactQuickly(.appointing(term: 100 * day))
         let end = try #require(world.committee?.termEnd)
         let id = try propose(.electing(), on: world.net)
@@ -54,14 +54,14 @@ import Testing
             // The genesis is 15 days old.
             (45 * day, 29 * day, .constitution), (45 * day, 31 * day, .people),
         ] as [(UInt64, UInt64, Track)] {
-            let net = try CommitteeWorld(term: present).net
+            let net = try CommitteeWorld(term: present, revision: .five).net
             #expect(try net.proposal(propose(.electing(term: new), on: net)).track == track)
         }
     }
 
     @Test func `a second election cannot cut the term that the first has just granted`() throws {
         // The present term has ended, so that neither election is a restructuring.
-        let net = try CommitteeWorld(term: 10 * day).net
+        let net = try CommitteeWorld(term: 10 * day, revision: .five).net
         let honest = try propose(.electing(term: 365 * day), on: net)
         let hostile = try propose(.electing(term: 1), on: net)
         try pass(honest, on: net)
@@ -75,7 +75,9 @@ import Testing
     @Test func `a vacancy that overtook the first election does not let a second cut the term`()
         throws
     {
-        let (net, people) = (try CommitteeWorld(term: 10 * day).net, Community.members)
+        let (net, people) = (
+            try CommitteeWorld(term: 10 * day, revision: .five).net, Community.members
+        )
         let honest = try propose(.electing(term: 365 * day), on: net)
         try pass(honest, on: net)
         let roster = Roster([people[0], people[1], people[3]], threshold: 2)
@@ -97,7 +99,7 @@ import Testing
     func `an election awaits an earlier appointment's result, whatever its tally is meanwhile`(
         passes: Bool, isNewCommittee: Bool
     ) throws {
-        let net = try isNewCommittee ? Mainnet() : CommitteeWorld(term: 0).net
+        let net = try isNewCommittee ? Mainnet(.five) : CommitteeWorld(term: 0, revision: .five).net
         let (yes, no) = (BallotWeights(yes: 10_000), BallotWeights(no: 10_000))
         let appointment = try net.approve(.appointing())
         let election = try propose(.electing(), on: net)
@@ -118,7 +120,7 @@ import Testing
     }
 
     @Test func `a restructuring needs the constitution track's deposit`() throws {
-        let net = try CommitteeWorld(term: 0).net
+        let net = try CommitteeWorld(term: 0, revision: .five).net
         for (threshold, code) in [(UInt8(2), "ok"), (3, "gov.deposit_too_low")] {
             let submission = ProposalSubmission.of(
                 [[.electing(threshold: threshold)]], deposit: 300)
@@ -129,7 +131,7 @@ import Testing
     @Test func `a false condition ends an election before its vote, for a fifth of the deposit`()
         throws
     {
-        let net = try CommitteeWorld(term: 0).net
+        let net = try CommitteeWorld(term: 0, revision: .five).net
         let id = try propose(
             .electing(), on: net, conditions: [.heightAtMost(net.chain.head.height)])
         #expect(try net.skipToEnd(of: id) == .expired)
@@ -145,7 +147,7 @@ import Testing
             Roster([people[0], people[1], people[3]], threshold: 2),
             Roster(Array(people[3...]), threshold: 2)
         )
-        let net = try CommitteeWorld(term: 0).net
+        let net = try CommitteeWorld(term: 0, revision: .five).net
         let submission = ProposalSubmission.of([[.appointing(replace)], [.appointing(fill)]])
         try net.send(.community(.propose(submission, discussion: day)))
         let id = GovernanceQueries.lastProposal(over: net.chain.state)
@@ -202,12 +204,12 @@ import Testing
         hasOpened: Bool
     ) throws {
         let world = try CommitteeWorld(term: 0, revision: .four)
-        let (net, upgrade) = (world.net, try world.net.approveUpgrade())
+        let (net, upgrade) = (world.net, try world.net.approveUpgrade(to: .five))
         try net.skip(days: 14)
         try net.skip(days: hasOpened ? 5 : 6, hours: 12)
         let id = try propose(.electing(threshold: 3), on: net)
         if hasOpened { for _ in 0..<2 { try net.skip(days: 0, hours: 13) } }
-        try net.activate(upgrade)
+        try net.activate(upgrade, to: .five)
         try #require(try net.proposal(id).status == (hasOpened ? .voting : .draft))
         try pass(id, on: net)
         #expect(try net.proposal(id).track == (hasOpened ? .people : .constitution))

@@ -8,7 +8,7 @@ import Testing
 @testable import LedgerFixtures
 
 @Suite struct SeatingModelTests {
-    @Test func `overlapping membership votes end as in the model`() throws {
+    @Test func `overlapping membership votes of version 5 end as in the model`() throws {
         var reached: Set<String> = []
         for seed in 1...scaled(12, full: 200) as ClosedRange<UInt64> {
             var run = try SeatingRun(seed: seed)
@@ -41,7 +41,7 @@ private struct SeatingRun {
     init(seed: UInt64) throws {
         (self.seed, dice) = ("seed \(seed)", Dice(seed: seed))
         let members = Array(Community.accounts[..<5])
-        world = try CommitteeWorld(term: 0, Roster(members, threshold: 3))
+        world = try CommitteeWorld(term: 0, Roster(members, threshold: 3), revision: .five)
         model = SeatingModel(members: members, threshold: 3)
     }
 

@@ -140,6 +140,8 @@ extension LifeModel {
         }
         guard hasPlace(index, row.rank, row.places) else { return }
         if openCount(row.rank) >= row.places { seen.insert(.placeBought) }
+        let isEarlyPoll = revision >= .six && proposals[index].action == .text && isYoung
+        let snapshot = isEarlyPoll ? height - 1 : snapshot
         proposals[index].scale = hasEscrow && snapshot < LifeModel.slashHeight ? 2 : 1
         proposals[index].ballotScale = revision >= .four ? 1 : proposals[index].scale
         proposals[index].row = row

@@ -58,7 +58,7 @@ import Testing
     }
 
     /// Version 5's cheapest capture of an appointed board takes two elections.
-    @Test(arguments: [Revision.four, .newest], reactiveSeeds)
+    @Test(arguments: [Revision.four, .five, .newest], reactiveSeeds)
     func `an adversary that chooses the seats captures a board only under version 4`(
         revision: Revision, seed: UInt64
     ) throws {
@@ -74,7 +74,7 @@ import Testing
     @Test(arguments: reactiveSeeds)
     func `that adversary captures a board above a restructuring's price`(seed: UInt64) throws {
         let price = try #require(AttackPrices.figures("Call an election for 11 seats").last)
-        let adversary = try SeatAdversary(.newest, stake: price * 110 / 100, seed: seed)
+        let adversary = try SeatAdversary(.five, stake: price * 110 / 100, seed: seed)
         try adversary.search(days: 3_000)
         #expect(adversary.hasCaptured)
     }

@@ -158,7 +158,8 @@ struct MotionMonitor {
             guard status == .executed else { return }
             executions += 1
             #expect(roster.members.contains(sender) && count >= roster.threshold, "motion \(id)")
-        case .dissolved, .nominated, .candidacyEnded: break
+        case .suspended: approvals = [:]
+        case .dissolved, .nominated, .candidacyEnded, .motionWaiting, .motionsHeld: break
         }
     }
 }

@@ -190,19 +190,19 @@ final class Mainnet {
     }
 
     /// The vote and the timelock take 21 days. Call `activate` to finish them.
-    func approveUpgrade() throws -> ProposalID {
+    func approveUpgrade(to revision: Revision = .newest) throws -> ProposalID {
         // Versions 1 and 2 need a window of epochs.
         let plan = UpgradePlan(
-            name: "next", version: Revision.newest.version, firstEpoch: .zero, lastEpoch: Epoch(900)
+            name: "next", version: revision.version, firstEpoch: .zero, lastEpoch: Epoch(900)
         )
         return try approve(.upgrade(plan))
     }
 
-    /// Stops at the first block of the newest version, less than a minute after the execution.
-    func activate(_ upgrade: ProposalID) throws {
+    /// Stops at the first block of that version, less than a minute after the execution.
+    func activate(_ upgrade: ProposalID, to revision: Revision = .newest) throws {
         try outcome(of: upgrade)
-        for _ in 0..<48 where chain.parameters.revision != .newest { try append([]) }
-        try #require(chain.parameters.revision == .newest)
+        for _ in 0..<48 where chain.parameters.revision != revision { try append([]) }
+        try #require(chain.parameters.revision == revision)
         try append([])
     }
 

@@ -37,7 +37,7 @@ import Testing
     @Test func `no other decision is on the allowlist, on any track`() throws {
         let generator = Generator(chain: try Mainnet(age: 0).chain, dice: Dice(seed: 1))
         let spends: [DecisionKind] = [.spend, .stream, .budget, .grant, .vesting, .recallStream]
-        for kind in DecisionKind.allCases where kind != .upgrade {
+        for kind in DecisionKind.allCases where kind != .upgrade && kind != .suspendCommittee {
             let decision = generator.decision(kind)
             let tracks = Track.allCases.filter { SecondCall.isAllowed(decision, on: $0) }
             #expect(

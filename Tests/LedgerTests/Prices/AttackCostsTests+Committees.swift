@@ -35,9 +35,12 @@ extension AttackCostsTests {
         #expect(board.isCaptured == (budget > 100))
     }
 
-    @Test(arguments: budgets)
-    func `two medium budgets cost as much to capture as a large one`(budget: UInt64) throws {
-        let board = try board("Appoint your own", budget, column: 1)
+    @Test(arguments: [Revision.five, .newest], budgets)
+    func `capturing a committee with two medium budgets`(revision: Revision, budget: UInt64) throws
+    {
+        let figures = try AttackPrices.figures("Appoint your own members to a committee with two")
+        let stake = figures[revision == .five ? 0 : 1] * budget / 100
+        let board = try ContestedBoard(stake: stake, revision: revision)
         for id in try (0..<2).map({ _ in try board.net.approve(boardBudget(9_000)) }) {
             #expect(try board.net.outcome(of: id) == .executed)
         }
@@ -64,6 +67,29 @@ extension AttackCostsTests {
         #expect(board.isCaptured == (budget > 100))
     }
 
+    @Test(arguments: boards, budgets)
+    func `winning a ratification against the same voters`(
+        row: (column: Int, funds: UInt64), budget: UInt64
+    ) throws {
+        let board = try board("Win them if those", budget, column: row.column, funds: row.funds)
+        let id = try board.holdElection(favourites: 2)
+        try board.net.send(board.ballot(in: id, for: board.slate))
+        try board.net.demandRatification(of: id, by: ContestedBoard.voters[0])
+        try board.finish(id, honest: BallotWeights(no: 10_000), alice: .allYes)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
+    @Test(arguments: boards, budgets)
+    func `winning an election in mid-term`(row: (column: Int, funds: UInt64), budget: UInt64) throws
+    {
+        let stake = try AttackPrices.figures("Win them in mid-term")[row.column] * budget / 100
+        let board = try ContestedBoard(stake: stake, funds: row.funds, term: 0)
+        let id = try board.holdElection(favourites: 2)
+        try board.net.send(board.ballot(in: id, for: board.slate))
+        try board.finish(id, alice: .allYes)
+        #expect(board.isCaptured == (budget > 100))
+    }
+
     @Test(arguments: [("three", 3), ("five", 5)], budgets)
     func `winning an election against more favourites`(
         favourites: (word: String, count: Int), budget: UInt64
@@ -78,7 +104,7 @@ extension AttackCostsTests {
         let board = try board("Win the third seat", budget)
         let id = try board.holdElection(favourites: 2)
         try board.net.send(board.ballot(in: id, for: [Mainnet.alice]))
-        #expect(try board.net.outcome(of: id) == (budget > 100 ? .executed : .rejected))
+        #expect(try board.finish(id, alice: .allYes) == (budget > 100 ? .executed : .rejected))
         guard budget > 100 else { return }
 
         #expect(board.members == ContestedBoard.voters + [Mainnet.alice])
@@ -96,7 +122,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `vetoing an election`(budget: UInt64) throws {
         let board = try board("Veto an election", budget)
-        let id = try board.holdElection(favourites: 3)
+        let id = try board.holdElection(favourites: 5)
         try board.net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
         #expect(try board.net.outcome(of: id) == (budget > 100 ? .vetoed : .executed))
     }
@@ -107,7 +133,7 @@ extension AttackCostsTests {
         let id = try board.holdElection(favourites: 3)
         try board.net.send(board.ballot(in: id, for: ContestedBoard.puppets.prefix(2)))
         #expect(try board.net.proposal(id).vote?.election?.leaders.count == 5)
-        #expect(try board.net.outcome(of: id) == .executed)
+        #expect(try board.finish(id, honest: .allYes) == .executed)
         #expect(board.members == Array(Community.operators[..<3]) + [Mainnet.alice])
     }
 

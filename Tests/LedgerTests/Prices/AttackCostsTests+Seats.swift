@@ -8,7 +8,7 @@ import Testing
 
 // The attacks that version 5 closes. Version 4 shows that each is a real one.
 extension AttackCostsTests {
-    private static let committeeVersions = [Revision.four, .newest]
+    private static let committeeVersions = [Revision.four, .five]
 
     /// These rows end with one figure for each version.
     private func result(of attack: String, _ revision: Revision) throws -> UInt64 {
@@ -41,7 +41,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `opening an appointed committee to ordinary elections`(budget: UInt64) throws {
         let stake = try AttackPrices.figures("Help the appointed members")[0] * budget / 100
-        let board = try ContestedBoard(stake: stake, funds: 90_000)
+        let board = try ContestedBoard(stake: stake, funds: 90_000, revision: .five)
         try board.appointMembers()
         let id = try board.holdElection(favourites: 5)
         try board.net.send(board.ballot(in: id, for: board.members))
@@ -53,7 +53,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `winning a blocking seat in a restructuring`(budget: UInt64) throws {
         let stake = try AttackPrices.figures("Stand alone in a restructuring")[0] * budget / 100
-        let board = try ContestedBoard(stake: stake, funds: 90_000)
+        let board = try ContestedBoard(stake: stake, funds: 90_000, revision: .five)
         try board.appointMembers()
         let id = try board.holdElection(favourites: 2)
         try board.net.send(board.ballot(in: id, for: [Mainnet.alice]))
@@ -96,7 +96,7 @@ extension AttackCostsTests {
 
     @Test func `delaying a seating with a decoy appointment`() throws {
         let figures = try AttackPrices.figures("Delay the seating")
-        var board = try ContestedBoard(stake: 1_000, funds: 200_000)
+        var board = try ContestedBoard(stake: 1_000, funds: 200_000, revision: .five)
         board.plan = ElectionPlan(name: "council", seats: 5, threshold: 3)
         let net = board.net
         let decoy = try net.propose([.appointing(), .appointing(as: "council")])

@@ -18,20 +18,30 @@ struct ContestedBoard {
     /// What the next election proposes.
     var plan = ElectionPlan(name: "board", seats: 5, threshold: 3)
 
-    /// - Parameter funds: the board's tokens. The treasury has 1,000,000.
+    /// - Parameters:
+    ///   - absentStake: of a holder who never votes.
+    ///   - funds: the board's tokens. The treasury has 1,000,000.
+    ///   - term: in days; by default, one in which elections are regular.
+    ///   - delay: in days.
     init(
-        stake: UInt64, funds: UInt64 = 1, members: [Address] = Array(Community.operators[..<5]),
-        revision: Revision = .newest
-    )
-        throws
-    {
+        stake: UInt64, absentStake: UInt64 = 0, funds: UInt64 = 1,
+        members: [Address] = Array(Community.operators[..<5]), term: UInt64? = nil,
+        delay: UInt64 = 0, revision: Revision = .newest
+    ) throws {
+        let term = (term ?? (revision.overseesCommittees ? 105 : 0)) * Milliseconds.day
         net = try Mainnet(revision, age: 0) { genesis in
-            genesis.delegations = []
+            let absent = GenesisDelegation(
+                delegator: Community.members[5], validator: Community.operators[5],
+                amount: .whole(absentStake))
+            genesis.delegations = absentStake > 0 ? [absent] : []
+            genesis.setCommitteeDelay(days: delay)
             genesis.fund { .whole($0 == Mainnet.alice ? 7_300_000 - funds : 100_000) }
             let account = GenesisAccount(
                 address: Self.address, balances: [AssetBalance(amount: .whole(funds))])
             if funds > 0 { genesis.accounts.append(account) }
-            genesis.committees = [Appointment(name: "board", roster: Roster(members, threshold: 3))]
+            genesis.committees = [
+                Appointment(name: "board", roster: Roster(members, threshold: 3), term: term)
+            ]
         }
         try net.bond(stake)
         try net.wait(days: 15)
@@ -87,6 +97,31 @@ struct ContestedBoard {
             candidatesHash: candidates(in: id).hash,
             shares: zip(choices, weights ?? equal).map { VoteShare($0, weight: $1) })
         return .committee(.castAllocation(cast))
+    }
+
+    /// Waits for an election's outcome. Those with weights vote in its ratification, if it has one.
+    @discardableResult
+    func finish(_ id: ProposalID, honest: BallotWeights? = nil, alice: BallotWeights? = nil) throws
+        -> ProposalStatus
+    {
+        if let ratification = try net.awaitRatification(of: id) {
+            if let honest { try net.vote(honest, on: ratification, by: Self.voters) }
+            if let alice { try net.vote(alice, on: ratification, by: [Mainnet.alice]) }
+        }
+        return try net.outcome(of: id)
+    }
+
+    /// The first three members approve a motion.
+    ///
+    /// - Returns: its execution.
+    func approve(_ actions: [Action]) throws -> Action {
+        let content = MotionContent(committee: Self.address, title: "t", actions: actions)
+        try net.send(.committee(.open(content, lifetime: Milliseconds.day)), from: members[0])
+        let id = CommitteeQueries.lastMotion(over: net.chain.state)
+        for member in members[1..<3] {
+            try net.send(.committee(.approve(id, contentHash: content.hash)), from: member)
+        }
+        return .committee(.execute(id, contentHash: content.hash))
     }
 
     /// Opens a vote in which the honest voters divide their power among their favourites.

@@ -11,7 +11,8 @@ import Texts
     private static let steps: [Reason] = [
         .quorumMissed, .depositMissed, .noPlace, .depositRose, .byProposer, .byPetition, .byRestart,
         .byProposal(ProposalID(7)), .outflowWait(until: Timestamp(7)), .secondCall,
-        .tooFewCandidates, .noMandate, .awaitsAppointment(ProposalID(7)),
+        .tooFewCandidates, .noMandate, .awaitsAppointment(ProposalID(7)), .ratificationDemanded,
+        .awaitsRatification(ProposalID(7)), .ratifies(ProposalID(7)), .endedWith(ProposalID(7)),
     ]
     private static let all = StoredRejections.all.map(\.reason) + steps
 

@@ -99,7 +99,15 @@ enum StoredRejections {
         case .rulesTightened: .seatedDuringVote(account)
         case .seatedDuringVote: .superseded(account, by: id)
         case .superseded: .wouldFreeze(account)
-        case .wouldFreeze: .title
+        case .wouldFreeze: .seatedSince(account)
+        case .seatedSince: .suspended(account, until: Timestamp(9))
+        case .suspended: .suspensionNotAlone
+        case .suspensionNotAlone: .suspensionNotCancellable(id)
+        case .suspensionNotCancellable: .ownSuspension
+        case .ownSuspension: .waiting(motion, until: Timestamp(9))
+        case .waiting: .held(motion, by: id)
+        case .held: .needsWait(motion)
+        case .needsWait: .title
         case .title: .lifetime
         case .lifetime: .actionNotAllowed("resign")
         case .actionNotAllowed: .dissolutionNotLast

@@ -71,6 +71,9 @@ struct FoundingPlan {
             (.general(.outflowFloorLarge), min(usual.outflowFloorLarge.value, treasury / 10)),
         ]
         for (id, value) in values { try draft.parameters.set(id, to: .integer(max(value, 1))) }
+        if draft.revision.overseesCommittees, draft.hasMainnetRules {
+            try draft.parameters.set(.general(.committeeDelay), to: .integer(3 * Milliseconds.day))
+        }
         try Self.capQuorums(of: &draft.parameters, for: turnout)
         for change in answers.set { try draft.set(change) }
         selfBond = max(Amount(bond), draft.parameters.minSelfBond)
@@ -140,6 +143,15 @@ struct FoundingPlan {
                 + "on a large spend and \(needed(.constitution)) to change the voting rules. An "
                 + "emergency action needs \(needed(.fast)).",
             "risk        " + draft.treasuryRisk(stake: held, "if members stake everything"),
+        ] + delayExplanation
+    }
+
+    private var delayExplanation: [String] {
+        guard draft.parameters.committeeDelay > 0 else { return [] }
+        return [
+            "committees  An elected committee's approved payments wait "
+                + "\(DurationText.print(draft.parameters.committeeDelay)), so that holders of 3% "
+                + "can hold them and call a vote. --set gov.committeeDelay=TIME changes this."
         ]
     }
 }

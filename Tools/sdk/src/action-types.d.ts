@@ -84,4 +84,5 @@ export type ProposalActionType =
   | 'vesting'
   | 'describe'
   | 'appointCommittee'
-  | 'electCommittee';
+  | 'electCommittee'
+  | 'suspendCommittee';

@@ -13,8 +13,8 @@ package struct CommitteeCommand: ParsableCommand {
         discussion: "To open a motion, add --as COMMITTEE to a command that sends a transaction.",
         subcommands: [
             Create.self, List.self, Show.self, Queue.self, ShowMotion.self, Approve.self,
-            Reject.self,
-            Execute.self, Withdraw.self, Resign.self, SetMembers.self, Dissolve.self,
+            Reject.self, Execute.self, ExecuteDue.self, Withdraw.self, Resign.self, SetMembers.self,
+            Dissolve.self, Waiting.self, Object.self,
         ])
 
     package init() {}
@@ -41,7 +41,11 @@ package struct CommitteeCommand: ParsableCommand {
                 header: ["name", "threshold", "motions", "address"]
             ) {
                 let state =
-                    $0.frozen ? "frozen" : $0.termEnded ? "term ended" : "\($0.queue.count) open"
+                    $0.frozen
+                    ? "frozen"
+                    : $0.termEnded
+                        ? "term ended"
+                        : $0.suspendedUntilMs != nil ? "suspended" : "\($0.queue.count) open"
                 return [
                     $0.value.markedName, "\($0.threshold) of \($0.members.count)", state,
                     printable($0.address),
@@ -97,8 +101,10 @@ package struct CommitteeCommand: ParsableCommand {
             var outlooks: [MotionID: MotionDryRunJSON] = [:]
             // Each is a dry run on the node.
             for motion in motions.suffix(50) where options.showsNames {
-                outlooks[motion.id] = try? await client.unverified(Routes.motionDryRun, motion.id)
-                    .marked.value
+                outlooks[motion.id] = try? await client.unverified(
+                    Routes.motionDryRun, motion.id, query: motion.dryRunQuery
+                )
+                .marked.value
             }
             options.output.show(
                 list: motions, id: { "\($0.id)" },
@@ -133,6 +139,9 @@ package struct CommitteeCommand: ParsableCommand {
             try await review.add(motion.value, executor: nil)
             options.output.show(motion, id: "\(id)") { review.lines }
             for warning in review.warnings { Console.note("warning: " + warning) }
+            guard motion.wait?.ended == false, options.showsNames else { return }
+            Console.note(
+                "to object: " + NextCommand.text(["committee", "object", "\(id)"], from: ["NAME"]))
         }
     }
 }

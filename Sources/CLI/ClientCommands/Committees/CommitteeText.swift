@@ -3,6 +3,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import Terminal
+import Texts
 
 /// Committees and motions as a terminal shows them.
 struct CommitteeText {
@@ -36,15 +37,30 @@ struct CommitteeText {
                 "tracks    a proposal to change its members must meet the voting rules of: "
                     + printable(tracks.joined(separator: ", ")),
             ]
+            lines += delayText(committee).map { ["delay     " + $0] } ?? []
         }
         if committee.frozen { lines.append("FROZEN    it has fewer members than its threshold") }
         if !committee.elected, committee.members.count == committee.threshold {
             lines.append("AT RISK   the loss of one member freezes its funds permanently")
         }
         if committee.termEnded { lines.append("ENDED     it cannot act until it is seated again") }
+        if let end = committee.suspendedUntilMs {
+            lines.append("SUSPENDED until \(WhenText.print(at: end)), or until it is seated again")
+        }
         return lines + [
             "motions   " + (committee.queue.isEmpty ? "none open" : committee.queue.listed)
         ]
+    }
+
+    private func delayText(_ committee: CommitteeJSON) -> String? {
+        guard let delay = committee.delay?.value else { return nil }
+        guard delay == 0 else {
+            return "approved motions wait \(DurationText.print(delay)), so that holders can object"
+        }
+        guard chain.parameters.rulesKind != .development else { return nil }
+        return "none, so holders cannot stop a motion; to add one: "
+            + NextCommand.text(
+                ["gov", "propose", "param", "gov.committeeDelay=3d"], from: ["NAME"])
     }
 
     func lines(_ motion: MotionJSON) -> [String] {
@@ -57,6 +73,7 @@ struct CommitteeText {
             "status": motion.statusText, "approvals": motion.approvalsText,
             "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
             "awaiting": list(motion.awaiting),
+            "run by": motion.wait?.lapseMs.map { WhenText.print(at: $0) } ?? "",
             "expires": motion.status == .open ? WhenText.print(at: motion.expiresMs) : "",
             "ended": motion.endedHeight.map {
                 "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"
@@ -93,7 +110,7 @@ struct CommitteeText {
         let names = await names.adding(in: seats, client, chain)
         let motions = try await client.list(Routes.accountMotions, own.text, limit: tasksMax + 1)
         let tasks = motions.prefix(tasksMax).map(\.value).map { motion in
-            let isAwaited = motion.awaiting.contains(own) && !motion.executable
+            let isAwaited = motion.awaiting.contains(own) && !motion.isApproved
             return "motion    \(motion.id) “\(printable(motion.title))” of "
                 + "\(names.short(motion.committee.text)): "
                 + (isAwaited ? "awaits this member's vote" : motion.statusText)
@@ -115,7 +132,20 @@ extension CommitteeJSON {
 }
 
 extension MotionJSON {
-    var statusText: String { executable ? "ready to execute" : printable(status.text) }
+    var isApproved: Bool { approvals.count >= threshold.map(Int.init) ?? .max }
+
+    /// Reviews show the wait separately, so their dry run skips it.
+    var dryRunQuery: [(String, String)] { due == nil ? [] : [("afterWait", "1")] }
+
+    /// Whether it has enough approvals, but needs one again to start its wait.
+    var needsWait: Bool { isApproved && delay != nil && wait == nil }
+
+    var statusText: String {
+        if isReady { return "ready to execute" }
+        if let hold = wait?.heldBy { return "held by proposal \(hold)" }
+        if let wait, !wait.ended { return "waiting until \(WhenText.print(at: wait.endMs))" }
+        return needsWait ? "in need of a new wait; approve it again" : printable(status.text)
+    }
 
     func statusText(_ dryRun: MotionDryRunJSON?) -> String {
         guard status == .open, let dryRun else {

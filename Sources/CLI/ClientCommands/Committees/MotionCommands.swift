@@ -10,7 +10,8 @@ extension CommitteeCommand {
     struct Approve: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "approve",
-            abstract: "Review and approve a motion; the last approval executes it.",
+            abstract:
+                "Review and approve a motion; the last approval executes it or starts its wait.",
             discussion: "Example:\n  althing committee approve 1 --from bob")
 
         @Argument(help: "The motion's number.") var id: UInt64
@@ -23,9 +24,10 @@ extension CommitteeCommand {
             let (content, succeeds) = try await desk.review()
             let approval = Action.approve(desk.motion)
             let both = [approval, .execute(desk.motion)]
-            if !noExecute, succeeds, desk.isDecisive, try await desk.canSend(both) {
+            if !noExecute, succeeds, desk.isDecisive, desk.isDue, try await desk.canSend(both) {
                 try await desk.send(both, "approve and execute", executing: content)
-            } else if desk.hasApproved, options.save == nil, !options.dryRun {
+            } else if desk.hasApproved, !desk.motion.needsWait, options.save == nil, !options.dryRun
+            {
                 desk.reportStandingApproval()
             } else {
                 try await desk.send([approval], "approve")
@@ -60,8 +62,59 @@ extension CommitteeCommand {
         func run() async throws {
             let desk = try await MotionDesk(id, options)
             try desk.refuseIfOnlyOwnApprovalIsMissing()
-            let content = try await desk.review().content
-            try await desk.send([.execute(desk.motion)], "execute", executing: content)
+            try await desk.execute()
+        }
+    }
+
+    struct ExecuteDue: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "execute-due",
+            abstract: "Execute all of a committee's motions that are ready, oldest first.",
+            discussion: """
+                Safe to repeat, and succeeds if nothing is ready. For cron, add --yes.
+
+                Example:
+                  althing committee execute-due board --from bob
+                """)
+
+        @Argument(help: "The committee's name or address.") var committee: String
+        @OptionGroup var options: WriteOptions
+
+        func validate() throws {
+            guard options.file == nil else {
+                throw ValidationError("to save an execution, use `committee execute`")
+            }
+        }
+
+        func run() async throws {
+            try options.refuseCommittee()
+            let builder = try await TransactionBuilder(options)
+            let member = try builder.account(of: builder.onlySender(orElse: "motion.one_member"))
+            let found = try await CommitteeLookup(
+                builder.client, builder.chain, home: options.client.home
+            ).find(committee, of: member, requiresActive: true)
+            let motions = try await builder.client.motions(of: found.value).map(\.value)
+            for motion in motions where motion.needsWait {
+                Console.note("warning: motion \(motion.id) is \(motion.statusText)")
+            }
+            let due = motions.filter(\.isReady).map(\.id)
+            if due.isEmpty { Console.note("no motion is ready to execute") }
+            var failed: [MotionID] = []
+            for id in due {
+                do {
+                    let desk = try await MotionDesk(id.value, options)
+                    // Another member may have run it meanwhile.
+                    guard desk.motion.isReady else { continue }
+                    try await desk.execute()
+                } catch let error as CommandError where error.exit == .failed {
+                    Console.note("warning: motion \(id) was not executed: \(error.message)")
+                    failed.append(id)
+                }
+            }
+            guard !failed.isEmpty else { return }
+            throw CommandError(
+                "motion.not_executed", "some motions could not be executed: \(failed.listed)",
+                hint: "see why: " + NextCommand.text(["committee", "motion", "\(failed[0])"]))
         }
     }
 
@@ -106,6 +159,9 @@ private struct MotionDesk {
             ?? .max
     }
 
+    /// Whether nothing but approvals can be missing.
+    var isDue: Bool { motion.wait.map { $0.ended && $0.heldBy == nil } ?? (motion.delay == nil) }
+
     /// The node lists only the approvals that are still valid.
     var hasApproved: Bool { isListed(in: motion.approvals) }
 
@@ -115,6 +171,7 @@ private struct MotionDesk {
 
     func reportStandingApproval() {
         Console.note("you have already approved motion \(id); nothing was sent")
+        if motion.wait != nil { Console.note("motion \(id) is \(motion.statusText)") }
         // Scripts still get a result.
         let client = builder.options.client
         guard !client.showsNames, !client.quiet else { return }
@@ -137,7 +194,7 @@ private struct MotionDesk {
         else { return }
         throw CommandError(
             "motion.below_threshold", "motion \(id) needs one more approval",
-            hint: "to approve and execute it: "
+            hint: (isDue ? "to approve and execute it: " : "to approve it: ")
                 + NextCommand.text(["committee", "approve", "\(id)"], from: [sender]))
     }
 
@@ -177,6 +234,10 @@ private struct MotionDesk {
         }
     }
 
+    func execute() async throws {
+        try await send([.execute(motion)], "execute", executing: try await review().content)
+    }
+
     func send(_ actions: [Action], _ verb: String, executing content: MotionContent? = nil)
         async throws
     {
@@ -204,8 +265,11 @@ private struct MotionDesk {
         guard let now = try? await builder.client.get(Routes.motion, id).value else { return }
         Console.note("motion \(id) is \(now.statusText), with \(now.approvalsText) approvals")
         let run = try? await builder.client.unverified(Routes.motionDryRun, id).unmarked(.advice)
-        guard now.executable, run?.first.deadline?.passed != true else { return }
+        guard now.isReady || now.wait != nil && now.isApproved,
+            run?.first.deadline?.passed != true
+        else { return }
         Console.note(
-            "to execute it: " + NextCommand.text(["committee", "execute", "\(id)"], from: [sender]))
+            (now.isReady ? "to execute it: " : "to execute it afterwards: ")
+                + NextCommand.text(["committee", "execute", "\(id)"], from: [sender]))
     }
 }

@@ -28,7 +28,7 @@ struct MotionReview {
         let content = try motion.checkedContent(chain)
         if let client { names = await names.adding(in: motion, client, chain) }
         if let client, motion.status == .open {
-            let query = executor.map { [("executor", chain.text($0))] } ?? []
+            let query = motion.dryRunQuery + (executor.map { [("executor", chain.text($0))] } ?? [])
             let answer = try await client.unverified(Routes.motionDryRun, motion.id, query: query)
                 .marked.value
             (deadline, dryRun) = (answer.first.deadline, answer.second)

@@ -34,9 +34,11 @@ extension RosterChange {
 
 extension CommitteeJSON {
     /// Its term end is a date, so compare it with the calendar.
+    /// From version 6, appointed and elected members do not differ.
     func structure(_ chain: ChainInfo) throws -> CommitteeStructure {
         CommitteeStructure(
             Roster(try members.map { try chain.address($0.account) }, threshold: threshold),
-            termEnd: termEndMs, seats: seats, isAppointed: appointed ?? false)
+            termEnd: termEndMs, seats: seats,
+            isAppointed: appointed == true && !chain.revision.overseesCommittees)
     }
 }

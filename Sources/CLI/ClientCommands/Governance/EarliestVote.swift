@@ -108,7 +108,8 @@ struct EarliestVote {
     func opening(
         of proposal: ProposalJSON, now: Timestamp = .now
     ) -> (time: Timestamp, reason: String)? {
-        let isDelayed = delayedTracks.contains { proposal.track == $0 }
+        let isSuspension = proposal.group == .people && proposal.track == .spendSmall
+        let isDelayed = !isSuspension && delayedTracks.contains { proposal.track == $0 }
         let openings = proposal.actions.map(opening(for:)) + [isDelayed ? afterWarmUp : nil]
         return openings.compactMap(\.self).max { $0.time < $1.time }
             .flatMap { $0.time > proposal.discussion?.untilMs ?? now ? $0 : nil }

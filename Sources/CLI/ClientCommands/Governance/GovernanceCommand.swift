@@ -148,6 +148,7 @@ package struct GovernanceCommand: ParsableCommand {
             let actions =
                 view.restructuringLines(proposal) + ProposalView.excerpt(of: proposal.body ?? "")
                 + view.actionLines(proposal) + view.sideEffectLines(proposal)
+                + view.oversightLines(proposal)
             try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",

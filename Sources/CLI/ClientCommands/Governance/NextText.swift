@@ -149,6 +149,24 @@ struct NextText {
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
 
+    private func seating(_ election: ProposalJSON, _ ratification: RatificationJSON) -> [String] {
+        if let id = ratification.proposal {
+            return [
+                "the winners are seated if their ratification passes: "
+                    + NextCommand.text(["gov", "show", "\(id)"])
+            ]
+        }
+        let time = WhenText.print(at: election.etaMs)
+        guard !ratification.required, !election.petitions.reopened else {
+            return ["a yes/no vote on the winners opens at \(time)"]
+        }
+        return [
+            "the winners are seated at \(time)",
+            "until then holders can demand a yes/no vote on them: "
+                + NextCommand.text(["gov", "petition", "reopen", "\(election.id)"], from: hands),
+        ]
+    }
+
     /// Who can vote or sign a petition here.
     private var hands: [String] {
         if let voters, !voters.isEmpty { return voters }
@@ -175,6 +193,9 @@ struct NextText {
     }
 
     private func queued(_ proposal: ProposalJSON) -> [String] {
+        if let ratification = proposal.election?.ratification, proposal.failure == nil {
+            return seating(proposal, ratification)
+        }
         guard let failure = proposal.failure else {
             let (offer, kind) =
                 proposal.petitions.reopen.open

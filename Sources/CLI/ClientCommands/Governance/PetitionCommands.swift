@@ -11,7 +11,8 @@ extension GovernanceCommand {
             abstract: "Petition to reopen or cancel a passed proposal during its timelock.",
             discussion: """
                 A tenth of all stake reopens the vote, once; a third cancels the proposal. After a \
-                second call less may be enough: `gov show` lists what each petition needs.
+                second call less may be enough: `gov show` lists what each petition needs. In an \
+                election, 3% of the stake signs `reopen` to demand a yes/no vote on the winners.
 
                 Examples:
                   althing gov petition reopen 1 --from alice
@@ -55,11 +56,10 @@ extension GovernanceCommand {
             let signature = PetitionSignature(proposal: ProposalID(id), kind: kind)
             let builder = try await TransactionBuilder(options)
             let proposal = try await builder.client.get(Routes.proposal, id)
-            let petition =
-                switch kind {
-                case .reopen: proposal.petitions.reopen
-                case .cancel: proposal.petitions.cancel
-                }
+            let (petition, needed) = proposal.value.petition(kind)
+            let goal =
+                kind == .reopen && proposal.election?.ratification != nil
+                ? "demand a ratification of" : kind.name
             let text = RepresentationText(chain: builder.chain, names: builder.names)
             var caps: [String] = []
             for sender in builder.senders where builder.chain.revision.capsVotesByLockedStake {
@@ -69,16 +69,16 @@ extension GovernanceCommand {
             }
             try await builder.send(
                 [.signPetition(signature)],
-                summary: "sign the petition to \(kind.name) proposal \(id): "
+                summary: "sign the petition to \(goal) proposal \(id): "
                     + printable(proposal.title),
                 effects: [
                     "signed by    \(builder.chain.text(petition.power)) of "
-                        + "\(builder.chain.text(petition.needed)) so far",
+                        + "\(builder.chain.text(needed)) so far",
                     "counts       your own stake, once; votes delegated to you do not count",
                 ] + caps,
                 details: { simulation in
                     for case .proposalStatusChanged in simulation.events {
-                        return ["  decides      this signature is enough to \(kind.name) it"]
+                        return ["  decides      this signature is enough to \(goal) it"]
                     }
                     return []
                 },
@@ -123,6 +123,15 @@ extension GovernanceCommand {
         func run() async throws {
             try await TransactionBuilder(options).send(
                 [.executeProposal(ProposalID(id))], summary: "execute proposal \(id)")
+        }
+    }
+}
+
+extension ProposalJSON {
+    func petition(_ kind: PetitionKind) -> (petition: PetitionsJSON.Petition, needed: Amount) {
+        switch kind {
+        case .reopen: (petitions.reopen, election?.ratification?.needed ?? petitions.reopen.needed)
+        case .cancel: (petitions.cancel, petitions.cancel.needed)
         }
     }
 }

@@ -152,7 +152,7 @@ struct ProposalView {
         lines += dryRunLines(of: proposal)
         lines += tallyLines(proposal)
         if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
-        lines += petitionLines(proposal.petitions)
+        lines += oversightLines(proposal) + petitionLines(proposal)
         if proposal.status == .queued, let failure = proposal.failure {
             lines.append(
                 "failed    \(reason(failure.error)) Tried "
@@ -233,7 +233,7 @@ struct ProposalView {
                 + "non-abstaining votes"
                 + (rules.minYes.numerator == 0
                     ? "" : " and at least \(ratio(rules.minYes)) of all voting power")
-                + ", veto at most 1/3",
+                + (proposal.suspends ? "" : ", veto at most 1/3"),
             "  takes        \(DurationText.print(rules.period.value)) of voting"
                 + (proposal.track == .fast ? ", or until it passes" : "")
                 + (proposal.actions.isEmpty
@@ -262,7 +262,9 @@ struct ProposalView {
                 "  next         the vote opens \(WhenText.print(opening: opening.time)): "
                     + opening.reason)
         } else if missing == .zero, proposal.discussion == nil {
-            lines.append("  next         the vote opens in the next block if a slot is free")
+            lines.append(
+                "  next         the vote opens in the next block"
+                    + (proposal.suspends ? "" : " if a slot is free"))
         }
         return lines
     }
@@ -408,7 +410,8 @@ struct ProposalView {
             + proposal.tally.answers.map {
                 "\($0.name.padding(to: 10))\(share($0.power, of: total))  \(chain.text($0.power))"
             }
-            + VoteCount(proposal.tally, total: total).bars.map {
+            + VoteCount(proposal.tally, total: total).bars
+            .filter { $0.name != "no veto" || proposal.vetoCountsAsNo != true }.map {
                 $0.line(isOver: proposal.status != .voting, chain.text)
             } + secondCallLines(proposal)
     }
@@ -424,13 +427,13 @@ struct ProposalView {
         ]
     }
 
-    private func petitionLines(_ petitions: PetitionsJSON) -> [String] {
-        [("reopen", petitions.reopen), ("cancel", petitions.cancel)]
-            .filter { $1.open || $1.power > .zero }
-            .map { kind, petition in
-                "petition  \(kind) \(chain.text(petition.power)) of \(chain.text(petition.needed))"
-                    + (petition.open ? ", open" : "")
-            }
+    private func petitionLines(_ proposal: ProposalJSON) -> [String] {
+        PetitionKind.allCases.compactMap { kind in
+            let (petition, needed) = proposal.petition(kind)
+            guard petition.open || petition.power > .zero else { return nil }
+            return "petition  \(kind.name) \(chain.text(petition.power)) of \(chain.text(needed))"
+                + (petition.open ? ", open" : "")
+        }
     }
 
     private func reason(_ reason: ReasonJSON) -> String {

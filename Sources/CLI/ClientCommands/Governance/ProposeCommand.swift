@@ -14,7 +14,9 @@ struct ProposeCommand: ParsableCommand {
         groupedSubcommands: [
             CommandGroup(
                 name: "Community",
-                subcommands: [Text.self, Choice.self, Elect.self, Appoint.self, Describe.self]),
+                subcommands: [
+                    Text.self, Choice.self, Elect.self, Appoint.self, Suspend.self, Describe.self,
+                ]),
             CommandGroup(
                 name: "Treasury",
                 subcommands: [

@@ -201,7 +201,8 @@ struct Proposer {
             return streams.isEmpty ? [] : [.constitution]
         }
         let recorded = sitting.tracks.compactMap(\.value)
-        guard chain.revision.protectsCommitteeSeats, case .elect(let plan) = decision,
+        guard chain.revision.protectsCommitteeSeats, !chain.revision.overseesCommittees,
+            case .elect(let plan) = decision,
             try await sitting.structure(chain).isRestructured(by: plan, at: chain.now(client))
         else { return recorded }
         return recorded + [.constitution]

@@ -53,7 +53,8 @@ struct VoteCount {
             let limit = percentText(UInt128(line.numerator), of: UInt128(line.denominator))
             var text = "\(label)[\(String(cells))] \(percentText(part, of: whole)) of \(limit)"
             text += isMet ? ", met" : ", not met"
-            if !isMet, !isOver, let missing { text += ", \(print(missing)) missing" }
+            // Without votes, any Yes is enough.
+            if !isMet, !isOver, whole > 0, let missing { text += ", \(print(missing)) missing" }
             return text
         }
     }

@@ -21,6 +21,8 @@ struct NoticeSource {
     {
         if let moment = try await committeeMoment(for: event, &known) {
             return notice(for: moment, key: place.cursor.text)
+        } else if let moment = try await oversightMoment(for: event) {
+            return notice(for: moment, key: place.cursor.text)
         } else if case .candidacyEnded(let id, let account, true) = event,
             watched.contains(account.text)
         {
@@ -52,11 +54,12 @@ struct NoticeSource {
         return notice
     }
 
-    /// The extensions and reminders of all open votes, and the terms that end soon.
+    /// The extensions and reminders of all open votes, the waiting motions, and the terms that end
+    /// soon.
     func current(at now: Timestamp, lead: UInt64) async throws -> [ChainNotice] {
         let open = try await client.list(
             Routes.proposals, query: [("status", "voting")], limit: 10_000)
-        return try await termReminders(at: now)
+        return try await waitingNotices(at: now) + termReminders(at: now)
             + open.reversed().map(\.value).flatMap { proposal in
                 proposal.moments(at: now, lead: lead).filter { $0.step == nil }
                     .map { notice(for: $0, of: proposal, key: $0.key) }

@@ -118,12 +118,19 @@ struct Notifier: Sendable {
     }
 
     private mutating func nextPage() async throws -> EventPageJSON {
-        do {
-            return try await nextPage(
-                of: NoticeSource.eventTypes + "," + NoticeSource.committeeEventTypes)
-        } catch let error as CommandError where error.code == ProblemKind.badParameter.code {
-            // A node of release 0.3 refuses event types that it does not know.
-            return try await nextPage(of: NoticeSource.eventTypes)
+        var types = [
+            NoticeSource.eventTypes, NoticeSource.committeeEventTypes,
+            NoticeSource.oversightEventTypes,
+        ]
+        while true {
+            do {
+                return try await nextPage(of: types.joined(separator: ","))
+            } catch let error as CommandError
+                where error.code == ProblemKind.badParameter.code && types.count > 1
+            {
+                // An older node refuses event types that it does not know.
+                types.removeLast()
+            }
         }
     }
 

@@ -159,7 +159,8 @@ package struct TransactionCommand: Decodable {
             }
             return try await client.lookingUp(signed.id) {
                 let chain = try await ChainInfo(client)
-                return try await client
+                return
+                    try await client
                     .confirm(claimed, of: signed.id, sent: signed.transaction, chain).value
             }
         }

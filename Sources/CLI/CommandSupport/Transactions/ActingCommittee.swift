@@ -55,6 +55,9 @@ package struct ActingCommittee {
             .first { $0.asset == .native }?.amount ?? .zero
     }
 
+    /// How long its approved motions wait, in milliseconds.
+    package var delay: UInt64 { committee.delay?.value ?? 0 }
+
     package func content(_ actions: [Action]) throws -> MotionContent {
         guard actions.allSatisfy(\.isAllowedInMotion) else { throw CommandError.notAllowedInMotion }
         return MotionContent(

@@ -206,6 +206,10 @@ extension StakeDesk {
                 "votes        on proposals that open \(DurationText.print(chain.parameters.warmUp))"
                     + " from now or later")
         }
+        let delayEnd = chain.description.genesisTime.advanced(by: 2 * chain.parameters.warmUp)
+        if chain.revision.countsNewStakeInPolls, chain.parameters.warmUp > 0, .now < delayEnd {
+            lines.append("             and at once on polls, during the chain's opening delay")
+        }
         return lines
     }
 
@@ -397,7 +401,8 @@ struct StakeReport {
             .contractEmitted, .contractMigrated, .keeperChanged, .contractPaused, .contractResumed,
             .tokenCreated, .tokenMinted, .tokenBurned, .minterChanged, .tokenClosed,
             .membersChanged, .committeeDissolved, .motionOpened, .motionVoted, .motionEnded,
-            .nominated, .candidacyEnded, .unknown:
+            .nominated, .candidacyEnded, .motionWaiting, .motionsHeld, .committeeSuspended,
+            .unknown:
             nil
         }
     }

@@ -12,15 +12,19 @@ extension TransactionBuilder {
         }
         let (committee, address) = (acting.committee, chain.text(acting.address))
         let names = await options.client.names(in: [address], client, chain)
+        let wait =
+            "  waits        \(DurationText.print(acting.delay)) once approved, so that holders can "
+            + "object"
+        let execution = acting.delay == 0 ? "; a second transaction executes it" : ""
         return [
             "  as           \(names.long(address))",
             "  opens        the motion “\(printable(content.title))”, for "
                 + DurationText.print(acting.lifetime),
             committee.threshold == 1
-                ? "  needs        only your approval; a second transaction executes it"
+                ? "  needs        only your approval" + execution
                 : "  needs        \(committee.threshold) of \(committee.members.count) "
                     + "approvals; opening it counts as yours",
-        ]
+        ] + (acting.delay == 0 ? [] : [wait])
     }
 
     /// Reports a new motion, and executes it if its author's approval is enough.
@@ -31,11 +35,24 @@ extension TransactionBuilder {
     {
         guard let acting = planner.acting, let id = result?.openedMotion else { return [] }
         let missing = Int(acting.committee.threshold) - 1
-        if options.client.quiet, missing > 0 || !hasOtherID { Console.write("\(id)") }
+        if options.client.quiet, missing > 0 || acting.delay > 0 || !hasOtherID {
+            Console.write("\(id)")
+        }
+        for case .motionWaiting(id, _, _, let end) in result?.events ?? [] {
+            options.note([
+                "motion \(id) has no effect yet: it waits until \(WhenText.print(at: end))",
+                "to execute it afterwards: "
+                    + NextCommand.text(
+                        ["committee", "execute", "\(id)"], from: [acting.memberName]),
+            ])
+            return []
+        }
         guard missing == 0 else {
             options.note([
                 "motion \(id) is open, and takes effect after \(missing) more "
-                    + (missing == 1 ? "approval" : "approvals"),
+                    + (missing == 1 ? "approval" : "approvals")
+                    + (acting.delay == 0
+                        ? "" : " and a wait of \(DurationText.print(acting.delay))"),
                 "to approve it: "
                     + NextCommand.text(["committee", "approve", "\(id)"], from: ["MEMBER"]),
             ])

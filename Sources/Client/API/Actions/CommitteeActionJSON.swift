@@ -105,6 +105,7 @@ extension DecisionJSON {
                 .electCommittee(
                     name: plan.name, seats: plan.seats, threshold: plan.threshold,
                     term: Number(plan.term))
+            case .suspend(let name): .suspendCommittee(name: name)
             }
     }
 }

@@ -35,11 +35,12 @@ public enum DecisionJSON: Codable, Sendable {
     /// A `term` is in milliseconds from the seating; 0 for no limit.
     case appointCommittee(name: String, members: [AddressJSON], threshold: UInt8, term: Number)
     case electCommittee(name: String, seats: UInt8, threshold: UInt8, term: Number)
+    case suspendCommittee(name: String)
 
     enum CodingKeys: String, CodingKey, CaseIterable {
         case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, upgrade
         case cancelUpgrade, pause, resume, cancelQueued, pauseContract, resumeContract
-        case budget, grant, vesting, describe, appointCommittee, electCommittee
+        case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
     }
 
     func value(_ chain: ChainDescription) throws(IntentProblem) -> Decision {
@@ -107,6 +108,7 @@ public enum DecisionJSON: Codable, Sendable {
         case .electCommittee(let name, let seats, let needed, let term):
             let plan = ElectionPlan(name: name, seats: seats, threshold: needed, term: term.value)
             return .committee(.elect(plan))
+        case .suspendCommittee(let name): return .committee(.suspend(name: name))
         }
     }
 
@@ -117,7 +119,7 @@ public enum DecisionJSON: Codable, Sendable {
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
             .cancelQueued, .pauseContract, .resumeContract, .describe, .appointCommittee,
-            .electCommittee:
+            .electCommittee, .suspendCommittee:
             false
         }
     }
@@ -234,6 +236,9 @@ extension ActionSentences {
         case .electCommittee(let name, let seats, let threshold, let term):
             "Elect the committee “\(line(name))” \(tenure(term)), replacing any sitting members. "
                 + approvals(threshold, of: Int(seats))
+        case .suspendCommittee(let name):
+            "Suspend the committee “\(line(name))” for 60 days, or until it is seated again. This "
+                + "voids its open motions."
         }
     }
 

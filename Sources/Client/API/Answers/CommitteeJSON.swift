@@ -32,6 +32,14 @@ public struct CommitteeJSON: Codable, Sendable {
     @Nullable public var deposit: Amount?
     /// The open motions, oldest first.
     public let queue: [MotionID]
+    /// How long its approved motions wait, in milliseconds. This and `waiting` are absent for a
+    /// self-governed committee, and before protocol version 6.
+    public let delay: Number?
+    /// The open motions whose wait has begun and not lapsed, oldest first.
+    public let waiting: [MotionID]?
+    /// Absent unless it is suspended.
+    public let suspendedUntil: TimeJSON?
+    public let suspendedUntilMs: Timestamp?
 
     public init(_ view: CommitteeView, after status: NodeStatus, _ chain: ChainDescription) {
         let committee = view.committee
@@ -44,6 +52,10 @@ public struct CommitteeJSON: Codable, Sendable {
         tracks = committee.tracks.map { Name($0) }
         (seats, appointed) = (view.tenure?.seats, view.tenure?.isAppointed)
         queue = committee.queue.map(\.motion)
+        delay = view.oversight.map { _ in Number(view.delay) }
+        waiting = view.oversight.map { _ in view.waitingMotions(at: status.chainTime) }
+        let suspension = view.oversight?.suspendedUntil.flatMap { status.chainTime < $0 ? $0 : nil }
+        (suspendedUntil, suspendedUntilMs) = suspension.map(DeadlineDates(after: status).date).told
         (termEnd, termEndMs) = committee.termEnd.map(DeadlineDates(after: status).date).told
         if case .selfGoverned(let account, let amount) = committee.control {
             (creator, deposit) = (chain.text(account), amount)

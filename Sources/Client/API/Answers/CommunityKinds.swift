@@ -63,6 +63,14 @@ extension GovernanceKinds {
             ]),
     ]
 
+    /// From protocol version 6.
+    static let oversight: [KindJSON] = [
+        KindJSON(
+            "suspend", "suspendCommittee",
+            "Hold an elected committee's waiting motions, and suspend it for 60 days.", .people,
+            .spendSmall, "as for a recall", [committeeName])
+    ]
+
     private static let membershipRule =
         "the strictest of people and the tracks that gave the committee its funds and roles"
     private static let committeeName = text(

@@ -46,8 +46,11 @@ public struct ElectionJSON: Codable, Sendable {
     /// What a new candidate must deposit; absent after the nominations.
     public var minimumDeposit: Amount?
     /// Whether it changes the seats or the threshold, or replaces appointed members in mid-term.
-    /// Absent on a receipt, and for an election that follows the rules of version 4.
+    /// Absent on a receipt, and for an election that follows the rules of version 4. False from
+    /// version 6.
     public let restructures: Bool?
+    /// Absent before the vote, on a receipt, and for a vote that opened before version 6.
+    public let ratification: RatificationJSON?
 
     init?(_ view: ProposalView, _ chain: ChainDescription) {
         guard let list = view.candidates else { return nil }
@@ -62,7 +65,7 @@ public struct ElectionJSON: Codable, Sendable {
         }
         candidatesHash = list.hash
         leaders = (tally?.leaders ?? []).compactMap { list.account(at: $0, chain) }
-        restructures = view.isRestructuring
+        (restructures, ratification) = (view.isRestructuring, RatificationJSON(view))
         // A receipt does not record its rules, but both select the same winners if the vote passes.
         let isOlder = restructures == nil && view.proposal.vote?.isPassing != true
         let seated =
@@ -83,8 +86,10 @@ public struct ElectionJSON: Codable, Sendable {
     /// The counters, to project how a ballot would change the winners; nil before the vote.
     public var tally: ElectionTally? {
         guard mandate != nil, let seats, let threshold else { return nil }
-        return ElectionTally(
+        var tally = ElectionTally(
             seats: seats, threshold: threshold, votes: candidates.map(\.votes.value))
+        if ratification != nil { tally.fixedMinimum = minimumVotes?.value }
+        return tally
     }
 }
 

@@ -328,6 +328,17 @@ extension CommitteeEvent {
             return .nominated(proposal: id, candidate: text(candidate), deposit: deposit)
         case .candidacyEnded(let id, let candidate, let displaced):
             return .candidacyEnded(proposal: id, candidate: text(candidate), displaced: displaced)
+        case .motionWaiting(let id, let committee, let end):
+            return dates.tell(end) {
+                .motionWaiting(motion: id, committee: text(committee), until: $0, untilMs: $1)
+            }
+        case .motionsHeld(let id, let committee):
+            return .motionsHeld(proposal: id, committee: text(committee))
+        case .suspended(let committee, let end, let voided):
+            return dates.tell(end) {
+                .committeeSuspended(
+                    committee: text(committee), until: $0, untilMs: $1, voided: voided)
+            }
         }
     }
 }

@@ -189,6 +189,13 @@ public indirect enum EventJSON: Codable, Sendable {
     /// `deposit` is the candidate's total.
     case nominated(proposal: ProposalID, candidate: AddressJSON, deposit: Amount)
     case candidacyEnded(proposal: ProposalID, candidate: AddressJSON, displaced: Bool)
+    /// Holders can object until the wait ends. The motion now expires 60 days after this event.
+    case motionWaiting(
+        motion: MotionID, committee: AddressJSON, until: TimeJSON, untilMs: Timestamp)
+    /// The suspension `proposal` has enough Yes votes to hold the committee's waiting motions.
+    case motionsHeld(proposal: ProposalID, committee: AddressJSON)
+    case committeeSuspended(
+        committee: AddressJSON, until: TimeJSON, untilMs: Timestamp, voided: [MotionID])
 
     case unknown([String: AnyJSON])
 
@@ -211,7 +218,8 @@ public indirect enum EventJSON: Codable, Sendable {
         case sessionGranted, sessionRevoked, streamPaid, streamClosed, invitationCreated
         case invitationAccepted, invitationReturned, profileChanged, commentPosted
         case revisionPublished, optionWon, membersChanged, committeeDissolved, motionOpened
-        case motionVoted, motionEnded, nominated, candidacyEnded
+        case motionVoted, motionEnded, nominated, candidacyEnded, motionWaiting, motionsHeld
+        case committeeSuspended
         case unknown = "*"
     }
 

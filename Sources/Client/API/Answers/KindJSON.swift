@@ -24,7 +24,7 @@ public struct KindJSON: Codable, Sendable {
     /// Of the newest rules.
     public static let all =
         GovernanceKinds.all + GovernanceKinds.contracts + GovernanceKinds.community
-        + GovernanceKinds.committees
+        + GovernanceKinds.committees + GovernanceKinds.oversight
 
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
@@ -143,6 +143,7 @@ public struct KindsJSON: Codable, Sendable {
             GovernanceKinds.all + (parameters.revision >= .two ? GovernanceKinds.contracts : [])
             + (parameters.revision.hasCommunityFeatures ? GovernanceKinds.community : [])
             + (parameters.revision.hasCommittees ? GovernanceKinds.committees : [])
+            + (parameters.revision.overseesCommittees ? GovernanceKinds.oversight : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -385,6 +386,7 @@ enum GovernanceKinds {
         case .community(let decision): decision.name
         case .committee(.appoint): "appoint"
         case .committee(.elect): "election"
+        case .committee(.suspend): "suspend"
         case .misplaced, .contract(.store): nil
         }
     }

@@ -22,8 +22,17 @@ public struct MotionJSON: Codable, Sendable {
     public let awaiting: [AddressJSON]
     /// Null unless the motion is open.
     @Nullable public var threshold: UInt8?
-    /// Whether a member may execute it now. The dry run shows whether that would succeed.
+    /// Whether it has enough approvals, and the term has not ended. The dry run shows whether an
+    /// execution would succeed.
     public let executable: Bool
+    /// Whether it is `executable` and its wait and any hold have ended. Absent if it need not wait.
+    public let due: Bool?
+    /// How long it waits once it has enough approvals, in milliseconds. Absent if it need not wait,
+    /// and unless it is open.
+    public let delay: Number?
+    /// Absent unless its wait has begun and not lapsed. If a motion with a `delay` has enough
+    /// approvals but no wait, any approval starts one.
+    public let wait: MotionWaitJSON?
     /// Refunded to the author at `endedHeight`.
     public let deposit: Amount
     public let openedHeight: Height
@@ -55,9 +64,16 @@ public struct MotionJSON: Codable, Sendable {
         let voters = motion.votes.map(\.member)
         awaiting = (deciding?.roster.members ?? []).filter { !voters.contains($0) }
             .map { chain.text($0) }
+        delay = view.delay > 0 ? Number(view.delay) : nil
+        wait = view.oversight.flatMap { oversight in
+            oversight.wait(of: motion.id, at: head.chainTime)
+                .map { MotionWaitJSON($0, oversight, after: head) }
+        }
         executable =
             deciding.map { approving.count >= $0.threshold && !$0.hasTermEnded(after: head) }
             ?? false
+        let isClear = view.obstacle(at: head.chainTime) == nil
+        due = delay == nil && wait == nil ? nil : executable && isClear
         (deposit, openedHeight) = (motion.deposit, motion.openedHeight)
         (expires, expiresMs) = DeadlineDates(after: head).date(of: motion.expiry).told
         paymentsHash = motion.paymentsHash
@@ -65,6 +81,9 @@ public struct MotionJSON: Codable, Sendable {
         endedHeight = motion.end?.height
         (endedAt, endedAtMs) = (motion.end?.time).told
     }
+
+    /// Whether a member may execute it now.
+    public var isReady: Bool { due ?? executable }
 
     /// What members approve; nil without `actions`.
     ///

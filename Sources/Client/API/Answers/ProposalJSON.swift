@@ -136,6 +136,12 @@ public struct ProposalJSON: Codable, Sendable {
     public let winner: UInt8?
     /// Absent unless the proposal is an election.
     public var election: ElectionJSON?
+    /// The election whose winners this vote ratifies. This and the next two fields are absent
+    /// where they do not apply, and before the vote.
+    public let ratifies: ProposalID?
+    public let suspension: SuspensionJSON?
+    /// Ballots record Veto as No.
+    public let vetoCountsAsNo: Bool?
     /// Absent unless the proposal is a draft.
     public let discussion: DiscussionJSON?
     /// Absent without comments.
@@ -199,6 +205,9 @@ public struct ProposalJSON: Codable, Sendable {
         self.slates = isRanked ? slates : nil
         winner = proposal.winner
         election = ElectionJSON(view, chain)
+        ratifies = if case .ratification(let election) = view.role { election } else { nil }
+        suspension = SuspensionJSON(view, chain)
+        vetoCountsAsNo = view.role?.countsVetoAsNo(in: proposal) == true ? true : nil
         discussion = DiscussionJSON(proposal.phase, dates)
         comments = HashChainJSON(proposal.comments)
         revisions = HashChainJSON(proposal.revisions)

@@ -102,7 +102,20 @@ extension Revision {
                 "Lets a constitution vote create a committee whose address has a stream.",
                 "Keeps a permanent hash of each ended motion.",
             ]
-        case .six: ["Lets an account revoke all of its session keys without naming them."]
+        case .six:
+            [
+                "Adds gov.committeeDelay, for which an elected committee's approved motions wait. "
+                    + "It starts at 0, so vote for a delay after the upgrade.",
+                "Lets 3% of the voting power hold waiting motions, and a small vote suspend a "
+                    + "committee for 60 days.",
+                "Lets 3% demand a yes/no vote on an election's winners. An election in mid-term, "
+                    + "or with other seats, always needs that vote instead of a constitution vote.",
+                "Expires a vote on a committee's members if the committee was seated after it "
+                    + "opened.",
+                "Counts new stake in polls during a new chain's opening delay.",
+                "Lets an account revoke all of its session keys without naming them.",
+                "Lets clients prove voting power, which raises the gas of staking.",
+            ]
         }
     }
 }

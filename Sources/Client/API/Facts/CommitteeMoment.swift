@@ -5,6 +5,7 @@ import Chain
 package struct CommitteeMoment: Sendable {
     package enum Kind: String, Sendable {
         case motionOpened, motionEnded, committeeChanged, termEnding
+        case motionWaiting, unusualMotionWaiting, motionDue, motionsHeld, committeeSuspended
     }
 
     package let kind: Kind
@@ -36,6 +37,35 @@ package struct CommitteeMoment: Sendable {
             headline:
                 "\(status.text.prefix(1).uppercased())\(status.text.dropFirst()): motion \(id)",
             details: "Committee: \(committee.text).", title: title)
+    }
+
+    package static func hold(of committee: CommitteeJSON, by proposal: ProposalID) -> Self {
+        Self(
+            kind: .motionsHeld, committee: committee.address,
+            headline: "Motions held: proposal \(proposal)",
+            details: "The waiting motions of committee \(committee.name) cannot run until this "
+                + "vote on its suspension has ended.")
+    }
+
+    package static func suspension(of committee: CommitteeJSON, until end: Timestamp, voided: Int)
+        -> Self
+    {
+        Self(
+            kind: .committeeSuspended, committee: committee.address,
+            headline: "Suspended: committee \(committee.name)",
+            details: "It cannot act until \(end.minuteText), or until it "
+                + "is seated again. Open motions voided: \(voided).")
+    }
+
+    /// - Precondition: there is a motion, and all belong to one elected committee.
+    package static func due(_ motions: [MotionJSON], until lapse: Timestamp) -> Self {
+        let (first, isAlone) = (motions[0], motions.count == 1)
+        let subject = isAlone ? "motion \(first.id)" : "\(motions.count) motions"
+        return Self(
+            kind: .motionDue, committee: first.committee, motion: isAlone ? first.id : nil,
+            headline: "Ready to run: \(subject) of committee \(first.committeeName)",
+            details: "A member must execute \(isAlone ? "it" : "them") by \(lapse.minuteText).",
+            title: isAlone ? first.title : nil)
     }
 
     package static func change(of committee: AddressJSON, _ headline: String, details: String)

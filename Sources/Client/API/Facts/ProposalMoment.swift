@@ -131,7 +131,9 @@ extension ProposalJSON {
             case .secondCall: "Second call"
             case .voteClosing: "Voting closes soon"
             case .proposalPassed: "Passed"
-            case .executionDelayed: "Passed, execution delayed"
+            case .executionDelayed:
+                election?.ratification == nil || failure != nil
+                    ? "Passed, execution delayed" : "Winners need ratification"
             case .proposalExecuted:
                 election != nil ? "Winners seated" : isPoll ? "Adopted" : "Executed"
             case .proposalRejected, .proposalEnded:
@@ -145,6 +147,9 @@ extension ProposalJSON {
         if election?.restructures == true, status == .draft || status == .voting {
             sentences.append(
                 "This election restructures the committee. Vote No to keep its present structure.")
+        }
+        if suspension != nil, kind == .voteOpened {
+            sentences.append("Yes votes of 3% hold the committee's waiting motions until it ends.")
         }
         if kind == .secondCall {
             sentences.append("Turnout was too low. It now passes unless enough members vote No.")
@@ -171,6 +176,29 @@ extension ProposalJSON {
         return sentences.compactMap(\.self).joined(separator: " ")
     }
 
+    /// What holders can do about an election's winners during its timelock.
+    private var objectionAdvice: String {
+        guard let ratification = election?.ratification else {
+            return "Until the timelock ends, a petition can reopen the vote."
+        }
+        return ratification.required
+            ? "A yes/no vote on the winners opens when the timelock ends."
+            : "Until the timelock ends, 3% of the voting power can demand a yes/no vote on the "
+                + "winners, by the petition to reopen."
+    }
+
+    /// Nil unless a winner has under half of an even share of the votes, and under 5% of all power.
+    package var smallSeatWarning: String? {
+        guard let election, let total = totalPower, let seats = election.seats,
+            let least = election.candidates.filter({ election.winners.contains($0.account) })
+                .map(\.votes.value).min(),
+            !Ratio(1, 20).isReached(by: least, of: total.value),
+            !Ratio(1, 2 * UInt32(max(seats, 1))).isReached(by: least, of: tally.yes.value)
+        else { return nil }
+        let tenths = multiplyDividingDown(least, 1_000, by: total.value) ?? 0
+        return "A seat was won with only \(tenths / 10).\(tenths % 10)% of the voting power."
+    }
+
     private func electionResult(isCurrent: Bool) -> [String?] {
         guard let election, let threshold = election.threshold, !election.winners.isEmpty,
             let mandate = election.mandate?.votes, let total = totalPower
@@ -181,7 +209,7 @@ extension ProposalJSON {
         return [
             "Any \(threshold) winners can act; the weakest such group has \(percent)% of the "
                 + "voting power.",
-            isContestable ? "Until the timelock ends, a petition can reopen the vote." : nil,
+            isContestable ? objectionAdvice : nil, smallSeatWarning,
             election.tied.isEmpty
                 ? nil : "A tie for the last seats went to the earlier nominations.",
             "Winners: " + election.winners.map(\.text).joined(separator: ", ") + ".",

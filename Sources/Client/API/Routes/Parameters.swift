@@ -78,6 +78,8 @@ extension Parameter {
         "status", "Filter by motion status.", choice(MotionStatus.allCases.map(\.name)))
     static let archived = Parameter(
         "archived", "`1` includes the older motions in the node's archive.", choice(["0", "1"]))
+    static let afterWait = Parameter(
+        "afterWait", "`1` also skips an elected committee's wait and any hold.", choice(["0", "1"]))
     static let elected = Parameter(
         "elected", "`1` lists only elected committees.", choice(["0", "1"]))
     static let root = text("root", "Document root.", format: "hash")

@@ -239,6 +239,10 @@ public enum Routes {
         "/v1/accounts/:address/motions",
         "The open motions of an account's active memberships, newest first.",
         [.account] + Parameter.page())
+    public static let waitingMotions = Route<Page<WaitingMotionJSON>>(
+        "/v1/motions",
+        "The elected committees' motions whose wait has begun and not lapsed, newest first.",
+        Parameter.page())
     public static let motion = Route<MotionJSON>.ofState(
         "/v1/motions/:id", "One motion, with its actions and valid votes.", [.motion],
         problems: [.motionNotFound])
@@ -247,6 +251,7 @@ public enum Routes {
         [
             .motion,
             .text("executor", "The executing member (default: the author).", format: "address"),
+            .afterWait,
         ], problems: [.motionNotFound])
     public static let motionDraftDryRun = Route<MotionDryRunJSON>(
         "/v1/motions/dry-run", "Simulate a motion before opening it.",

@@ -1,16 +1,19 @@
 import Codec
 import Cryptography
 
-/// Replaces the members of an elected committee, and creates it if it does not exist.
+/// Seats an elected committee, which creates it if it does not exist, or suspends one.
 public enum CommitteeDecision: CanonicalCodable, Hashable, Sendable {
     case appoint(Appointment)
     /// Must be the only decision of a draft, whose discussion is the nomination period.
     case elect(ElectionPlan)
+    /// Must be its proposal's only decision.
+    case suspend(name: String)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
         case 0: self = .appoint(try reader.read())
         case 1: self = .elect(try reader.read())
+        case 2: self = .suspend(name: try reader.readString(limit: Committee.nameBytesMax))
         case let tag: throw .unknownTag(type: "CommitteeDecision", tag: UInt64(tag))
         }
     }
@@ -19,6 +22,9 @@ public enum CommitteeDecision: CanonicalCodable, Hashable, Sendable {
         switch self {
         case .appoint(let appointment): writer.write(Tag(0), appointment)
         case .elect(let plan): writer.write(Tag(1), plan)
+        case .suspend(let name):
+            writer.write(Tag(2))
+            writer.writeString(name)
         }
     }
 
@@ -26,6 +32,7 @@ public enum CommitteeDecision: CanonicalCodable, Hashable, Sendable {
         switch self {
         case .appoint: .appointCommittee
         case .elect: .electCommittee
+        case .suspend: .suspendCommittee
         }
     }
 
@@ -35,6 +42,7 @@ public enum CommitteeDecision: CanonicalCodable, Hashable, Sendable {
         switch self {
         case .appoint(let appointment): appointment.committee
         case .elect(let plan): Committee.address(electedAs: plan.name)
+        case .suspend(let name): Committee.address(electedAs: name)
         }
     }
 }
@@ -61,4 +69,14 @@ public struct Appointment: CanonicalCodable, Hashable, Sendable {
     }
 
     public var committee: Address { Committee.address(electedAs: name) }
+}
+
+extension Decision {
+    /// The committee that this appoints or elects.
+    public var seatedCommittee: Address? {
+        guard case .committee(let decision) = self, decision.actionType != .suspendCommittee else {
+            return nil
+        }
+        return decision.committee
+    }
 }

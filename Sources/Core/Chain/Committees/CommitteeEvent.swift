@@ -16,6 +16,12 @@ public enum CommitteeEvent: CanonicalCodable, Hashable, Sendable {
     /// A nomination, or a raise of the candidate's deposit to this total.
     case nominated(ProposalID, candidate: Address, deposit: Amount)
     case candidacyEnded(ProposalID, candidate: Address, wasDisplaced: Bool)
+    /// - Parameter until: in chain time.
+    case motionWaiting(MotionID, committee: Address, until: Timestamp)
+    /// A suspension has enough Yes votes to hold motions.
+    case motionsHeld(ProposalID, committee: Address)
+    /// - Parameter until: in chain time.
+    case suspended(committee: Address, until: Timestamp, voided: [MotionID])
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         switch try reader.readULEB128() {
@@ -30,6 +36,12 @@ public enum CommitteeEvent: CanonicalCodable, Hashable, Sendable {
         case 4: self = try reader.read(Self.motionEnded)
         case 5: self = try reader.read(Self.nominated)
         case 6: self = try reader.read(Self.candidacyEnded)
+        case 7: self = try reader.read(Self.motionWaiting)
+        case 8: self = try reader.read(Self.motionsHeld)
+        case 9:
+            self = .suspended(
+                committee: try reader.read(), until: try reader.read(),
+                voided: try reader.readList(limit: Committee.queueMax, minimumElementSize: 8))
         case let tag: throw .unknownTag(type: "CommitteeEvent", tag: UInt64(tag))
         }
     }
@@ -49,6 +61,12 @@ public enum CommitteeEvent: CanonicalCodable, Hashable, Sendable {
             writer.write(Tag(5), id, candidate, deposit)
         case .candidacyEnded(let id, let candidate, let wasDisplaced):
             writer.write(Tag(6), id, candidate, wasDisplaced)
+        case .motionWaiting(let id, let committee, let end):
+            writer.write(Tag(7), id, committee, end)
+        case .motionsHeld(let id, let committee): writer.write(Tag(8), id, committee)
+        case .suspended(let committee, let end, let voided):
+            writer.write(Tag(9), committee, end)
+            writer.writeList(voided)
         }
     }
 
@@ -60,7 +78,9 @@ public enum CommitteeEvent: CanonicalCodable, Hashable, Sendable {
             .motionVoted(_, let committee, let member, _):
             [committee, member]
         case .dissolved(let account), .motionEnded(_, let account, _),
-            .nominated(_, let account, _), .candidacyEnded(_, let account, _):
+            .nominated(_, let account, _), .candidacyEnded(_, let account, _),
+            .motionWaiting(_, let account, _), .motionsHeld(_, let account),
+            .suspended(let account, _, _):
             [account]
         }
     }

@@ -19,6 +19,11 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case seatedDuringVote(Address)
     case superseded(Address, by: ProposalID)
     case wouldFreeze(Address)
+    case seatedSince(Address)
+    case suspended(Address, until: Timestamp)
+    case suspensionNotAlone
+    case suspensionNotCancellable(ProposalID)
+    case ownSuspension
 
     case title
     case lifetime
@@ -30,6 +35,9 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case contentDiffers(MotionID)
     case notAuthor(MotionID)
     case belowThreshold(MotionID, missing: UInt64)
+    case waiting(MotionID, until: Timestamp)
+    case held(MotionID, by: ProposalID)
+    case needsWait(MotionID)
 
     case seats
     case lowersThreshold(current: UInt64)
@@ -76,6 +84,15 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
                 "committee.superseded", ["committee": .account(address), "proposal": .proposal(id)])
         case .wouldFreeze(let address):
             Reason("committee.would_freeze", ["committee": .account(address)])
+        case .seatedSince(let address):
+            Reason("committee.seated_since", ["committee": .account(address)])
+        case .suspended(let address, let end):
+            Reason(
+                "committee.suspended", ["committee": .account(address), "until": .deadline(end)])
+        case .suspensionNotAlone: Reason("suspension.not_alone")
+        case .suspensionNotCancellable(let id):
+            Reason("suspension.not_cancellable", ["proposal": .proposal(id)])
+        case .ownSuspension: Reason("suspension.own")
         case .title: Reason("motion.title")
         case .lifetime: Reason("motion.lifetime")
         case .actionNotAllowed(let action):
@@ -92,6 +109,11 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
             Reason(
                 "motion.below_threshold",
                 ["motion": .number(id.value), "missing": .number(missing)])
+        case .waiting(let id, let end):
+            Reason("motion.waiting", ["motion": .number(id.value), "until": .deadline(end)])
+        case .held(let id, let proposal):
+            Reason("motion.held", ["motion": .number(id.value), "proposal": .proposal(proposal)])
+        case .needsWait(let id): Reason("motion.needs_wait", ["motion": .number(id.value)])
         case .seats: Reason("election.seats")
         case .lowersThreshold(let current):
             Reason("election.lowers_threshold", ["threshold": .number(current)])
@@ -119,6 +141,8 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     }
 
     var mayBeCuredByWaiting: Bool {
-        if case .belowThreshold = self { true } else { self == .tooManyMotions }
+        if case .belowThreshold = self { return true }
+        if case .waiting = self { return true }
+        return self == .tooManyMotions
     }
 }

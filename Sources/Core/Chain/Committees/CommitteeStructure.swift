@@ -1,10 +1,10 @@
 import Cryptography
 
-/// The facts about an elected committee that decide what a membership vote would change
-/// (<doc:Committees#Restructuring>).
+/// The facts about an elected committee that decide what a membership vote would change under
+/// protocol version 5 (<doc:Committees#Version-5>).
 public struct CommitteeStructure: Hashable, Sendable {
     /// An election can succeed appointed members this long before their term ends.
-    public static let handoverPeriod = 90 * Milliseconds.day
+    public static let handoverPeriod = ElectionPlan.handoverPeriod
 
     private let roster: Roster
     private let termEnd: Timestamp?

@@ -12,7 +12,7 @@ public struct MotionID: Quantity {
 
 public enum MotionStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable {
     case open, executed, rejected, withdrawn, expired
-    /// The committee's members or threshold changed.
+    /// The committee's members or threshold changed, or it was suspended.
     case voided
 
     public var name: String {
@@ -44,8 +44,8 @@ public struct Motion: CanonicalCodable, Hashable, Sendable {
     /// Outlives the content, so that clients can warn about a repeated payment.
     public let paymentsHash: Digest?
     public let openedHeight: Height
-    /// In chain time.
-    public let expiry: Timestamp
+    /// In chain time. The start of a wait moves it.
+    public var expiry: Timestamp
     /// Held until the motion has an `end`.
     public let deposit: Amount
     /// At most one for each member.

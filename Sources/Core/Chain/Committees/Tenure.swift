@@ -1,7 +1,7 @@
 import Codec
 
 /// How an elected committee was last seated, not counting filled vacancies
-/// (<doc:Committees#Competing-votes>). It is absent until a vote seats it under version 5.
+/// (<doc:Committees#Membership-votes>). It is absent until a vote seats it under version 5.
 public struct Tenure: CanonicalCodable, Hashable, Sendable {
     /// Resignations do not reduce this.
     public let seats: UInt8

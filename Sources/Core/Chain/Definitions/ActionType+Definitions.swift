@@ -409,6 +409,8 @@ extension ActionType {
             Row(
                 proposal: [49, 1], since: .four,
                 fields: ["name": .committeeName, "seats": .u8, "threshold": .u8, "term": .u64])
+        case .suspendCommittee:
+            Row(proposal: [49, 2], since: .six, fields: ["name": .committeeName])
         }
     }
 }

@@ -18,7 +18,7 @@ public enum ActionType: String, CaseIterable, Sendable {
     case rejectMotion, executeMotion, withdrawMotion, stand, withdrawCandidacy, castAllocation
     case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, pause, resume
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
-    case budget, grant, vesting, describe, appointCommittee, electCommittee
+    case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
 }
 
 /// One row of the table of actions.

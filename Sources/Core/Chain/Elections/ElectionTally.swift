@@ -6,6 +6,9 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
     public let threshold: UInt8
     /// One counter for each candidate. They sum to the vote's Yes power.
     public private(set) var votes: [UInt64]
+    /// The minimum share of a vote that opened under version 6. It is not encoded: the ledger sets
+    /// it again whenever it reads the proposal.
+    public var fixedMinimum: UInt64?
 
     public init(seats: UInt8, threshold: UInt8, votes: [UInt64]) {
         (self.seats, self.threshold, self.votes) = (seats, threshold, votes)
@@ -37,8 +40,9 @@ public struct ElectionTally: CanonicalCodable, Hashable, Sendable {
 
     public var total: UInt128 { votes.reduce(0) { $0 + UInt128($1) } }
 
-    /// What a candidate needs to be seated: 1 / (4 × seats) of the Yes power, and at least 1.
+    /// What a candidate needs to be seated. Before version 6, 1 / (4 × seats) of the Yes power.
     public var minimumVotes: UInt64 {
+        if let fixedMinimum { return fixedMinimum }
         let divisor = 4 * UInt128(max(seats, 1))
         return max(1, UInt64(clamping: (total + divisor - 1) / divisor))
     }

@@ -233,6 +233,18 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
 
     /// The end before any extension: until then the proposer may cancel.
     public var firstEnd: Timestamp { openedAt.advanced(by: row.period) }
+
+    /// False for suspensions and ratifications.
+    public var takesSlot: Bool { row.places > 0 }
+
+    /// Sets an election's minimum share to quorum / (4 × seats) of the total power, which no ballot
+    /// can raise.
+    public mutating func fixMinimumShare() {
+        guard let seats = election?.seats else { return }
+        let divisor = UInt64(row.quorum.denominator) * 4 * UInt64(max(seats, 1))
+        let share = multiplyDividingUp(totalPower, UInt64(row.quorum.numerator), by: divisor)
+        election?.fixedMinimum = max(share ?? totalPower, 1)
+    }
 }
 
 extension TrackRow {

@@ -88,6 +88,7 @@ public enum GeneralParameter: UInt16, CaseIterable, Hashable, Sendable {
     case executionWindow = 52
     case petitionPeriod = 53
     case secondCall = 54
+    case committeeDelay = 55
     case byteDeposit = 64
 }
 
@@ -122,6 +123,7 @@ public enum ParameterID: CaseIterable, Hashable, Sendable {
 
     /// The first rules that have the parameter.
     public var revision: Revision {
+        if self == .general(.committeeDelay) { return .six }
         if self == .general(.yieldMax) || self == .general(.secondCall) { return .three }
         return self == .general(.byteDeposit) ? .two : .one
     }
@@ -235,6 +237,10 @@ extension GeneralParameter {
             .ratio("staking.yieldMax", (30, 100), (1, 100), (10, 1), .constitution)
         case .secondCall:
             .integer("gov.secondCall", .count, 1, dev: 1, 0...1, .constitution)
+        case .committeeDelay:
+            // Lowering it takes the constitution track; see `Tracks`.
+            .integer(
+                "gov.committeeDelay", .milliseconds, 0, dev: 0, 0...14 * Milliseconds.day, .people)
         case .depositBase:
             .integer(
                 "gov.depositBase", .baseUnits, 100, dev: 10, 1...1_000_000_000_000_000,

@@ -10,6 +10,8 @@ import Codec
 public struct Parameters: CanonicalCodable, Hashable, Sendable {
     /// Replaces the kind's tag for a development chain with mainnet rules.
     private static let rehearsalTag: UInt8 = 4
+    /// Encoded only if it is not 0, so that released clients can read a record without it.
+    private static let optionalID = ParameterID.general(.committeeDelay)
 
     public private(set) var kind: ChainKind
     /// Whether this is a development chain with mainnet rules. Its clock can still be advanced.
@@ -70,6 +72,7 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         self.kind = kind
         let ids = ParameterID.allCases
         let count = try reader.readLength(limit: ids.count, minimumElementSize: 11)
+        // Only a genesis lists the optional parameter, with all others.
         let listed = Revision.allCases.first { revision in
             ids.count { $0.revision <= revision } == count
         }
@@ -85,7 +88,7 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
             let raw = try reader.readUInt16()
             guard raw == id.rawValue else { throw .unknownTag(type: "Parameter", tag: UInt64(raw)) }
             let value = try ParameterValue(from: &reader)
-            guard value.hasForm(of: id.definition.bounds) else {
+            guard value.hasForm(of: id.definition.bounds), Self.isEncoded(id, value) else {
                 throw .invalidValue(type: "Parameter")
             }
             values.append(value)
@@ -94,19 +97,24 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(isRehearsal ? Self.rehearsalTag : kind.rawValue)
-        let listed = all
+        let listed = all.filter(Self.isEncoded)
         writer.writeLength(listed.count)
         for (id, value) in listed {
             writer.write(id.rawValue, value)
         }
     }
 
+    private static func isEncoded(_ id: ParameterID, _ value: ParameterValue) -> Bool {
+        id != optionalID || value != .integer(0)
+    }
+
     /// The same record under the rules in force, if they list the same parameters. The encoding
     /// cannot tell such versions apart.
     public func under(_ rules: Revision) -> Parameters {
         guard rules > revision,
-            !ParameterID.allCases.contains(where: { $0.revision > revision && $0.revision <= rules }
-            )
+            !ParameterID.allCases.contains(where: {
+                $0 != Self.optionalID && $0.revision > revision && $0.revision <= rules
+            })
         else { return self }
         var parameters = self
         parameters.revision = rules
@@ -189,6 +197,11 @@ extension ParameterValue {
 
 // Typed access. Times are in milliseconds, amounts in base units of the native asset.
 extension Parameters {
+    /// How long an elected committee's approved motions wait.
+    public var committeeDelay: UInt64 {
+        get { integer(.general(.committeeDelay)) }
+        set { values[ParameterID.general(.committeeDelay).index] = .integer(newValue) }
+    }
     public var blockInterval: UInt64 { integer(.general(.blockInterval)) }
     /// 0: no idle blocks are held back.
     public var idleInterval: UInt64 { integer(.general(.idleInterval)) }

@@ -147,4 +147,11 @@ extension Revision {
 extension Revision {
     /// Key links prove that the records behind an account's voting power are complete.
     public var linksStakeKeys: Bool { self >= .six }
+
+    /// Elected committees' motions wait, and holders can suspend a committee or demand a
+    /// ratification. These rules replace restructurings, vacancies and competing votes.
+    public var overseesCommittees: Bool { self >= .six }
+
+    /// During the opening delay, a poll counts the stake of the block before it opens.
+    public var countsNewStakeInPolls: Bool { self >= .six }
 }

@@ -16,11 +16,21 @@ struct MotionAudit<Disk: Tables> {
         let record: ArchivedMotion?
     }
 
+    /// A committee, and a period of 30 days.
+    private struct Allowance: Hashable {
+        let committee: Address
+        let period: UInt64
+    }
+
+    /// Enough for a thousand payments. The committee's deposit pays for it.
+    private static var allowanceBytes: UInt64 { 64 * 1_024 }
     private static var pauseMilliseconds: ClosedRange<UInt64> { 5_000...3_600_000 }
 
     private let archive: MotionArchive<Disk>
-    /// The bytes left for the content of self-governed committees' motions, which cost only gas.
+    /// The bytes left for the content of all other motions, which cost only gas.
     private var space: UInt64
+    /// What self-governed committees have used of the space that other committees cannot take.
+    private var allowances: [Allowance: UInt64] = [:]
     private var highestSeen = MotionID(0)
     /// The motions that were open or incomplete: those left in this round, and those of the next.
     private var due: ArraySlice<MotionID> = []
@@ -123,15 +133,25 @@ struct MotionAudit<Disk: Tables> {
         }
         guard let record else { return gaps.append(Gap(id: id, recordHash: hash, record: nil)) }
         let committee = CommitteeQueries.committee(record.motion.committee, over: state)
+        let size = UInt64(record.motion.contentBytes)
+        let execution = record.motion.end.flatMap { $0.status == .executed ? $0.time : nil }
+        let allowance = committee.flatMap { view in
+            execution.map {
+                Allowance(committee: view.address, period: $0.value / (30 * Milliseconds.day))
+            }
+        }
+        let isElected = committee?.committee.isElected == true
         let isExempt =
-            committee?.committee.isElected == true && record.motion.end?.status == .executed
-        let cost = isExempt ? 0 : UInt64(record.motion.contentBytes)
+            allowance.map { isElected || allowances[$0, default: 0] + size <= Self.allowanceBytes }
+            ?? false
+        let cost = isExempt ? 0 : size
         if cost > space {
             if record.encodedContent != nil { archive.removeContent(of: id) }
         } else if record.encodedContent == nil {
             gaps.append(Gap(id: id, recordHash: hash, record: record))
         } else {
             space -= cost
+            if let allowance, isExempt, !isElected { allowances[allowance, default: 0] += size }
         }
     }
 }

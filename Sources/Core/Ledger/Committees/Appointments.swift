@@ -8,7 +8,8 @@ enum Appointments {
         in state: inout State
     ) throws(Rejection) {
         // A dry run can precede the vote.
-        let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote
+        let origin = Ratifications.origin(of: context.proposal, in: state)
+        let vote = state.read(.proposal(origin), as: Proposal.self)?.vote
         let seating = Committee.Seating(
             height: context.block.height, row: vote?.row ?? context.parameters.row(.people))
         let (address, revision) = (appointment.committee, context.block.revision)
@@ -18,7 +19,30 @@ enum Appointments {
             try CommitteeRoles.add([], to: address, in: &state)
         }
         guard revision.protectsCommitteeSeats else { return }
-        Tenures.record(appointment.roster, seatedBy: decision, context, in: &state)
+        guard isOverseen(context, in: state) else {
+            return Tenures.record(appointment.roster, seatedBy: decision, context, in: &state)
+        }
+        // An election records all its seats, so that the next one can fill them and be regular.
+        let plan = state.read(.proposalContent(origin), as: ProposalContent.self)?.decisions
+            .election
+        let tenure = Tenure(
+            seats: plan?.seats ?? UInt8(clamping: appointment.roster.members.count),
+            isAppointed: plan == nil,
+            vote: VoteOrder(openedHeight: vote?.openedHeight ?? seating.height, proposal: origin))
+        state.write(.committees(.tenure(address)), tenure)
+    }
+
+    /// Whether a proposal follows the rules of version 6. Its opening decides that.
+    static func isOverseen(_ context: DecisionContext, in state: State) -> Bool {
+        guard context.block.revision.overseesCommittees else { return false }
+        return Oversight.role(of: context.proposal, in: state) != nil
+            || state.read(.proposal(context.proposal), as: Proposal.self)?.vote == nil
+    }
+
+    /// A block opens its votes before it executes proposals, so the same height counts as later.
+    static func isSeated(_ address: Address, since vote: ProposalVote, in state: State) -> Bool {
+        let seating: Committee.Seating? = state.read(.committees(.elected(address)))
+        return seating.map { $0.height >= vote.openedHeight } ?? false
     }
 
     /// The tracks, besides *people* and that of a restructuring, which a membership vote takes.
@@ -28,7 +52,7 @@ enum Appointments {
     }
 
     /// No record has the tracks of streams that were granted before the committee's creation.
-    fileprivate static func hasStream(_ address: Address, in state: State) -> Bool {
+    static func hasStream(_ address: Address, in state: State) -> Bool {
         state.firstEntry(in: .streams(of: address)) != nil
     }
 
@@ -43,6 +67,7 @@ enum Appointments {
         committee.termEnd = appointment.term == 0 ? nil : now.advanced(by: appointment.term)
         state.write(.committees(.elected(address)), seating)
         Committees.seat(appointment.roster, in: committee, at: address, &state)
+        Oversight.update(address, in: &state) { $0 = CommitteeOversight() }
     }
 
     /// Call this after all balances, stake and streams are written.
@@ -61,8 +86,10 @@ enum Appointments {
 }
 
 extension CommitteeDecision: DecisionRules {
-    /// `Tracks` adds the tracks of the committee's roles.
-    func need() -> DecisionNeed { DecisionNeed(group: .people, track: .people) }
+    /// A suspension has the rules of a recall. To a seating, `Tracks` adds the committee's tracks.
+    func need() -> DecisionNeed {
+        DecisionNeed(group: .people, track: actionType == .suspendCommittee ? .spendSmall : .people)
+    }
 
     /// `perform` charges the work, so that a proposer pays for the dry run too.
     var gas: UInt64 { 0 }
@@ -75,6 +102,10 @@ extension CommitteeDecision: DecisionRules {
         case .elect(let plan):
             try check(name: plan.name, term: plan.term)
             guard plan.hasValidSeats else { throw .committee(.seats) }
+        case .suspend:
+            guard Committees.exists(committee, in: state) else {
+                throw .committee(.unknown(committee))
+            }
         }
         for case .committee(let other) in context.earlier where other.committee == committee {
             throw .committee(.seatedTwice(committee))
@@ -87,30 +118,19 @@ extension CommitteeDecision: DecisionRules {
         guard term <= Committee.termMax else { throw .committee(.term) }
     }
 
-    /// The vote must be as strict as one that opened now.
+    /// A vote is stale once the committee has been seated since, or has become harder to seat.
     func falseGuard(_ context: DecisionContext, in state: State) -> Rejection? {
-        let (sitting, revision) = (Committees.find(committee, in: state), context.block.revision)
-        if sitting == nil {
-            guard Appointments.hasStream(committee, in: state) else { return nil }
-            guard revision.adoptsEarlierStreams else {
-                return .committee(.fundedBeforeCreation(committee))
-            }
+        guard Appointments.isOverseen(context, in: state) else {
+            return earlierGuard(context, in: state)
         }
-        // With one seat, the largest minority would win sole control of the funds.
-        if case .elect(let plan) = self, let sitting, plan.threshold < sitting.threshold,
-            !sitting.tracks.isEmpty
-        {
-            return .committee(.lowersThreshold(current: UInt64(sitting.threshold)))
+        let origin = Ratifications.origin(of: context.proposal, in: state)
+        guard let vote = state.read(.proposal(origin), as: Proposal.self)?.vote else { return nil }
+        if Appointments.isSeated(committee, since: vote, in: state) {
+            return .committee(.seatedSince(committee))
         }
-        if revision.protectsCommitteeSeats,
-            let obstacle = Tenures.obstacle(to: self, context, in: state)
-        {
-            return .committee(obstacle)
-        }
-        guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
-        else { return nil }
-        let tracks = Appointments.tracks(of: committee, revision, in: state)
-        return voted.covers(tracks + [.people], context.parameters)
+        if case .suspend = self { return nil }
+        let tracks = Appointments.tracks(of: committee, context.block.revision, in: state)
+        return vote.row.coversThresholds(of: tracks + [.people], context.parameters)
             ? nil : .committee(.rulesTightened(committee))
     }
 
@@ -121,6 +141,7 @@ extension CommitteeDecision: DecisionRules {
             try Committees.check(appointment.roster, for: committee, in: state)
             try Appointments.seat(appointment, as: self, context, in: &state)
         case .elect(let plan): try Elections.seatWinners(of: plan, context, in: &state)
+        case .suspend: try Suspensions.suspend(committee, at: context.block, in: &state)
         }
     }
 }

@@ -6,6 +6,16 @@ public struct CommitteeView: Hashable, Sendable {
     public let address: Address
     public let committee: Committee
     public var tenure: Tenure?
+    /// Nil for a self-governed committee, and before version 6.
+    public var oversight: CommitteeOversight?
+    /// How long its approved motions wait, in milliseconds.
+    public var delay: UInt64 = 0
+
+    /// The motions whose wait has begun and not lapsed, oldest first.
+    public func waitingMotions(at now: Timestamp) -> [MotionID] {
+        guard let oversight else { return [] }
+        return oversight.waits.filter { !oversight.hasLapsed($0, at: now) }.map(\.motion).sorted()
+    }
 }
 
 public struct MotionView: Hashable, Sendable {
@@ -16,6 +26,15 @@ public struct MotionView: Hashable, Sendable {
     public let status: MotionStatus
     /// Whether a peer supplied the record, and the state has no hash of it.
     public var isUnverified = false
+    /// Nil unless the motion is open, and its committee is elected under version 6.
+    public var oversight: CommitteeOversight?
+    /// How long it must wait once it is approved, in milliseconds.
+    public var delay: UInt64 = 0
+
+    /// Why the motion could not run yet, even with enough approvals.
+    public func obstacle(at now: Timestamp) -> Rejection? {
+        oversight?.obstacle(to: motion.id, delay: delay, at: now).map(Rejection.committee)
+    }
 }
 
 /// Queries of committees and motions. All but the lists read single keys, and so can be proven.
@@ -34,9 +53,34 @@ public enum CommitteeQueries {
         let state = State(over: reader)
         guard let committee = Committees.find(address, in: state) else { return nil }
         let hasTenure = committee.isElected && Tenures.areRecorded(in: state)
+        let (oversight, delay) = oversight(of: committee, at: address, in: state)
         return CommitteeView(
             address: address, committee: committee,
-            tenure: hasTenure ? Tenures.find(address, in: state) : nil)
+            tenure: hasTenure ? Tenures.find(address, in: state) : nil, oversight: oversight,
+            delay: delay)
+    }
+
+    /// The committees with a wait, a hold or a suspension. Only votes create elected committees.
+    public static func overseen(over reader: some StateReader) -> [CommitteeView] {
+        State(over: reader).entries(in: .oversights, limit: .max)
+            .compactMap { committee(Address(Array($0.key.suffix(32))), over: reader) }
+    }
+
+    /// Whether an election that opened now would need a ratification only on demand.
+    ///
+    /// - Parameter now: in chain time.
+    public static func isRegular(
+        _ plan: ElectionPlan, at now: Timestamp, over reader: some StateReader
+    ) -> Bool {
+        let state = State(over: reader)
+        return Ratifications.isRegular(plan, at: now, Decisions.parameters(in: state), in: state)
+    }
+
+    private static func oversight(of committee: Committee, at address: Address, in state: State)
+        -> (CommitteeOversight?, delay: UInt64)
+    {
+        guard committee.isElected, Oversight.isRecorded(in: state) else { return (nil, 0) }
+        return (Oversight.record(of: address, in: state), state.read(.committees(.delay)) ?? 0)
     }
 
     /// Ordered by address.
@@ -64,8 +108,14 @@ public enum CommitteeQueries {
         guard var motion = try? Motions.record(id, in: state) else { return nil }
         let committee = Committees.find(motion.committee, in: state)
         let status = motion.status(in: committee, at: now)
-        if status == .open { motion.votes = Motions.validVotes(on: motion, in: state) }
-        return MotionView(motion: motion, committee: committee, status: status)
+        guard status == .open, let committee else {
+            return MotionView(motion: motion, committee: committee, status: status)
+        }
+        motion.votes = Motions.validVotes(on: motion, in: state)
+        let (oversight, delay) = oversight(of: committee, at: motion.committee, in: state)
+        return MotionView(
+            motion: motion, committee: committee, status: status, oversight: oversight, delay: delay
+        )
     }
 
     /// The view of a motion that has left its committee's history; nil if the state refutes it.

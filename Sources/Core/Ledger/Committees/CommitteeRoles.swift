@@ -34,18 +34,23 @@ enum CommitteeRoles {
             {
                 throw .committee(.seatedDuringVote(address))
             }
-            try add(tracks, to: address, in: &state)
+            // Since version 6, a vote cannot raise a committee's price above its own.
+            try add(
+                tracks, to: address, countsStreams: !context.block.revision.overseesCommittees,
+                in: &state)
         }
     }
 
-    /// Also adds the track of the committee's open streams, taken as one spend.
-    ///
-    /// - Parameter holding: native tokens that count towards that spend.
+    /// - Parameters:
+    ///   - countsStreams: whether to add the track of the open streams too, taken as one spend.
+    ///   - holding: native tokens that count towards that spend.
     static func add(
-        _ tracks: [Track], to address: Address, holding: Amount = .zero, in state: inout State
+        _ tracks: [Track], to address: Address, countsStreams: Bool = true, holding: Amount = .zero,
+        in state: inout State
     ) throws(Rejection) {
         guard var committee = Committees.find(address, in: state) else { return }
-        let combined = try combinedTrack(of: address, holding: holding, in: &state)
+        let combined =
+            countsStreams ? try combinedTrack(of: address, holding: holding, in: &state) : nil
         let all = committee.tracks + tracks
         committee.control = .elected(
             tracks: Track.allCases.filter { all.contains($0) || $0 == combined })
@@ -94,5 +99,11 @@ extension TrackRow {
         // These two only decide when a vote opens.
         (needed.deposit, needed.places) = (deposit, places)
         return needed == self
+    }
+
+    /// The same for the quorum, the approval and the Minimum Yes alone.
+    public func coversThresholds(of tracks: [Track], _ parameters: Parameters) -> Bool {
+        let needed = tracks.reduce(self) { $0.strictest(parameters.row($1)) }
+        return (needed.quorum, needed.approve, needed.minYes) == (quorum, approve, minYes)
     }
 }

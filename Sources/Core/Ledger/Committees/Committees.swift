@@ -112,6 +112,7 @@ enum Committees {
         }
         (committee.threshold, committee.queue) = (roster.threshold, [])
         index(replacing: old.members, with: committee.members, of: address, in: &state)
+        if old.isElected { Oversight.update(address, in: &state) { $0.waits = [] } }
         state.write(.account(address), account)
         store(committee, at: address, in: &state)
         state.emit(

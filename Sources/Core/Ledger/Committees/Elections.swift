@@ -15,7 +15,7 @@ enum Elections {
         }
     }
 
-    /// Decides again whether an election restructures, just before its vote opens.
+    /// Records an election's terms again, just before its vote opens.
     ///
     /// - Returns: nil for any other proposal, and before version 5.
     static func renewTerms(
@@ -23,8 +23,8 @@ enum Elections {
     )
         -> SeatingTerms?
     {
-        guard content.decisions.election != nil, block.revision.protectsCommitteeSeats,
-            let terms = Tenures.terms(for: content.decisions, at: block.now, in: state)
+        guard content.decisions.election != nil,
+            let terms = Tenures.terms(for: content.decisions, at: block, in: state)
         else { return nil }
         state.write(.committees(.seatingTerms(content.id)), terms)
         return terms
@@ -93,19 +93,26 @@ enum Elections {
     static func seatWinners(
         of plan: ElectionPlan, _ context: DecisionContext, in state: inout State
     ) throws(Rejection) {
-        guard let proposal: Proposal = state.read(.proposal(context.proposal)),
-            proposal.status == .queued, let winners = proposal.vote?.winners
+        guard let proposal = Governance.find(context.proposal, in: state),
+            proposal.status == .queued, let winners = winners(of: proposal, plan, in: state)
         else { return }
-        Nominations.settle(proposal, seating: winners, in: &state)
-        let list = Nominations.list(of: proposal.id, in: state)
-        guard winners.count >= plan.threshold, winners.allSatisfy(list.candidates.indices.contains)
+        Nominations.settle(proposal, seating: proposal.vote?.winners ?? [], in: &state)
+        try Appointments.seat(winners, as: .elect(plan), context, in: &state)
+    }
+
+    /// - Precondition: the election has passed.
+    static func winners(of election: Proposal, _ plan: ElectionPlan, in state: State)
+        -> Appointment?
+    {
+        let winners = election.vote?.winners ?? []
+        let candidates = Nominations.list(of: election.id, in: state).candidates
+        guard winners.count >= plan.threshold, winners.allSatisfy(candidates.indices.contains)
         else {
-            return state.violate("election \(proposal.id) passed with enough of its candidates")
+            state.violate("election \(election.id) passed with enough of its candidates")
+            return nil
         }
-        let roster = Roster(winners.map { list.candidates[$0].account }, threshold: plan.threshold)
-        try Appointments.seat(
-            Appointment(name: plan.name, roster: roster, term: plan.term), as: .elect(plan),
-            context, in: &state)
+        let roster = Roster(winners.map { candidates[$0].account }, threshold: plan.threshold)
+        return Appointment(name: plan.name, roster: roster, term: plan.term)
     }
 }
 

@@ -14,7 +14,7 @@ public struct MotionDryRun: Hashable, Sendable {
     public let proposals: [ProposalView]
 }
 
-// These skip the approvals and nothing else.
+// These skip the approvals and the wait, and nothing else.
 extension Ledger {
     /// Tries an open motion.
     ///
@@ -46,7 +46,7 @@ extension Ledger {
             try content.check()
             let action = try actionContext(of: executor, block, rules, in: state)
             let (committee, _) = try Committees.activate(executor, in: content.committee, &state)
-            try Motions.checkCanAct(committee, content.committee, at: block.now)
+            try Motions.checkCanAct(committee, content.committee, at: block.now, in: state)
             try Motions.run(content, as: Motions.nextID(in: state), action, in: &state)
         }
     }

@@ -14,7 +14,7 @@ enum Motions {
         try content.check()
         guard (1...Motion.lifetimeMax).contains(lifetime) else { throw .committee(.lifetime) }
         var (committee, seat) = try Committees.activate(author, in: address, &state)
-        try checkCanAct(committee, address, at: block.now)
+        try checkCanAct(committee, address, at: block.now, in: state)
         guard committee.queue.count(where: { $0.author == seat }) < Committee.motionsPerMemberMax
         else { throw .committee(.tooManyMotions) }
 
@@ -28,7 +28,6 @@ enum Motions {
         committee.queue.append(Committee.QueueEntry(id, author: UInt8(seat)))
         Committees.store(committee, at: address, in: &state)
         state.write(.committees(.lastMotion), id)
-        state.write(.committees(.motion(id)), motion)
         state.write(.committees(.motionContent(id)), content)
         state.write(.committees(.motionExpiry(motion.expiry, id)), id)
         try CommitteeDeposits.take(motion.deposit, from: author, in: &state)
@@ -37,6 +36,8 @@ enum Motions {
                 .motionOpened(
                     id, committee: address, author: author, contentHash: motion.contentHash,
                     expiry: motion.expiry, title: content.title)))
+        try MotionWaits.beginIfApproved(&motion, of: committee, context, in: &state)
+        state.write(.committees(.motion(id)), motion)
     }
 
     static func vote(
@@ -54,9 +55,10 @@ enum Motions {
             < committee.threshold
         {
             end(motion, as: .rejected, at: context.block, in: &state)
-        } else {
-            state.write(.committees(.motion(id)), motion)
+            return
         }
+        if approves { try MotionWaits.beginIfApproved(&motion, of: committee, context, in: &state) }
+        state.write(.committees(.motion(id)), motion)
     }
 
     /// A failure reverts the transaction, which leaves the motion open.
@@ -66,6 +68,7 @@ enum Motions {
         let (motion, committee) = try pending(id, hash, context, in: &state)
         let missing = Int(committee.threshold) - motion.votes.count(where: \.approves)
         guard missing <= 0 else { throw .committee(.belowThreshold(id, missing: UInt64(missing))) }
+        try MotionWaits.checkHasEnded(for: motion, of: committee, context, in: state)
         try carryOut(motion, context, in: &state)
     }
 
@@ -135,17 +138,21 @@ enum Motions {
         let status = motion.status(in: committee, at: context.block.now)
         guard status == .open else { throw .committee(.notOpen(id, status)) }
         guard hash == motion.contentHash else { throw .committee(.contentDiffers(id)) }
-        try checkCanAct(committee, motion.committee, at: context.block.now)
+        try checkCanAct(committee, motion.committee, at: context.block.now, in: state)
         try state.work(GasSchedule.motionVote * UInt64(motion.votes.count))
         motion.votes = validVotes(on: motion, in: state)
         return (motion, committee)
     }
 
-    static func checkCanAct(_ committee: Committee, _ address: Address, at now: Timestamp)
-        throws(Rejection)
-    {
+    static func checkCanAct(
+        _ committee: Committee, _ address: Address, at now: Timestamp, in state: State
+    ) throws(Rejection) {
         guard !committee.isFrozen else { throw .committee(.frozen(address)) }
         if let end = committee.termEnd, now >= end { throw .committee(.termEnded(address)) }
+        guard committee.isElected else { return }
+        if let end = Oversight.record(of: address, in: state).suspendedUntil, now < end {
+            throw .committee(.suspended(address, until: end))
+        }
     }
 
     /// A thief's vote must not survive the recovery of the account.
@@ -193,6 +200,9 @@ enum Motions {
 
         state.write(.committees(.motion(id)), ended)
         committee.queue.removeAll { $0.motion == id }
+        if committee.isElected {
+            Oversight.update(address, in: &state) { $0.waits.removeAll { $0.motion == id } }
+        }
         let history = status == .executed ? \Committee.executed : \.discarded
         committee[keyPath: history].append(id)
         if committee[keyPath: history].count > Committee.historyMax {

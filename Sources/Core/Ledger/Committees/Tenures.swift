@@ -1,8 +1,8 @@
 import Chain
 import Cryptography
 
-/// Decides what a membership vote changes, and which of two competing votes stands
-/// (<doc:Committees#Competing-votes>).
+/// The rules of protocol version 5 for restructurings, vacancies and competing votes
+/// (<doc:Committees#Version-5>). They also bind votes that were open at the upgrade.
 enum Tenures {
     static func find(_ address: Address, in state: State) -> Tenure? {
         state.read(.committees(.tenure(address)))
@@ -13,11 +13,16 @@ enum Tenures {
     }
 
     /// Nil unless these decisions hold an election or fill a vacancy.
-    static func terms(for decisions: [Decision], at now: Timestamp, in state: State)
+    static func terms(for decisions: [Decision], at block: BlockContext, in state: State)
         -> SeatingTerms?
     {
+        guard block.revision.protectsCommitteeSeats else { return nil }
+        // The empty record still distinguishes an election from one of version 4.
+        guard !block.revision.overseesCommittees else {
+            return decisions.election.map { _ in SeatingTerms() }
+        }
         if let plan = decisions.election {
-            return SeatingTerms(isRestructuring: restructures(plan, at: now, in: state))
+            return SeatingTerms(isRestructuring: restructures(plan, at: block.now, in: state))
         }
         var vacancies: [SeatingTerms.Vacancy] = []
         for case .committee(.appoint(let appointment)) in decisions {
@@ -48,6 +53,7 @@ enum Tenures {
             rivals.append(state.read(.committees(.filledVacancy(address))))
         case .elect:
             guard terms != nil else { return nil }
+        case .suspend: return nil
         }
         guard let own else { return nil }
         if let newest = rivals.compactMap(\.self).max(), newest > own {
@@ -67,7 +73,8 @@ enum Tenures {
     static func awaitedAppointment(by election: Proposal, in state: State)
         -> (id: ProposalID, deadline: Timestamp)?
     {
-        guard election.isElection, terms(of: election.id, in: state)?.isRestructuring == false,
+        guard election.isElection, election.vote?.powerToRatify == nil,
+            terms(of: election.id, in: state)?.isRestructuring == false,
             let own = order(of: election.id, in: state),
             let plan = Governance.content(of: election.id, in: state).decisions.election
         else { return nil }
@@ -112,6 +119,7 @@ enum Tenures {
             // Otherwise an ordinary election could take the seats that a restructuring left empty.
             let seats = terms?.isRestructuring == true ? filled : plan.seats
             tenure = Tenure(seats: seats, isAppointed: false, vote: vote)
+        case .suspend: return
         }
         state.write(.committees(.tenure(address)), tenure)
     }
@@ -149,5 +157,34 @@ enum Tenures {
 extension SeatingTerms {
     fileprivate func vacancy(filledBy appointment: Appointment) -> Vacancy? {
         vacancies.first { $0.appointment == appointment }
+    }
+}
+
+extension CommitteeDecision {
+    /// The guard of a vote that opened before version 6.
+    func earlierGuard(_ context: DecisionContext, in state: State) -> Rejection? {
+        let (sitting, revision) = (Committees.find(committee, in: state), context.block.revision)
+        if sitting == nil {
+            guard Appointments.hasStream(committee, in: state) else { return nil }
+            guard revision.adoptsEarlierStreams else {
+                return .committee(.fundedBeforeCreation(committee))
+            }
+        }
+        // With one seat, the largest minority would win sole control of the funds.
+        if case .elect(let plan) = self, let sitting, plan.threshold < sitting.threshold,
+            !sitting.tracks.isEmpty
+        {
+            return .committee(.lowersThreshold(current: UInt64(sitting.threshold)))
+        }
+        if revision.protectsCommitteeSeats,
+            let obstacle = Tenures.obstacle(to: self, context, in: state)
+        {
+            return .committee(obstacle)
+        }
+        guard let voted = state.read(.proposal(context.proposal), as: Proposal.self)?.vote?.row
+        else { return nil }
+        let tracks = Appointments.tracks(of: committee, revision, in: state)
+        return voted.covers(tracks + [.people], context.parameters)
+            ? nil : .committee(.rulesTightened(committee))
     }
 }

@@ -56,7 +56,15 @@ extension Proposal {
 extension Governance {
     /// Extends the timelocks of a passed cancellation's targets beyond its own.
     static func holdTargets(of id: ProposalID, until eta: Timestamp, in state: inout State) {
+        var targets: [ProposalID] = []
         for case .cancelQueued(let target) in content(of: id, in: state).decisions {
+            targets.append(target)
+            // An election's winners are seated by its ratification.
+            if case .election(_, let ratification?) = Oversight.role(of: target, in: state) {
+                targets.append(ratification)
+            }
+        }
+        for target in targets {
             guard let old: Proposal = state.read(.proposal(target)), let due = old.eta, due <= eta
             else { continue }
             var held = old

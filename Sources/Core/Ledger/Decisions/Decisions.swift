@@ -4,12 +4,32 @@ import StateTree
 
 /// All decisions of one proposal: what is said of them together, and how they are executed.
 enum Decisions {
-    /// The parameters as decided so far, executions of this block included.
+    /// The parameters as decided so far, executions of this block included, but without
+    /// `gov.committeeDelay`.
     static func parameters(in state: State) -> Parameters {
         guard let parameters: Parameters = state.read(.parameters) else {
             corruptStorage("a state has parameters")
         }
         return parameters
+    }
+
+    /// All parameters, under the given rules.
+    static func parameters(in state: State, _ revision: Revision) -> Parameters {
+        var parameters = parameters(in: state).under(revision)
+        guard revision.overseesCommittees else { return parameters }
+        parameters.committeeDelay = state.read(.committees(.delay)) ?? 0
+        return parameters
+    }
+
+    static func store(_ parameters: Parameters, in state: inout State) {
+        var record = parameters
+        record.committeeDelay = 0
+        state.write(.parameters, record)
+        if parameters.committeeDelay > 0 {
+            state.write(.committees(.delay), parameters.committeeDelay)
+        } else {
+            state.removeIfPresent(.committees(.delay))
+        }
     }
 
     // MARK: A draft
@@ -20,7 +40,7 @@ enum Decisions {
         _ decisions: [Decision], _ conditions: [ProposalCondition] = [], at block: BlockContext,
         in state: State
     ) throws(Rejection) -> [Decision] {
-        let parameters = parameters(in: state).under(block.revision)
+        let parameters = parameters(in: state, block.revision)
         let contexts = decisions.indices.map { index in
             DecisionContext(
                 proposal: ProposalID(0), block: block, parameters: parameters,
@@ -73,7 +93,8 @@ enum Decisions {
         of alternative: Alternative, at block: BlockContext, in state: State
     ) -> Rejection? {
         let context = DecisionContext(
-            proposal: alternative.proposal, block: block, parameters: parameters(in: state))
+            proposal: alternative.proposal, block: block,
+            parameters: parameters(in: state, block.revision))
         for turn in CheckTurn.allCases {
             for decision in alternative.decisions where decision.rules.turn == turn {
                 if let reason = decision.rules.falseGuard(context, in: state) { return reason }
@@ -92,7 +113,7 @@ enum Decisions {
         _ decisions: [Decision], of id: ProposalID, at block: BlockContext, gas: inout UInt64,
         limit: UInt64 = GasSchedule.proposalLimit, in state: inout State
     ) throws(Rejection) {
-        let parameters = parameters(in: state).under(block.revision)
+        let parameters = parameters(in: state, block.revision)
         var context = DecisionContext(proposal: id, block: block, parameters: parameters)
         context.gasLimit = limit
         // All proposals that one transaction executes share its receipt.

@@ -53,6 +53,13 @@ extension ParameterChange: DecisionRules {
         return number
     }
 
+    /// The expected value counts too, because the delay may return to it before the execution.
+    func lowersCommitteeDelay(from parameters: Parameters) -> Bool {
+        guard let new = integer(of: .committeeDelay) else { return false }
+        if case .integer(let old) = expected, new < old { return true }
+        return new < parameters.committeeDelay
+    }
+
     fileprivate func set(in parameters: inout Parameters) throws(Rejection) {
         do {
             try parameters.set(name, to: value)
@@ -86,7 +93,7 @@ enum ParameterChanges {
     static func enact(
         _ merged: Parameters, over current: Parameters, of id: ProposalID, in state: inout State
     ) {
-        state.write(.parameters, merged)
+        Decisions.store(merged, in: &state)
         for (before, after) in zip(current.all, merged.all) where before.value != after.value {
             state.emit(
                 .governance(

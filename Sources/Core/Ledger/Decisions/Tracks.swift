@@ -48,14 +48,15 @@ enum Tracks {
             group = need.group
             if let track = need.track { needs.append((track, need.isAtOnce)) }
         }
-        for case .committee(let decision) in decisions {
-            needs += roles(decision.committee).map { ($0, false) }
-        }
+        needs += decisions.compactMap(\.seatedCommittee).flatMap(roles).map { ($0, false) }
         // With fewer seats, less stake is enough to halt or control the chain.
         for case .setParameter(let change) in decisions
         where parameters.revision.protectsValidatorSeats {
             let seats = change.integer(of: .maxValidators) ?? .max
             if seats < parameters.maxValidators { needs.append((.constitution, false)) }
+            if change.lowersCommitteeDelay(from: parameters) {
+                needs.append((.constitution, false))
+            }
             // Jailed validators keep their seats while the set would be below its minimum.
             let minimum = change.integer(of: .minValidators) ?? 0
             if parameters.revision.keepsModulesUsable, minimum > parameters.minValidators {
@@ -65,7 +66,9 @@ enum Tracks {
         let spendTrack = spendTrack(of: payments(of: decisions), treasury: balance)
         if let spendTrack { needs.append((spendTrack, false)) }
         let track = needs.map(\.track).max() ?? .text
-        let row = row(of: needs, parameters)
+        var row = row(of: needs, parameters)
+        // Holders need time to demand a ratification.
+        if decisions.election != nil { row.delay = max(row.delay, parameters.committeeDelay) }
         return ProposalClass(
             group: group ?? .general, track: track, row: row, spendTrack: spendTrack,
             endsEarly: !needs.isEmpty && needs.allSatisfy { $0.track == .fast },

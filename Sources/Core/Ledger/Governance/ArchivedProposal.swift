@@ -79,17 +79,19 @@ public struct ArchivedProposal: CanonicalCodable, Hashable, Sendable {
 
     /// The full view of a receipt; nil unless this record matches it.
     public func restoring(_ receipt: ProposalView) -> ProposalView? {
+        var proposal = proposal
+        if receipt.role != nil { proposal.vote?.fixMinimumShare() }
         guard matches(receipt.proposal), let vote = proposal.vote else { return nil }
         let candidates = receipt.candidates?.candidates ?? []
         let seated = proposal.status == .executed ? vote.winners : []
         guard vote.election?.votes.count ?? 0 == candidates.count,
             seated == candidates.indices.filter({ candidates[$0].wasSeated })
         else { return nil }
-        var proposal = proposal
         proposal.deposit = receipt.proposal.deposit
         return ProposalView(
             proposal: proposal, content: content, ownDeposit: receipt.ownDeposit, row: vote.row,
             dryRun: dryRun, documents: documents, optionDryRuns: optionDryRuns, archive: status,
-            candidates: receipt.candidates)
+            candidates: receipt.candidates, role: receipt.role,
+            requiresRatification: receipt.requiresRatification)
     }
 }

@@ -29,6 +29,10 @@ extension Governance {
         }
 
         if old.isElection { try state.work(GasSchedule.electionBallot) }
+        try Suspensions.checkMayTakePart(context.sender, in: old, state)
+        if old.isSuspension, vote.ballots == 0 {
+            try Suspensions.retractOwnPower(from: old, &vote, context, in: &state)
+        }
 
         let key = StateKey.ballot(old.id, context.sender)
         let before: Ballot? = state.read(key)
@@ -48,20 +52,23 @@ extension Governance {
         guard own + received > 0 || replacesVote else {
             throw .governance(.noPower(voter: context.sender, snapshot: vote.snapshot))
         }
-        let amounts = Tally.split(own + received, by: cast.weights)
+        let weights = Oversight.counted(cast.weights, on: old, in: state)
+        let amounts = Tally.split(own + received, by: weights)
         var ballot = Ballot(
-            weights: cast.weights, own: own, received: received, amounts: amounts,
+            weights: weights, own: own, received: received, amounts: amounts,
             height: context.block.height, reason: cast.reason)
         (ballot.ranking, ballot.allocation) = (ranking, allocation)
         vote.add(ballot)
         state.write(key, ballot)
         state.emit(.governance(.ballotCast(old.id, voter: context.sender, amounts: amounts)))
 
+        if old.isSuspension { try Suspensions.count(&vote, on: old.id, context, in: &state) }
         vote.updateLeader()
         let losesSecondCall = old.vote?.meetsReducedTest == true && !vote.meetsReducedTest
         vote.isPassing = vote.meetsThresholds && Elections.hasMandate(vote, on: old.id, in: state)
         let hasNewLeader =
             vote.ranked?.leader != old.vote?.ranked?.leader || vote.winners != old.vote?.winners
+            || old.isSuspension && vote.hasMajority != old.vote?.hasMajority
         if vote.isPassing != old.vote?.isPassing || hasNewLeader
             || losesSecondCall && !vote.isPassing
         {

@@ -126,6 +126,12 @@ enum DryRuns {
         for change in changes {
             if change.key == StateKey.parameters.bytes {
                 parameters += parameterChanges(change)
+            } else if change.key == StateKey.committees(.delay).bytes {
+                parameters.append(
+                    .parameter(
+                        name: ParameterID.general(.committeeDelay).name,
+                        from: .integer(decoded(change.old) ?? 0),
+                        to: .integer(decoded(change.new) ?? 0)))
             } else if change.key == StateKey.pauses.bytes {
                 decisions += pauseChanges(change)
             } else if change.key == StateKey.upgrades(.upgrade).bytes {

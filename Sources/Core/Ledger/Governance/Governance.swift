@@ -77,8 +77,17 @@ enum Governance {
     // MARK: Records
 
     static func proposal(_ id: ProposalID, in state: State) throws(Rejection) -> Proposal {
-        guard let proposal: Proposal = state.read(.proposal(id)) else {
-            throw .governance(.unknownProposal(id))
+        guard let proposal = find(id, in: state) else { throw .governance(.unknownProposal(id)) }
+        return proposal
+    }
+
+    /// Unlike the bare record, this has an election's minimum share.
+    static func find(_ id: ProposalID, in state: State) -> Proposal? {
+        guard var proposal: Proposal = state.read(.proposal(id)) else { return nil }
+        if proposal.vote?.election != nil, Oversight.isRecorded(in: state),
+            Oversight.role(of: id, in: state) != nil
+        {
+            proposal.vote?.fixMinimumShare()
         }
         return proposal
     }
@@ -104,7 +113,7 @@ enum Governance {
         }
         let wasOpen = old?.phase == .voting
         let isOpen = proposal.phase == .voting
-        if wasOpen != isOpen {
+        if wasOpen != isOpen, proposal.vote?.takesSlot != false {
             let count = openCount(of: proposal.track, in: state)
             let new = isOpen ? count + 1 : count - min(count, 1)
             state.write(.openCount(proposal.track), new, removingIf: new == 0)
@@ -131,16 +140,17 @@ enum Governance {
         case .collecting(let until):
             return [status, .expiry(until, id)]
         case .waiting(let until):
-            return [
-                status, .expiry(until, id),
-                .waiting(proposal.track, deposit: proposal.deposit.sum, id),
-            ]
+            let line: StateKey =
+                proposal.isSuspension
+                ? .committees(.fundedSuspension(deposit: proposal.deposit.sum, id))
+                : .waiting(proposal.track, deposit: proposal.deposit.sum, id)
+            return [status, .expiry(until, id), line]
         case .voting:
             guard let vote = proposal.vote else {
                 state.violate("a proposal in voting has a vote: \(id)")
                 return []
             }
-            return [status, .closing(vote.end, id), .proposals(.snapshot(vote.snapshot, id))]
+            return [status, .closing(vote.end, id)] + snapshotKeys(of: proposal)
         case .queued(let eta):
             let isQueued = [status] + snapshotKeys(of: proposal)
             guard let failure = proposal.failure else { return isQueued + [.execution(eta, id)] }
@@ -153,7 +163,11 @@ enum Governance {
         }
     }
 
+    /// Votes without a slot have their own index, because only slots bound the scans of the other.
     private static func snapshotKeys(of proposal: Proposal) -> [StateKey] {
-        proposal.vote.map { [.proposals(.snapshot($0.snapshot, proposal.id))] } ?? []
+        guard let vote = proposal.vote else { return [] }
+        return vote.takesSlot
+            ? [.proposals(.snapshot(vote.snapshot, proposal.id))]
+            : [.committees(.slotlessSnapshot(vote.snapshot, proposal.id))]
     }
 }

@@ -27,6 +27,12 @@ public struct ProposalView: Hashable, Sendable {
     public var candidates: CandidateList?
     /// Nil for a receipt, and unless the proposal is an election under the rules of version 5.
     public var isRestructuring: Bool?
+    /// Nil until the vote opens. Of the receipts, only an election's has it.
+    public var role: OversightRole?
+    /// Whether this is an election whose present winners need a ratification without a petition.
+    public var requiresRatification = false
+    /// Whether this is a suspension that holds motions.
+    public var isHolding = false
 
     /// A yes/no proposal has only option 0.
     public func dryRun(of option: Int) -> DryRun? {
@@ -154,7 +160,7 @@ public enum GovernanceQueries {
                 from: .proposalOfStatus(status, ProposalID(.max)),
                 to: .proposalOfStatus(status, ProposalID(0)))
             let ids: [ProposalID] = state.values(in: range, limit: limitMax)
-            return ids.compactMap { state.read(.proposal($0), as: Proposal.self) }
+            return ids.compactMap { Governance.find($0, in: state) }
         }
     }
 
@@ -197,7 +203,7 @@ public enum GovernanceQueries {
     }
 
     static func view(of id: ProposalID, in state: State) -> ProposalView? {
-        guard let proposal: Proposal = state.read(.proposal(id)) else { return nil }
+        guard let proposal = Governance.find(id, in: state) else { return nil }
         let content: ProposalContent? =
             proposal.isReceipt
             ? nil : state.read(.proposalContent(proposal.id), as: ProposalContent.self)
@@ -220,6 +226,11 @@ public enum GovernanceQueries {
             view.slates = Slates.views(of: content, in: state)
         }
         view.isRestructuring = terms?.isRestructuring
+        if proposal.group == .people || content?.decisions.first?.actionType == .recallStream,
+            Oversight.isRecorded(in: state)
+        {
+            view.addOversight(in: state)
+        }
         if proposal.isElection { view.candidates = Nominations.list(of: id, in: state) }
         return view
     }
@@ -231,5 +242,19 @@ public enum GovernanceQueries {
         guard let content else { return parameters.row(track) }
         let present = try? Tracks.classify(content, terms, parameters: parameters, in: state)
         return present?.row ?? parameters.row(track)
+    }
+}
+
+extension ProposalView {
+    fileprivate mutating func addOversight(in state: State) {
+        role = Oversight.role(of: proposal.id, in: state)
+        if case .election(let isRegular, _) = role {
+            requiresRatification = Ratifications.isRequired(
+                for: proposal, isRegular: isRegular, Decisions.parameters(in: state))
+        } else if case .suspension(let committee) = role, let vote = proposal.vote {
+            isHolding =
+                state.contains(.committees(.hold(committee, vote.openedHeight, proposal.id)))
+                && !Appointments.isSeated(committee, since: vote, in: state)
+        }
     }
 }

@@ -14,6 +14,19 @@ enum OpeningDelay {
         return first?.endTime?.advanced(by: 2 * warmUp).advanced(by: pausedTime(in: state))
     }
 
+    /// The height whose stake counts in a vote that opens now. Until the delay ends, hardly any
+    /// member's stake is warm. A poll executes nothing, and a suspension only stops a committee.
+    static func snapshot(
+        for decisions: [Decision], at block: BlockContext, _ rules: Rules, in state: State
+    ) -> Height {
+        let warmUp = rules.parameters.warmUp
+        let skipsWarmUp =
+            block.revision.countsNewStakeInPolls
+            && decisions.allSatisfy { $0.actionType == .suspendCommittee }
+            && isInForce(at: block.now, warmUp: warmUp, in: state)
+        return Staking.snapshot(at: block, warmUp: skipsWarmUp ? 0 : warmUp, in: state)
+    }
+
     /// The milliseconds that pauses add, including the rest of those in force.
     static func pausedTime(in state: State) -> UInt64 {
         state.read(.proposals(.openingDelayExtension)) ?? 0

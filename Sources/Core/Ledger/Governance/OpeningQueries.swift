@@ -47,11 +47,12 @@ extension GovernanceQueries {
         guard let opening = undelayedOpening(of: view, at: block),
             let end = delayEnd(at: point, in: state), opening < end.time
         else { return nil }
-        let warmUp = Decisions.parameters(in: state).warmUp
         let eligible =
             view.proposal.vote?.totalPower
             ?? VotingPower.total(
-                at: Staking.snapshot(at: block, warmUp: warmUp, in: state), in: state)
+                at: OpeningDelay.snapshot(
+                    for: view.content?.decisions ?? [], at: block, Rules(over: reader), in: state),
+                in: state)
         let unexpired = StateKeyRange(
             from: .community(.invitationExpiry(block.now.advanced(by: 1), InvitationID(0))),
             to: .community(.invitationExpiry(Timestamp(.max), InvitationID(.max))))
@@ -93,7 +94,8 @@ extension GovernanceQueries {
         let proposal = view.proposal
         if let vote = proposal.vote { return vote.openedAt }
         let concernsTreasury = view.content?.decisions.contains(where: \.rules.concernsTreasury)
-        guard !proposal.status.isFinal, !proposal.track.waitsForWarmUp(block.revision),
+        guard !proposal.status.isFinal,
+            proposal.isSuspension || !proposal.track.waitsForWarmUp(block.revision),
             block.revision == .one || concernsTreasury != true
         else { return nil }
         guard case .draft(_, let until) = proposal.phase else { return block.now }

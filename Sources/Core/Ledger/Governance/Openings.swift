@@ -11,11 +11,14 @@ extension Governance {
     /// quarter of the time that it may wait, nobody behind it opens, so that it has its place when
     /// enough of the votes of its track have ended. Greater deposits go before it, as ever.
     static func open(at block: BlockContext, rules: Rules, in state: inout State) {
+        var left = openingsPerBlock
+        if block.revision.overseesCommittees {
+            Suspensions.open(atMost: &left, at: block, rules: rules, in: &state)
+        }
         let line = StateKeyRange(
             from: .waiting(.text, deposit: Amount(.max), ProposalID(0)),
             to: .waiting(.constitution, deposit: .zero, ProposalID(.max)))
         guard state.firstEntry(in: line) != nil else { return }
-        var left = openingsPerBlock
         for track in Track.allCases {
             open(track, atMost: &left, at: block, rules: rules, in: &state)
         }
@@ -109,7 +112,7 @@ extension Governance {
     static func noteOpenDeposit(
         of proposal: Proposal, at block: BlockContext, in state: inout State
     ) {
-        guard block.revision >= .two else { return }
+        guard block.revision >= .two, proposal.vote?.takesSlot != false else { return }
         state.write(openDepositKey(of: proposal), proposal.id)
     }
 

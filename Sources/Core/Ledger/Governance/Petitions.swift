@@ -17,6 +17,7 @@ extension Governance {
             context.block.now < eta,
             kind != .reopen || old.isReopenable
         else { throw .petition(.petitionClosed(id)) }
+        try Suspensions.checkMayTakePart(context.sender, in: old, state)
         let key: StateKey =
             kind == .cancel && vote.ranked?.hasChangedWinner == true
             ? .community(.secondCancellation(id, context.sender))
@@ -36,7 +37,8 @@ extension Governance {
         state.emit(
             .governance(
                 .petitionSigned(id, kind, signer: context.sender, power: power)))
-        if proposal.petitions[kind] >= vote.powerNeeded(to: kind) {
+        let needed = (kind == .reopen ? vote.powerToRatify : nil) ?? vote.powerNeeded(to: kind)
+        if proposal.petitions[kind] >= needed {
             grant(kind, &proposal, vote, eta: eta, at: context, in: &state)
         }
         store(proposal, replacing: old, in: &state)
@@ -59,6 +61,12 @@ extension Proposal {
 }
 
 extension ProposalVote {
+    /// The power with which the petition to reopen demands a ratification instead. Nil unless this
+    /// is an election under version 6.
+    public var powerToRatify: UInt64? {
+        election?.fixedMinimum.map { _ in CommitteeOversight.objectionPower(of: totalPower) }
+    }
+
     /// The power that a petition needs. After a second call, as much as voted Yes cancels, and a
     /// quarter of that reopens, so that representatives can still vote No with delegated power.
     public func powerNeeded(to kind: PetitionKind) -> UInt64 {

@@ -44,6 +44,7 @@ extension Governance {
     ) throws(Rejection) {
         let old = try proposal(id, in: state)
         guard old.proposer == context.sender else { throw .governance(.notProposer(id)) }
+        guard !old.isSuspension else { throw .committee(.suspensionNotCancellable(id)) }
         var proposal = old
         proposal.deposit.refund = .all
         var leavesReceipt = false
@@ -98,8 +99,10 @@ extension Governance {
             return
         }
         guard
-            hasPlace(
-                for: proposal.deposit.sum, on: kind.track, kind.row, at: block, rules, in: state)
+            proposal.isSuspension
+                || hasPlace(
+                    for: proposal.deposit.sum, on: kind.track, kind.row, at: block, rules, in: state
+                )
         else {
             // The track changed, and the new one is full: the proposal waits in its line.
             return
@@ -112,10 +115,12 @@ extension Governance {
             proposal.deposit.refund = .all
             return move(&proposal, to: .ended(.expired), reason.reason, at: block, in: &state)
         }
-        let snapshot = Staking.snapshot(at: block, warmUp: rules.parameters.warmUp, in: state)
+        let snapshot = OpeningDelay.snapshot(for: content.decisions, at: block, rules, in: state)
+        var row = kind.row
+        if proposal.isSuspension { row.places = 0 }
         proposal.vote = ProposalVote(
             openedHeight: block.height, openedAt: block.now, snapshot: snapshot,
-            totalPower: VotingPower.total(at: snapshot, in: state), row: kind.row,
+            totalPower: VotingPower.total(at: snapshot, in: state), row: row,
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
         proposal.vote?.allowsSecondCall = SecondCall.isAllowed(
             for: content.decisions, kind, at: block, in: state)
@@ -124,6 +129,7 @@ extension Governance {
                 spendTracks: Tracks.spendTracks(of: content, in: state))
         }
         proposal.vote?.election = Elections.emptyTally(for: content, in: state)
+        Oversight.didOpen(&proposal, content.decisions, at: block, rules: rules, in: &state)
         noteOpenDeposit(of: proposal, at: block, in: &state)
         state.write(.proposals(.dryRunDue(proposal.id)), proposal.id)
         let notice = waitNotice(for: proposal.id, kind, at: block, in: state)
@@ -195,6 +201,10 @@ extension Governance {
         at context: ActionContext, in state: inout State
     ) {
         switch kind {
+        case .reopen where vote.powerToRatify != nil:
+            proposal.petitions.reopenedFrom = eta
+            move(
+                &proposal, to: proposal.phase, .ratificationDemanded, at: context.block, in: &state)
         case .reopen:
             var vote = vote
             // A petition must not lower the bar for the decision that it contests.
@@ -222,6 +232,9 @@ extension Governance {
     static func execute(_ proposal: inout Proposal, at block: BlockContext, in state: inout State) {
         // Another execution of this block may have cancelled it, or a cancellation may hold it.
         guard case .queued(let eta) = proposal.phase, eta <= block.now else { return }
+        if let next = Ratifications.nextCheck(for: proposal, at: block, in: state) {
+            return move(&proposal, to: .queued(eta: next), at: block, in: &state)
+        }
         if let (id, deadline) = Tenures.awaitedAppointment(by: proposal, in: state) {
             let reason = Reason.awaitsAppointment(id)
             let isAnnounced = proposal.steps.last?.reason == reason
@@ -266,6 +279,11 @@ extension Governance {
         let approved = approved(by: proposal, in: state)
         if let reason = Decisions.firstFalse(of: approved, at: block, in: state) {
             move(&proposal, to: .ended(.expired), reason.reason, at: block, in: &state)
+            return
+        }
+        if proposal.isElection,
+            try Ratifications.openIfNeeded(for: &proposal, at: block, in: &state)
+        {
             return
         }
         var run = DecisionRun()
@@ -326,7 +344,7 @@ extension Governance {
         _ id: ProposalID, at block: BlockContext, in state: inout State,
         _ body: (inout Proposal, inout State) throws(Rejection) -> Void
     ) {
-        guard let old: Proposal = state.read(.proposal(id)) else {
+        guard let old = find(id, in: state) else {
             return state.violate("a deadline names a proposal: \(id)")
         }
         var proposal = old
@@ -365,5 +383,6 @@ extension Governance {
             ProposalStep(
                 status: phase.status, height: block.height, timestamp: block.headerTime, reason))
         state.emit(.governance(.statusChanged(proposal.id, phase.status)))
+        if phase.status.isFinal { Oversight.didEnd(proposal, at: block, in: &state) }
     }
 }

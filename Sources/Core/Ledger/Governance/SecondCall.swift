@@ -25,11 +25,10 @@ enum SecondCall {
         case .spend, .stream, .recallStream, .community(.budget), .community(.grant),
             .community(.vesting):
             track == .spendSmall || track == .spendMedium
-        case .upgrade: true
+        case .upgrade, .committee(.suspend): true
         case .setParameter, .createAsset, .mint, .returnStake, .pause, .resume, .cancelQueued,
             .cancelUpgrade, .contract, .pauseContract, .resumeContract, .community(.describe),
-            .committee,
-            .misplaced:
+            .committee(.appoint), .committee(.elect), .misplaced:
             false
         }
     }

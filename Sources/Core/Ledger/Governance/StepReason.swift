@@ -11,6 +11,7 @@ extension Reason {
     static let byPetition = Reason("gov.by_petition")
     static let byRestart = Reason("gov.by_restart")
     static let tooFewCandidates = Reason("election.too_few_candidates")
+    static let ratificationDemanded = Reason("election.ratification_demanded")
     static let noMandate = Reason("election.no_mandate")
 
     static func outflowWait(until end: Timestamp) -> Reason {
@@ -19,6 +20,18 @@ extension Reason {
 
     static func awaitsAppointment(_ id: ProposalID) -> Reason {
         Reason("election.awaits_appointment", ["proposal": .proposal(id)])
+    }
+
+    static func awaitsRatification(_ id: ProposalID) -> Reason {
+        Reason("election.awaits_ratification", ["proposal": .proposal(id)])
+    }
+
+    static func ratifies(_ id: ProposalID) -> Reason {
+        Reason("election.ratifies", ["proposal": .proposal(id)])
+    }
+
+    static func endedWith(_ id: ProposalID) -> Reason {
+        Reason("election.ended_with", ["proposal": .proposal(id)])
     }
 
     static func byProposal(_ id: ProposalID) -> Reason {

@@ -25,9 +25,8 @@ struct CheckedSubmission {
             submission.documents.isEmpty
             ? nil : try Documents.priced(submission.documents, parameters, in: state)
         try Self.checkForm(of: submission, isDraft: isDraft)
-        terms =
-            context.block.revision.protectsCommitteeSeats
-            ? Tenures.terms(for: draft.decisions, at: context.block.now, in: state) : nil
+        try Suspensions.checkForm(of: submission, isDraft: isDraft)
+        terms = Tenures.terms(for: draft.decisions, at: context.block, in: state)
         kind = try Tracks.classify(
             draft.decisions, options: options, terms, parameters: parameters, in: state
         ).adding(deposit: documents?.deposit ?? .zero)
@@ -144,6 +143,8 @@ extension Governance {
         state.remove(.proposalContent(id))
         state.remove(.proposals(.dryRun(id)))
         state.removeIfPresent(.committees(.seatingTerms(id)))
+        // An archived election's winners depend on the version under which it opened.
+        if content.decisions.election == nil { state.removeIfPresent(.committees(.role(id))) }
         Documents.remove(of: id, in: &state)
         guard !content.options.isEmpty else { return }
         for key in DryRuns.keys(of: content) { state.remove(key) }

@@ -161,7 +161,8 @@ extension Staking {
         let before = state.read(.epoch(clock.epoch.lowered(by: 1)), as: EpochRecord.self)
         horizon = min(horizon, horizon.lowered(by: before.map(\.length) ?? horizon.value))
         // Votes that are open or decided are in the order of their snapshots.
-        if let entry = state.firstEntry(in: .snapshots) {
+        for index in [StateKeyRange.snapshots, .slotlessSnapshots] {
+            guard let entry = state.firstEntry(in: index) else { continue }
             horizon = min(horizon, ProposalKey.snapshotHeight(entry.key))
         }
         // Escrows are in the order of their slashes.

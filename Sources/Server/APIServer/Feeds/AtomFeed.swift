@@ -50,6 +50,7 @@ struct AtomFeed {
 
     private var committeeEntries: [Entry] {
         var moments = source.elected.compactMap(\.termReminder).filter { $0.due <= source.now }
+        moments += source.waiting.moments(at: source.now)
         for (motion, opened) in source.motions {
             moments.append(("motion:\(motion.id)", opened, motion.opening))
             guard let end = motion.endedAtMs else { continue }

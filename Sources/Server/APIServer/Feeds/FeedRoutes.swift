@@ -21,6 +21,7 @@ struct FeedSource {
     let proposals: [ProposalJSON]
     let elected: [CommitteeJSON]
     let motions: [(motion: MotionJSON, opened: Timestamp)]
+    let waiting: [WaitingMotionJSON]
 
     func link(to path: String) -> String { "\(origin)/#/\(path)" }
 
@@ -69,7 +70,10 @@ struct FeedRoutes: RouteGroup {
             proposals: views.map(node.archive.restore).filter { !$0.proposal.isReceipt }
                 .map { ProposalJSON($0, node.chain, dates, hasBody: false) },
             elected: elected.map { CommitteeJSON($0, after: status, node.chain) },
-            motions: await feedMotions(of: account, after: status, over: state))
+            motions: await feedMotions(of: account, after: status, over: state),
+            // All of them, or decoys would hide a raid. Only votes create elected committees.
+            waiting: WaitingMotionRoutes(sources: sources)
+                .waitingMotions(limit: .max, after: status, over: state))
     }
 
     /// The newest 50 open and 25 ended motions.

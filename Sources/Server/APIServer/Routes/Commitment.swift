@@ -31,15 +31,11 @@ struct Commitment {
     init(_ proposal: Proposal, _ content: ProposalContent) {
         (name, title) = ("proposal \(proposal.id)", content.title)
         payments = GovernanceQueries.outflows(of: content.decisions)
-        committees = content.decisions.compactMap {
-            if case .committee(let decision) = $0 { decision.committee } else { nil }
-        }
+        committees = content.decisions.compactMap(\.seatedCommittee)
         // Only one option of a ranked proposal executes.
         draws = content.options.isEmpty ? payments.map { (.balance($0.asset), $0.amount) } : []
         executedAt = proposal.status == .executed ? proposal.steps.last?.timestamp : nil
-        precedence =
-            "Since protocol version 5, the passed vote that opened last stands, unless it only "
-            + "fills a vacancy or an earlier result makes it a restructuring."
+        precedence = "Only one result can stand, and the other vote may expire."
     }
 
     init(_ id: MotionID?, _ content: MotionContent, executedAt: Timestamp? = nil) {

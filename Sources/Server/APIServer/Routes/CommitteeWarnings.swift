@@ -60,7 +60,7 @@ extension Warnings {
     }
 
     /// Their names, which are unique and have only letters, digits and hyphens.
-    private func elected(among accounts: [Address], over state: some StateReader) -> [String] {
+    func elected(among accounts: [Address], over state: some StateReader) -> [String] {
         accounts.compactMap { CommitteeQueries.committee($0, over: state)?.committee }
             .filter(\.isElected).map(\.name)
     }

@@ -26,6 +26,7 @@ struct Handlers: NodeReader {
             SearchRoute(sources: sources), HistoryRoutes(sources: sources),
             BookRoutes(sources: sources, labels: labels), ProofRoutes(sources: sources),
             DebateRoutes(sources: sources), FeedRoutes(sources: sources),
+            WaitingMotionRoutes(sources: sources),
             DocumentRoutes(sources: sources), ContractQueryRoute(sources: sources),
             ForecastRoutes(sources: sources), UptimeRoute(sources: sources),
         ]

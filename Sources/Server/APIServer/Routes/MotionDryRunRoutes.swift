@@ -23,11 +23,14 @@ extension TransactionRoutes {
             var facts = MotionFactsJSON(
                 contentHash: record.contentHash, deposit: record.deposit,
                 duplicates: reviewed?.duplicates(over: state).map(\.id) ?? [])
-            facts.totals = content.map { totals(of: $0, over: state) }
+            facts.totals = content?.totals(over: state)
             if view.status == .open, let content {
                 facts.deadline = deadline(of: view, content, after: status, over: state)
             }
-            let simulation = await dryRun(reviewed) { block, state in
+            // Released clients add the execution to an approval if this dry run succeeds.
+            let obstacle =
+                try request.query.flag("afterWait") ? nil : view.obstacle(at: status.chainTime)
+            let simulation = await dryRun(reviewed, failingWith: obstacle) { block, state in
                 try Ledger.dryRun(
                     record.id, executor: executor, gasLimit: block.gasLimit, context: block,
                     over: state)
@@ -41,21 +44,13 @@ extension TransactionRoutes {
                 contentHash: content.hash,
                 deposit: Queries.parameters(over: state).deposit(for: content),
                 duplicates: reviewed.duplicates(over: state).map(\.id))
-            facts.totals = totals(of: content, over: state)
+            facts.totals = content.totals(over: state)
             let simulation = await dryRun(reviewed) { block, state in
                 try Ledger.dryRun(
                     content, executor: executor, gasLimit: block.gasLimit, context: block,
                     over: state)
             }
             return Joined(facts, simulation)
-        }
-    }
-
-    private func totals(of content: MotionContent, over state: some StateReader) -> [BalanceJSON] {
-        Dictionary(grouping: content.payments, by: \.asset).sorted { $0.key < $1.key }.map {
-            let sum = $1.reduce(Amount.zero) { $0.advanced(by: $1.amount.value) }
-            return BalanceJSON(
-                AssetBalance(asset: $0, amount: sum), of: Queries.asset($0, over: state))
         }
     }
 
@@ -110,7 +105,7 @@ extension TransactionRoutes {
 
     /// - Parameter motion: nil once it has ended, which `run` reports.
     private func dryRun(
-        _ motion: ReviewedMotion?,
+        _ motion: ReviewedMotion?, failingWith obstacle: Rejection? = nil,
         _ run: (BlockContext, any StateReader & Sendable) throws -> MotionDryRun
     ) async -> SimulationJSON {
         let (outcome, _) = await queries.inTurn {
@@ -121,7 +116,7 @@ extension TransactionRoutes {
             let block = BlockContext(after: status, at: now, over: state)
             do {
                 let done = try run(block, state)
-                return ((done, done.failure?.reason), done.gasUsed)
+                return ((done, (done.failure ?? obstacle)?.reason), done.gasUsed)
             } catch {
                 node.onViolation(BrokenInvariant(error), .simulation)
                 return ((nil, BrokenInvariant.refusal.reason), block.gasLimit)

@@ -9,7 +9,7 @@ import StateTree
 // Finds the proposals and motions that one may repeat or compete with.
 extension Warnings {
     /// How many open ones, and how many executed ones, are compared. Each has up to 64 KiB.
-    private static let comparedMax = 50
+    static let comparedMax = 50
 
     func related(to view: ProposalView, at now: Timestamp, over state: some StateReader) -> [String]
     {
@@ -19,6 +19,10 @@ extension Warnings {
         let open = GovernanceQueries.unfinished(over: state)
             .filter { $0.id != view.proposal.id && $0.group == view.proposal.group }
             .prefix(Self.comparedMax).compactMap { GovernanceQueries.proposal($0.id, over: state) }
+            .filter {
+                $0.role != .ratification(election: view.proposal.id)
+                    && view.role != .ratification(election: $0.proposal.id)
+            }
         let executed = GovernanceQueries.proposals(
             status: .executed, limit: own.payments.isEmpty ? 0 : Self.comparedMax, over: state)
         WorkMeter.charge(open.count + executed.count, .request)

@@ -62,6 +62,7 @@ struct Warnings: NodeReader {
         return related(to: proposal, at: head.timestamp, over: state)
             + frozenCommittees(among: paid, over: state)
             + immediateBudgets(in: decisions, over: state) + election(proposal, over: state)
+            + oversight(proposal, at: head, over: state)
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.

@@ -12,6 +12,11 @@ import Synchronization
 /// Answers questions about a certain state, and those for a proof (<doc:Proofs>): the same handlers
 /// answer them, over a node that knows nothing but that state.
 struct StateRule: Sendable {
+    /// The newest protocol version of each released CLI that names one, by its user agent.
+    private static let releasedVersions: [String: Revision] = [
+        "althing": .three, "althing/5": .five,
+    ]
+
     let node: NodeAccess
 
     /// Nil for a question about the newest state without a proof, which its route answers.
@@ -65,9 +70,10 @@ struct StateRule: Sendable {
             _ = recorder.value(for: StateKey.representation(.representatives(account)).bytes)
         }
         let records = hasProof ? try await recorder.records() : []
-        // Release 0.3 crashes on a record that it cannot decode, but handles a missing proof.
+        // A released CLI crashes on a record that it cannot decode, but handles a missing proof.
+        let known = request.headers[.userAgent].flatMap { Self.releasedVersions[$0] }
         let isUnreadable =
-            request.headers[.userAgent] == "althing" && records.contains(where: \.seatsCommittee)
+            known.map { known in records.contains { $0.isNewer(than: known) } } == true
         var proof = hasProof && !isUnreadable ? ProofJSON(records, state.block) : nil
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
@@ -86,16 +92,16 @@ struct StateRule: Sendable {
 }
 
 extension StateRecord {
-    /// Whether this is an election, or the content of an election or appointment.
-    fileprivate var seatsCommittee: Bool {
+    /// Whether this is a proposal or a proposal's content that needs a later version.
+    fileprivate func isNewer(than known: Revision) -> Bool {
         guard let value else { return false }
         let id = ProposalID(endOf: key)
         if key == StateKey.proposal(id).bytes {
-            return State.decode(value, as: Proposal.self).isElection
+            return !known.hasCommittees && State.decode(value, as: Proposal.self).isElection
         }
         return key == StateKey.proposalContent(id).bytes
             && State.decode(value, as: ProposalContent.self).decisions.contains {
-                $0.revision > .three
+                $0.revision > known
             }
     }
 }

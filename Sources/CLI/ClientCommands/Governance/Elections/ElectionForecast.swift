@@ -50,8 +50,10 @@ struct ElectionForecast {
         for (index, part) in split(voter.cappedPower ?? voter.power, by: shares) {
             votes[index] = votes[index].advanced(by: part)
         }
+        let minimum = tally.fixedMinimum
         tally = ElectionTally(
             seats: tally.seats, threshold: tally.threshold, votes: votes.map(\.value))
+        tally.fixedMinimum = minimum
     }
 
     /// Whether a recount of these ballots gives every candidate's votes.

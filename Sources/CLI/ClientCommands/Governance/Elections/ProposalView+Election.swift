@@ -44,6 +44,25 @@ extension ProposalView {
         ]
     }
 
+    /// How the vote relates to a suspension or a ratification.
+    func oversightLines(_ proposal: ProposalJSON) -> [String] {
+        var lines = proposal.holdText(chain).map { ["hold      " + $0] } ?? []
+        if let election = proposal.ratifies {
+            lines.append("ratifies  the winners of election \(election)")
+        }
+        if let ratification = proposal.election?.ratification {
+            if let id = ratification.proposal {
+                lines.append("ratified  by a yes/no vote: proposal \(id)")
+            } else if !proposal.isOver, ratification.required || proposal.petitions.reopened {
+                lines.append("ratified  by a yes/no vote on the winners, after the timelock")
+            }
+        }
+        if proposal.vetoCountsAsNo == true, proposal.status == .voting {
+            lines.append("veto      counts as No in this vote")
+        }
+        return lines
+    }
+
     /// Who joins and leaves through an appointment, or through an election that has passed.
     func rosterLines(of action: ActionJSON, in proposal: ProposalJSON) -> [String] {
         let members: [AddressJSON]
@@ -83,7 +102,8 @@ extension ProposalView {
             ?? "too few candidates have the minimum"
         var lines =
             rows + [
-                "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the Yes votes: \(minimum)",
+                "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the "
+                    + "\(tally.fixedMinimum == nil ? "Yes votes" : "quorum"): \(minimum)",
                 "mandate   \(mandate.met ? "met" : "not met"): any \(tally.threshold) of the "
                     + "winners together need \(chain.text(mandate.needed)) in votes; \(held)",
             ]
@@ -96,6 +116,7 @@ extension ProposalView {
         }
         if !proposal.isOver || proposal.status == .executed {
             lines += unanimity(in: count).map { "warning   " + $0 }
+            lines += proposal.smallSeatWarning.map { ["warning   " + $0] } ?? []
         }
         return lines + tie(in: count).map { "tie       " + $0 }
     }

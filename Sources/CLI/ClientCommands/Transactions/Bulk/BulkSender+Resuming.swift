@@ -102,8 +102,12 @@ extension BulkSender {
             }
             if motion.wasDiscarded { journal.discarded.append(journal.batches.remove(at: index)) }
             guard motion.status == .open else { continue }
+            guard motion.isReady || motion.wait == nil || !motion.isApproved else {
+                Console.note("motion \(motion.id) is \(motion.statusText), so its rows are queued")
+                continue
+            }
             let (verb, signer) =
-                motion.executable ? ("execute", try builder.options.from()) : ("approve", "MEMBER")
+                motion.isReady ? ("execute", try builder.options.from()) : ("approve", "MEMBER")
             Console.note(
                 "motion \(motion.id) is still open, so its rows are not paid yet. To \(verb) it: "
                     + NextCommand.text(["committee", verb, "\(motion.id)"], from: [signer]))

@@ -149,7 +149,7 @@ struct BulkSender {
         async throws
     {
         // Each motion then ends before the next one opens.
-        guard acting.committee.threshold > 1 else { return }
+        guard acting.committee.threshold > 1 || acting.delay > 0 else { return }
         let chain = builder.chain
         let open = try await builder.client.motions(of: acting.committee)
         let free =

@@ -1,0 +1,136 @@
+import Codec
+
+/// An elected committee's waiting motions and suspensions (<doc:Committees#Oversight>). All times
+/// are in chain time.
+public struct CommitteeOversight: CanonicalCodable, Hashable, Sendable {
+    /// The share of all voting power that holds motions, or demands a ratification.
+    public static let objectionShare = Ratio(3, 100)
+    public static let suspensionLength = 60 * Milliseconds.day
+    /// How long a motion lives once its wait has begun.
+    public static let waitingMotionLifetime = 60 * Milliseconds.day
+
+    /// Suspensions that open within this time count as one for objectors.
+    private static let rallyPeriod = Milliseconds.day
+    /// One for each day of the longest wait, and for the days on which it begins and ends.
+    private static let ralliesMax = 16
+
+    /// At most one for each open motion, oldest first.
+    public var waits: [MotionWait] = []
+    /// Of the suspensions that hold motions, the one that opened first.
+    public var hold: SuspensionVote?
+    /// The unfinished suspensions that objectors join, oldest first and at least a day apart.
+    public var rallies: [SuspensionVote] = []
+    public var suspendedUntil: Timestamp?
+
+    public init() {}
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        waits = try reader.readList(limit: Committee.queueMax, minimumElementSize: 32)
+        hold = try reader.readOptional()
+        rallies = try reader.readList(limit: Self.ralliesMax, minimumElementSize: 16)
+        suspendedUntil = try reader.readOptional()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.writeList(waits)
+        writer.writeOptional(hold)
+        writer.writeList(rallies)
+        writer.writeOptional(suspendedUntil)
+    }
+
+    /// The voting power that reaches `objectionShare`; at least 1.
+    public static func objectionPower(of totalPower: UInt64) -> UInt64 {
+        let share = objectionShare
+        let power = multiplyDividingUp(
+            totalPower, UInt64(share.numerator), by: UInt64(share.denominator))
+        return max(power ?? totalPower, 1)
+    }
+
+    public func isSuspended(at now: Timestamp) -> Bool { suspendedUntil.map { now < $0 } ?? false }
+
+    /// Nil if the motion has no wait, or one that has lapsed.
+    public func wait(of motion: MotionID, at now: Timestamp) -> MotionWait? {
+        waits.first { $0.motion == motion && !hasLapsed($0, at: now) }
+    }
+
+    public func hasLapsed(_ wait: MotionWait, at now: Timestamp) -> Bool {
+        now >= wait.lapse && hold(of: wait) == nil
+    }
+
+    public func hold(of wait: MotionWait) -> SuspensionVote? {
+        hold.flatMap { $0.covers(wait) ? $0 : nil }
+    }
+
+    /// Why an approved motion cannot run yet; nil if it can.
+    public func obstacle(to motion: MotionID, delay: UInt64, at now: Timestamp)
+        -> CommitteeRejection?
+    {
+        guard let wait = wait(of: motion, at: now) else {
+            return delay > 0 ? .needsWait(motion) : nil
+        }
+        if let hold = hold(of: wait) { return .held(motion, by: hold.proposal) }
+        return now < wait.end ? .waiting(motion, until: wait.end) : nil
+    }
+
+    /// The suspension that a motion's objectors join. It is the first that leaves them nearly a
+    /// full vote, so later decoys cannot divide them.
+    public func rally(against wait: MotionWait) -> SuspensionVote? {
+        rallies.first { $0.openedAt.advanced(by: Self.rallyPeriod) > wait.start && $0.covers(wait) }
+    }
+
+    public mutating func didOpen(_ vote: SuspensionVote) {
+        if let last = rallies.last, vote.openedAt < last.openedAt.advanced(by: Self.rallyPeriod) {
+            return
+        }
+        rallies = rallies.suffix(Self.ralliesMax - 1) + [vote]
+    }
+}
+
+/// The time in which holders can object to an approved motion.
+public struct MotionWait: CanonicalCodable, Hashable, Sendable {
+    public let motion: MotionID
+    public let start: Timestamp
+    public let end: Timestamp
+    /// From when the motion needs a new wait, unless it is held.
+    public private(set) var lapse: Timestamp
+
+    /// - Parameter delay: in milliseconds.
+    public init(_ motion: MotionID, start: Timestamp, delay: UInt64) {
+        (self.motion, self.start, end) = (motion, start, start.advanced(by: delay))
+        lapse = end.advanced(by: delay)
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        (motion, start, end, lapse) = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(motion, start, end, lapse)
+    }
+
+    /// Leaves the members one delay after a hold to run the motion.
+    public mutating func release(at now: Timestamp) {
+        lapse = max(lapse, now.advanced(by: end.lowered(by: start.value).value))
+    }
+}
+
+/// A vote on suspending a committee.
+public struct SuspensionVote: CanonicalCodable, Hashable, Sendable {
+    public let proposal: ProposalID
+    public let openedAt: Timestamp
+
+    public init(proposal: ProposalID, openedAt: Timestamp) {
+        (self.proposal, self.openedAt) = (proposal, openedAt)
+    }
+
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        (proposal, openedAt) = try reader.read()
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(proposal, openedAt)
+    }
+
+    /// Whether enough Yes votes hold the motion. A later vote cannot, so holds do not add up.
+    public func covers(_ wait: MotionWait) -> Bool { openedAt < wait.end }
+}
