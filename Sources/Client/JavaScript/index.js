@@ -150,6 +150,7 @@ export {
 export * as wire from './wire.js';
 
 export const committees = lazily(() => import('./light/committees.js'));
+export const votingPower = lazily(() => import('./light/voting-power.js'));
 export const phrases = lazily(() => import('./mnemonic.js'));
 
 /** @typedef {import('./types.js').Intent} Intent */

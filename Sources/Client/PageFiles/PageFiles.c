@@ -74,6 +74,9 @@ static const struct PageFile files[] = {
     {"js/client/light/light-client.js", (const unsigned char[]){
 #embed "www/js/client/light/light-client.js" suffix(, 0)
     }},
+    {"js/client/light/links.js", (const unsigned char[]){
+#embed "www/js/client/light/links.js" suffix(, 0)
+    }},
     {"js/client/light/proposals.js", (const unsigned char[]){
 #embed "www/js/client/light/proposals.js" suffix(, 0)
     }},
@@ -82,6 +85,9 @@ static const struct PageFile files[] = {
     }},
     {"js/client/light/result.js", (const unsigned char[]){
 #embed "www/js/client/light/result.js" suffix(, 0)
+    }},
+    {"js/client/light/voting-power.js", (const unsigned char[]){
+#embed "www/js/client/light/voting-power.js" suffix(, 0)
     }},
     {"js/client/mnemonic.js", (const unsigned char[]){
 #embed "www/js/client/mnemonic.js" suffix(, 0)

@@ -22,6 +22,7 @@ process.on('unhandledRejection', () => {});
 await (await module('model/session')).begin();
 const seal = await module('model/light/seal');
 const { about, representativeTable } = await module('client/light/answers');
+const { provenWeight } = await module('model/governance/proposals');
 const community = await module('client/light/community');
 
 /** By a field that identifies a kind of result: the paths in it that no proof covers. */
@@ -37,6 +38,7 @@ const UNVERIFIED = {
   schedule: /^symbol$/,
   funder: /^feePayer$/,
   approvals: /^duplicates$/,
+  lent: /./,
   proposer: new RegExp(
     `^(track|group|archive|mine|history|result|failure|snapshot|rules.endsEarly
     |(submittedAt|depositUntil|opensAt|hardEndsAt|eta)Ms|deposit.(own|depositors)
@@ -64,7 +66,12 @@ function verifiedPart(result) {
   if (!result.totalPower) rules.push(/^rules$/);
   if (result.isReceipt) rules.push(/^(rules|dryRun|petitions|tally.(ballots|passing|secondCall))$/);
   if (result.status !== 'voting') rules.push(/^endsAtMs$/);
-  return without(result, [...rules, /^(proof|next|items)$/]);
+  return without(result, [...rules, /^(proof|next|items|isPowerProven)$/]);
+}
+
+/** A separate item, because a node that withholds every key link can make it unverified. */
+function provenPower({ proof, items, next, records, ...rest }) {
+  return rest.isPowerProven ? [rest] : [];
 }
 
 /** @type {(value: unknown, seen?: Set<object>) => Set<object>} */
@@ -91,6 +98,7 @@ const operations = {
     // Unlike an account page's topics, these must be complete.
     return Object.assign(table, { complete: JSON.stringify(table.topics) });
   },
+  weight: () => provenWeight(1, world.accounts[0]),
   invitations: () =>
     seal.provenList(`accounts/${world.accounts[0]}/invitations`, {}, 9, community.checkInvitation),
 };
@@ -119,7 +127,8 @@ await serve(operations, async (operation) => {
     const having = (verdict) =>
       [...objectsIn(data)].filter((each) => seal.verdictOf(each) === verdict);
     while (having('pending').length) await sleep(5);
-    return { shown: { items: having('passed').map(verifiedPart) }, error: seal.found.reason };
+    const items = having('passed').flatMap((each) => [verifiedPart(each), ...provenPower(each)]);
+    return { shown: { items }, error: seal.found.reason };
   } catch (error) {
     return { error: error.stack };
   } finally {

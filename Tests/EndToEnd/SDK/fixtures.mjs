@@ -53,8 +53,7 @@ export async function startNode(home, ...options) {
   return node;
 }
 
-function newChain(home) {
-  const api = newAddress();
+function newChain(home, api = newAddress()) {
   const url = `http://${api}`;
   const env = { HOME, PATH, ALTHING_HOME: `${HOME}/${home}`, ALTHING_NODE: url };
   const cli = async (line, ...more) => {
@@ -80,6 +79,18 @@ export async function devChain(home = 'dev', parameters = {}) {
   await chain.cli(`init --home ${home} --genesis devnet.json
     --api-address ${chain.api} --peer-address ${newAddress()}`);
   return started({ ...chain, node: await startNode(home) });
+}
+
+/** A devnet of the newest protocol version, with parameters as `NAME=VALUE`. */
+export async function twoValidators(parameters) {
+  // Its API ports are 100 above its peer ports.
+  const first = Number(process.argv[2]) + 98;
+  const chain = newChain('.althing/devnet', `127.0.0.1:${first + 100}`);
+  cleanups.push(() => chain.cli('devnet down'));
+  await chain.cli(
+    `devnet up --validators 2 --ports ${first} ${parameters.replace(/\S+/g, '--set=$&')}`,
+  );
+  return started(chain);
 }
 
 /** Four validators, whose operators v1 to v4 hold 5,000 HBR each. The last node prunes early. */

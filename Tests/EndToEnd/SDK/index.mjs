@@ -7,4 +7,5 @@ import './signing.test.mjs';
 import './committees.test.mjs';
 import './payments.test.mjs';
 import './source.test.mjs';
+import './power.test.mjs';
 import './restart.test.mjs';

@@ -98,26 +98,27 @@ export const staking = async (_, state) => ({
 // MARK: Stake
 
 /** The last one is the index of a pool, or what a lot knows of its pool. */
-const readShares = partly((reader) => ({ generation: reader.u64(), amount: reader.u128(),
+export const readShares = partly((reader) => ({ generation: reader.u64(), amount: reader.u128(),
   shares: reader.u128(), last: reader.rest ? reader.u64() : null }));
 
 /** What shares are worth; the last ones are worth all that is left. */
-function worth(record, { generation, shares }) {
+export function worth(record, { generation, shares }) {
   if (!record || generation !== record.generation) return 0n;
   return shares === record.shares ? record.amount : (shares * record.amount) / record.shares;
 }
 
 /** @param place the end of a position's key: a pool, what left one, or what moved to one. */
-async function worthAt(place, position, state) {
+export async function worthAt(place, position, state) {
   const [kind, rest] = [place.slice(0, 2), place.slice(2)];
   const record = (name) => state.read(`0400${name}`, readShares);
   if (kind === '00') return worth(await record(`20${rest}`), position);
   const [exit, validator, from] = [rest.slice(0, 16), rest.slice(16, 80), rest.slice(80)];
   if (kind === '01') return worth(await record(`21${validator}${exit}${from}`), position);
   const lot = await record(`22${from}${exit}${validator}`);
+  if (!lot) return 0n;
   const pool = await record(`20${validator}`);
-  return lot?.last === pool?.generation
-    ? worth(pool, { generation: pool?.generation, shares: worth(lot, position) }) : 0n;
+  return lot.last === pool?.generation
+    ? worth(pool, { generation: pool.generation, shares: worth(lot, position) }) : 0n;
 }
 
 /** What a position that does not compound has earned: whole shares above its principal. */
@@ -196,7 +197,7 @@ export const validatorNamed = (name) => (answer, state) => {
   return validator(answer, state);
 };
 
-/** The newest choice for a topic has the lowest key. A node can omit it, so screens mark these. */
+/** For proofs without key links, from which a node can omit the newest list: the lowest key. */
 export const representatives = async ({ address, topics }, state) => ({
   address: state.address(digits(address)),
   topics: await readAll(topics, async ({ topic, representatives: lent }) => {

@@ -136,8 +136,10 @@ function readPhase(reader) {
   refuseUnless(phase <= 5, 'This proposal has an unsupported status.');
   if (phase === 5) return { status: 'draft', deadlines: [reader.u64(), reader.u64()] };
   if (phase === 4) return { status: statuses[reader.u8()] };
-  if (phase !== 2) reader.u64();
-  return { status: ['deposit', 'deposit', 'voting', 'queued'][phase] };
+  if (phase === 3) return { status: 'queued', eta: reader.u64() };
+  if (phase === 2) return { status: 'voting' };
+  reader.u64();
+  return { status: 'deposit' };
 }
 
 /** @param {Reader} reader */
@@ -153,7 +155,7 @@ function readRanked(reader) {
 
 /** @param {Reader} reader */
 function readVote(reader) {
-  reader.raw(24);
+  const [openedHeight, , snapshot] = [reader.u64(), reader.u64(), reader.u64()];
   const totalPower = reader.u64();
   const rules = trackRules.read(reader);
   // The track of a spend.
@@ -162,6 +164,8 @@ function readVote(reader) {
   refuseUnless(flags < 48, 'This vote uses unsupported rules.');
   const [end] = [reader.u64(), reader.u64()];
   return {
+    openedHeight,
+    snapshot,
     totalPower,
     rules,
     end,
@@ -490,19 +494,28 @@ export function proposals(page, state, header) {
   return pageOf((item) => derive(item, state, bodies))(page, state, header);
 }
 
+/** @type {(id: number, account: string, state: State) => Promise<Fields | null>} */
+export async function ballotOf(id, account, state) {
+  const voter = digits(account);
+  const stored = await state.read(`050004${key(id)}${voter}`, readBallot);
+  if (!stored) return null;
+  const { shares, ranks, ...ballot } = stored;
+  const candidates = shares && (await candidatesOf(id, state));
+  return {
+    ...ballot,
+    voter: state.address(voter),
+    power: ballot.own + ballot.received,
+    ranks: shares ? undefined : ranks,
+    allocation:
+      shares &&
+      [...shares].map(([index, weight]) => ({ candidate: candidates[index].account, weight })),
+  };
+}
+
 /** @param {number} id the proposal */
 export const votes = (id) =>
-  pageOf(async (item, state) => {
-    const voter = digits(item.voter);
-    const { shares, ranks, ...ballot } = await state.read(`050004${key(id)}${voter}`, readBallot);
-    const candidates = shares && (await candidatesOf(id, state));
-    return {
-      ...ballot,
-      voter: state.address(voter),
-      power: ballot.own + ballot.received,
-      ranks: shares ? undefined : ranks,
-      allocation:
-        shares &&
-        [...shares].map(([index, weight]) => ({ candidate: candidates[index].account, weight })),
-    };
+  pageOf(async ({ voter }, state) => {
+    const ballot = await ballotOf(id, voter, state);
+    refuseUnless(ballot, 'The proof contradicts a listed ballot.');
+    return /** @type {Fields} */ (ballot);
   }, 'voter');

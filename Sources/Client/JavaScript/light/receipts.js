@@ -2,14 +2,14 @@
 // signed again under another sequence only if a proof shows that it had no effect and never will.
 
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
-import { bytes, list, struct, u16, u64 } from '../codec.js';
+import { list, struct, u16, u64 } from '../codec.js';
 import { Problem } from '../connection.js';
 import { RULES } from '../definitions.js';
 import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
 import { hashOf, refuseUnless } from './blocks.js';
 import { isTrusted } from './chain.js';
-import { digits, record, versionHash } from './result.js';
+import { digits, predates, record } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
@@ -18,14 +18,12 @@ import { digits, record, versionHash } from './result.js';
 /** @typedef {Head & {isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
-const VERSION_KEY = '050047';
 /** Matches `Header.ageMax`. */
 const AGE_MAX_MS = 600_000;
 /** The tags of events, in hexadecimal. Each continues with an ID. */
 const [MOTION_OPENED, INVITATION_RETURNED, PROPOSAL_SUBMITTED] = ['3402', '3304', '2000'];
 
 const receiptCosts = struct({ gasUsed: u64, fee: u64 });
-const versionRecord = struct({ number: u16, hash: bytes, since: u64 });
 const laneTable = struct({
   dueAfter: u64,
   lanes: list(struct({ lane: u16, next: u64, validUntil: u64 })),
@@ -114,11 +112,7 @@ export async function provenState({ light, node }, path, at) {
 async function predatesReceiptProofs(client) {
   const head = await provenState(client, 'upgrade');
   if (!head.isTrusted || Date.now() - head.timeMs > AGE_MAX_MS) return false;
-  const version = await record(head.state, VERSION_KEY, versionRecord);
-  for (let name = 1; name < RULES.servesReceiptProofs; name += 1)
-    if (version?.hash === (await versionHash(name))) return true;
-  // Version 1 has no record.
-  return !version;
+  return predates(head.state, RULES.servesReceiptProofs);
 }
 
 /**

@@ -6,7 +6,7 @@
 
 import { addressBytes } from '../address.js';
 import { digest, toHex, utf8 } from '../bytes.js';
-import { bytes as hash, decoded, list, struct, u64 } from '../codec.js';
+import { bytes as hash, decoded, list, struct, u16, u64 } from '../codec.js';
 import { decimal } from '../text/numbers.js';
 import { parameterUnit } from '../transactions/actions.js';
 import { traitsOf } from '../wire.js';
@@ -141,7 +141,7 @@ export const digits = (address) => toHex(addressBytes(address));
 
 /**
  * A number as state keys have it.
- * @param {number | string} number
+ * @param {bigint | number | string} number
  */
 export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
 
@@ -159,6 +159,21 @@ export const stalledMs = async (state) => Number(await state.amount('000003'));
 
 /** @param {number} name */
 export const versionHash = async (name) => toHex(await digest('alt.version.v1', utf8(`${name}`)));
+
+export const VERSION_KEY = '050047';
+const versionRecord = struct({ number: u16, hash, since: u64 });
+
+/**
+ * Whether the state proves a protocol version before `first`.
+ * @type {(state: State, first: number) => Promise<boolean>}
+ */
+export async function predates(state, first) {
+  const version = await record(state, VERSION_KEY, versionRecord);
+  for (let name = 1; name < first; name += 1)
+    if (version?.hash === (await versionHash(name))) return true;
+  // Version 1 has no record.
+  return !version;
+}
 
 const versionHistory = list(struct({ version: hash, since: u64 }));
 

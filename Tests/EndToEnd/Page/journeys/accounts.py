@@ -66,11 +66,7 @@ return [...document.querySelectorAll('[aria-labelledby=own] .key')]
   .find((each) => each.querySelector('bdi').textContent === arguments[0])
   .lastElementChild.textContent;
 """
-# Voting power has no proof.
-UNVERIFIED = """
-return [...document.querySelectorAll('.unsure')]
-  .some((each) => each.parentNode.previousElementSibling?.textContent !== 'Voting power');
-"""
+UNVERIFIED = "return Boolean(document.querySelector('.unsure'))"
 COUNT_PROMPTS = """
 const get = navigator.credentials.get.bind(navigator.credentials);
 window.prompts = 0;

@@ -73,6 +73,31 @@ def forge_stake(node, net):
         node.caught(text)
 
 
+def forge_power(node, net):
+    alice = f"accounts/{net.address('alice')}"
+    route = f"{alice}/stake"
+    node.show(alice)
+    node.accepted("Voting power")
+    assert " ALT" not in node.browser.run(MARKED), node.browser.run(MARKED)
+    assert "This list is unverified" not in node.browser.text("main")
+    node.show(alice, route, lambda response: response.update(votingPower="77000000"))
+    node.caught("“votingPower”")
+
+    def pose_as_older_chain(response):
+        """Withholds the key links and the protocol version."""
+        proof = response["proof"]
+        proof["records"] = [
+            each for each in proof["records"] if not each["key"].startswith(("000005", "050047"))
+        ]
+        response.update(votingPower="77000000", isPowerProven=True)
+
+    node.show(alice, route, pose_as_older_chain)
+    node.accepted("77 ALT")
+    node.marked("77 ALT")
+    node.show(alice, f"{alice}/representatives", pose_as_older_chain)
+    node.accepted("This list is unverified")
+
+
 def forge_subjects(node, net):
     """Bob's responses have valid proofs."""
     alice, bob = (f"accounts/{net.address(name)}" for name in ("alice", "bob"))
@@ -155,6 +180,7 @@ def check_forgeries(browser, net):
         stall_verification(node)
         forge_parameters(node)
         forge_stake(node, net)
+        forge_power(node, net)
         forge_subjects(node, net)
         forge_records(node, net)
         forge_validators(node, net)

@@ -1,5 +1,6 @@
 """Steps of story.py for the home page, proposal forms, Markdown and proposal search."""
 
+from harness.expect import wait_for
 from harness.steps import IS_LONG
 from selenium.webdriver.common.keys import Keys
 
@@ -62,6 +63,12 @@ def hold_poll(browser, net, sign):
     check_markdown(browser)
     order = ["If this passes", "Your voting power", "Proposer\u2019s description", "Results"]
     assert values(browser, "h2", "innerText")[:4] == order
+    marks = ".power .unsure, .power .verifying"
+    wait_for("verified power", lambda: not values(browser, marks, "className"))
+    browser.press("Yes")
+    browser.wait("Public vote")
+    assert "Voting power" in values(browser, "dt", "textContent")
+    assert "Voting power" not in values(browser, "dt:has(+ dd .unsure)", "textContent")
     browser.go("#/", "2 deposit refunds" if IS_LONG else "Deposit refund")
     browser.press("Claim")
     sign(browser, "Claimed")

@@ -16,7 +16,7 @@ import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWar
   paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
 import { amountOf, needsDryRun, series } from './say.js';
-import { markedOnce, sure } from './verification.js';
+import { markedOnce, sure, surePower } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
@@ -258,10 +258,11 @@ export const voteLinks = (page, answers) => paragraph(answers.map((answer) =>
 'votes');
 
 /** What the reader's own stake does in a vote. */
-export function mine({ mine: weight, options, election }) {
+export function mine(proposal) {
+  const { mine: weight, options, election } = proposal;
   if (!weight || !me) return '';
   const text = (weights, ranks) =>
-    (ranks ? sure(null, rankingText(ranks, options))
+    (ranks ? surePower(proposal, rankingText(ranks, options), weight)
       : election && weights.yes ? 'for candidates' : untranslated(answerText(weights)));
   const [voter, has] = accounts.length > 1 || me.member
     ? [[me.member && 'Committee ', bdi(me.name)], 'has'] : ['You', 'have'];

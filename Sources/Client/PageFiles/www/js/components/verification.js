@@ -26,6 +26,15 @@ export function sure(answer, number) {
 }
 
 /**
+ * Like `sure`, for voting power and representatives. Only a proof with key links covers them.
+ * @param {Record<string, any>} answer
+ * @param {unknown} value
+ * @param {Record<string, any>} [part] the part of the response that has the value
+ */
+export const surePower = (answer, value, part = answer) =>
+  sure(verdictOf(answer) === 'passed' && !part.isPowerProven ? null : answer, value);
+
+/**
  * Replaces the marks of a section's unverified values with one line above it. Any proof can be
  * missing, so `what` must cover every value in the section.
  * @type {(what: string, render: () => unknown) => unknown}

@@ -1,12 +1,12 @@
 // What an account has, who votes with its stake, and what happened to it.
 
-import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText }
+import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText, votingPower }
   from '../client/index.js';
 import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { date, duration, inUnits } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
-import { profileOf, proven, provenList } from '../model/light/seal.js';
+import { isProven, profileOf, proven, provenList } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import { claimsOf, watched } from '../model/transactions/pending.js';
 import { callIt, chain, identityOf, isMine, keyring, lentFor, maturedStake, me, nameOf, nativeOf,
@@ -24,7 +24,7 @@ import { alerts, formerKeyWarning, guardiansShown, keyShown, review, safety, ses
 import { amountOf, happened, series, topics } from '../components/say.js';
 import { loadRewards, rewardHistory } from '../components/statements.js';
 import { streamTable } from '../components/stream-table.js';
-import { sure } from '../components/verification.js';
+import { sure, surePower } from '../components/verification.js';
 
 export const title = ({ id }) => whoText(id);
 
@@ -52,8 +52,9 @@ export function load({ id, query, recall, data }) {
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     claims: id === me?.address
       ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
-    stake: proven(`${path}/stake`, { limit: 100 }, check.about(id, check.stake)),
-    representation: proven(`${path}/representatives`, {}, check.about(id, check.representatives)),
+    stake: proven(`${path}/stake`, { limit: 100 }, check.about(id, votingPower.stake)),
+    representation: proven(`${path}/representatives`, {},
+      check.about(id, votingPower.representatives)),
     profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
     votes: get(`${path}/votes`, { limit: 10 }),
     history: get(`${path}/history`, { limit: 20, kind, cursor: query.get('cursor') }), kind,
@@ -66,15 +67,15 @@ export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
 /** @param {{stake: Record<string, any>, representation: {topics: {received: string}[]}}} data */
-function powerRemark({ stake: { bonded, votingPower }, representation }) {
+function powerRemark({ stake: { bonded, votingPower: power }, representation }) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
-  const warming = BigInt(bonded) - BigInt(votingPower);
+  const warming = BigInt(bonded) - BigInt(power);
   // Reinvested rewards are always warming up, so a small difference is not worth a mention.
   if (warmUpMs && warming > BigInt(bonded) / 20n) {
     return `${chain.staked(warming)} of new stake votes after a warm-up of ${duration(warmUpMs)}`;
   }
   if (representation.topics.some(({ received }) => received !== '0')) return 'Plus delegated votes';
-  return votingPower === '0' ? 'Only staked tokens vote' : 'In a vote that opens now';
+  return power === '0' ? 'Only staked tokens vote' : 'In a vote that opens now';
 }
 
 export function possessions(data, mine) {
@@ -89,7 +90,7 @@ export function possessions(data, mine) {
     ['Available', sure(account, chain.has(nativeOf(account))), 'To send or stake'],
     ['Staked', sure(stake, chain.staked(stake.bonded)),
       ['Earns ', link(`accounts/${account.address}?kind=rewards`, 'rewards')]],
-    ['Voting power', sure(null, chain.staked(stake.votingPower)), powerRemark(data)],
+    ['Voting power', surePower(stake, chain.staked(stake.votingPower)), powerRemark(data)],
     stake.unbonding !== '0' && ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     stake.claimable !== '0' && ['Staking rewards', sure(stake, chain.has(stake.claimable)),
@@ -136,6 +137,7 @@ function representatives({ representation }, mine, frame) {
   const names = (lent) => (lent.length ? html`<span>${series(lent.map(({ account, weight }) =>
     html`${who(account)} (${weight / 100}%)`))}</span>`
     : html`<span class="soft">None</span>`);
+  const isVerified = isProven(representation) && representation.isPowerProven;
   return frame('reps', 'Vote delegation',
     table([
       ['Topic', ([, name]) => name],
@@ -144,7 +146,7 @@ function representatives({ representation }, mine, frame) {
         : 'Delegate', `represent?topic=${topic}`, `votes on ${name}`)]] : []),
     ], Object.entries(topics)),
     soft(`Representatives vote with this stake unless its owner votes. They cannot move the stake
-      or delegate its votes further. This list is unverified.`));
+      or delegate its votes further.${isVerified ? '' : ' This list is unverified.'}`));
 }
 
 function membership(address, profile, mine, frame) {

@@ -9,6 +9,7 @@ import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, eligibleVotes, withdrawalCost }
   from '../model/governance/governance.js';
+import { provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
 import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
@@ -26,7 +27,7 @@ import { depositLoss, exclusionText, openingNotices, proposalWarnings, rosterCha
 import { contractWarning } from '../components/recipients.js';
 import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
   topics, whileUnbonding } from '../components/say.js';
-import { sure } from '../components/verification.js';
+import { sure, surePower } from '../components/verification.js';
 
 export { claimDeposit as 'claim-deposit', claimStream as 'claim-stream', putBack as return,
   draftedActions as actions };
@@ -281,7 +282,7 @@ function caveat(all) {
 
 /** What the reviews of all ballots share. */
 async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, answer }) {
-  const weight = await get(`gov/proposals/${id}/votes/${await actorFor(as)}`);
+  const weight = await provenWeight(id, await actorFor(as), { awaitsVerdict: true });
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
@@ -308,7 +309,7 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
     after: [isOpen && ['Public vote', ['Changeable until ', time(proposal.endsAtMs)],
       proposal.rules.endsEarly && 'The vote ends early if the proposal passes.']],
     details: [
-      isOpen && ['Voting power', sure(null, chain.exact(weight.cappedPower ?? weight.power)),
+      isOpen && ['Voting power', surePower(weight, chain.exact(weight.cappedPower ?? weight.power)),
         !weight.ballot && followers(weight)],
       isOpen && answer && !isRanked(proposal) && !proposal.election
         && ['If voting ended now', sure(null, verdict(proposal, weight, answer).fact)],
@@ -449,8 +450,9 @@ export const execute = about('executeProposal', (proposal) => ({
 
 /** @param {number} id of a queued proposal */
 async function signatureRow(id) {
-  const { own, cappedPower } = await get(`gov/proposals/${id}/votes/${me.address}`);
-  return ['Your signature', bold(chain.exact(cappedPower ?? own)), cappedPower
+  const weight = await provenWeight(id, me.address, { awaitsVerdict: true });
+  const { own, cappedPower } = weight;
+  return ['Your signature', bold(surePower(weight, chain.exact(cappedPower ?? own))), cappedPower
     && `You had ${chain.exact(own)} at the snapshot, but only stake that is locked until the
     timelock ends counts.`];
 }

@@ -9,7 +9,7 @@ import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSe
   isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
   from '../model/governance/governance.js';
 import { gather, get } from '../model/node.js';
-import { listBallots, provenProposal } from '../model/governance/proposals.js';
+import { listBallots, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { ballotCacheMs } from '../model/refresh.js';
 import { actorFor, chain, me } from '../model/session.js';
 import { verdict } from '../model/governance/tally.js';
@@ -34,7 +34,7 @@ import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, needsDryRun, particulars, refund } from '../components/say.js';
 import { loadUpgradePreviews, upgradePreview } from '../components/upgrades.js';
-import { archiveNotice, archived, markedOnce, sure } from '../components/verification.js';
+import { archiveNotice, archived, markedOnce, sure, surePower } from '../components/verification.js';
 
 const BALLOTS_PER_PAGE = 200;
 
@@ -49,7 +49,8 @@ async function loadElection(proposal) {
  * @type {(state: object, limit: number, proposal: object, weight: object?) => Promise<object[]>}
  */
 async function cachedBallots(state, limit, proposal, weight) {
-  const key = JSON.stringify([limit, proposal.status, proposal.isReceipt, weight]);
+  const own = weight && [weight.power, weight.ballot, weight.lent];
+  const key = JSON.stringify([limit, proposal.status, proposal.isReceipt, own]);
   if (state.ballots?.key !== key || Date.now() >= state.ballots.expiresAt) {
     const items = await listBallots(proposal, limit);
     state.ballots = { key, items, expiresAt: Date.now() + ballotCacheMs(items.length) };
@@ -64,7 +65,7 @@ export function load({ id, query, recall, state }) {
   return recall(`proposal${state.ballotsMax}`, async () => {
     const voter = await actorFor(query.get('as'), recall);
     const [proposal, { ballotsMax }] = [provenProposal(id), state];
-    const weight = me && get(`${path}/votes/${voter}`);
+    const weight = me && provenWeight(id, voter);
     const data = await gather({
       proposal, ballotsMax, voter, weight,
       // Only explains why an account cannot vote.
@@ -367,10 +368,11 @@ function bystander({ proposal, voter, weight, staking }) {
   link('validators', 'Stake for future votes', 'button plain'));
 }
 
-/** Prefers the proven ballot list to the account's unproven summary. */
-function castBy(account, reported, { votes, proposal: { options } }) {
+/** Prefers the proven ballot list to the account's summary, which older chains cannot prove. */
+function castBy(account, reported, { votes, weight, proposal: { options } }) {
   const listedVote = votes.find(({ voter }) => voter === account);
-  return sure(listedVote, answered({ ...listedVote ?? reported, options }));
+  const answer = answered({ ...listedVote ?? reported, options });
+  return listedVote ? sure(listedVote, answer) : surePower(weight, answer);
 }
 
 const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weight.lent,
@@ -380,7 +382,7 @@ const lent = (data) => data.weight.lent.length > 0 && [listed('lent', data.weigh
 small('Your own vote overrides theirs.')];
 
 const ownVote = (data) => [weighs(powerTitle(data.voter),
-  sure(null, chain.staked(data.weight.power)), exclusionText(data.weight)),
+  surePower(data.weight, chain.staked(data.weight.power)), exclusionText(data.weight)),
   data.weight.ballot ? paragraph(['You voted ', castBy(data.voter, data.weight.ballot, data),
     '. You can change it until voting ends.'], 'small') : lent(data)];
 

@@ -1,11 +1,18 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
-import { checkProposal, checkProposals, checkVotes, numbered } from '../../client/index.js';
+import {
+  checkProposal,
+  checkProposals,
+  checkVotes,
+  numbered,
+  votingPower,
+} from '../../client/index.js';
 import { proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
 
+/** @import {Read} from '../../client/index.js' */
 /** @typedef {Record<string, any>} Proposal */
 /** @typedef {{items: Proposal[], next?: string | null}} Page */
 /** @typedef {{status?: string | null, cursor?: string | null, limit?: number}} Query */
@@ -16,8 +23,22 @@ const SCANS_MAX = 20;
 const SCAN_SIZE = 100;
 
 /** @type {(query: Query) => Promise<Page>} */
-export const listProposals = (query) =>
-  proven('gov/proposals', { limit: PAGE_SIZE, voter: me?.address, ...query }, checkProposals);
+export function listProposals(query) {
+  const voter = me?.address;
+  /** @type {Read} */
+  const read = voter ? (...input) => votingPower.proposals(voter, ...input) : checkProposals;
+  return proven('gov/proposals', { limit: PAGE_SIZE, voter, ...query }, read);
+}
+
+/**
+ * An account's power on a proposal, and how it was used.
+ * @type {(id: string | number, voter: string, options?: {awaitsVerdict?: boolean}) => Promise<any>}
+ */
+export function provenWeight(id, voter, options) {
+  /** @type {Read} */
+  const read = (response, state) => votingPower.weight(id, voter, response, state);
+  return proven(`gov/proposals/${id}/votes/${voter}`, {}, read, options);
+}
 
 /** @type {(id: string | number) => Promise<Proposal>} */
 export const provenProposal = (id) =>

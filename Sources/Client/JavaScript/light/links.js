@@ -1,0 +1,49 @@
+// Reads ranges of the state with proof that they are complete, as "Key links" in
+// StateAndEncoding.md specifies. Keys are lower-case hexadecimal, which sorts as their bytes do.
+
+import { toHex } from '../bytes.js';
+import { refuseUnless } from './blocks.js';
+import { VERSION_KEY, predates } from './result.js';
+
+/** @import {State} from './result.js' */
+
+const LINKS = '000005';
+const [FRONTIER, END] = ['fe', 'ff'];
+const FIRST_LINKED_VERSION = 6;
+
+/** The chain has no link for a search yet, or nothing shows that it has one. */
+export class Unlinked extends Error {}
+
+export class Links {
+  #state;
+  #keys;
+
+  /** @param {State} state */
+  constructor(state) {
+    this.#state = state;
+    this.#keys = state
+      .keys(LINKS)
+      .map((name) => name.slice(LINKS.length))
+      .sort();
+  }
+
+  /**
+   * The first linked key from `lower` on, if it begins with `prefix`.
+   * @param {string} prefix
+   * @throws {Unlinked}
+   */
+  async first(prefix, lower = prefix) {
+    const key = this.#keys.find((each) => each >= lower);
+    const previous = key && key !== FRONTIER && (await this.#state.bytes(LINKS + key));
+    if (previous && toHex(previous) < lower) return key.startsWith(prefix) ? key : null;
+    // A node that knows of links proves the last one absent. Release 0.5 does not know of them.
+    if (this.#keys.length > 0 || (await this.#hasLinkedVersion()))
+      refuseUnless(!(await this.#state.bytes(LINKS + END)), 'The proof omits a key link.');
+    throw new Unlinked();
+  }
+
+  async #hasLinkedVersion() {
+    const isInProof = this.#state.keys(VERSION_KEY).length > 0;
+    return isInProof && !(await predates(this.#state, FIRST_LINKED_VERSION));
+  }
+}
