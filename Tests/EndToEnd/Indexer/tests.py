@@ -392,6 +392,24 @@ def follows_elections_and_members(f: Fixture) -> None:
     equal(statuses, ["executed"] * 4 + ["voided", "open"])
 
 
+def follows_waits_and_suspensions(f: Fixture) -> None:
+    net.output("send board 10alt --from alice")
+    motion = net.output("send judy 1alt -q --as board --from erin").strip()
+    net.output(f"committee approve {motion} --from frank")
+    f.database.index(API)
+    row = f"FROM motions WHERE id = {motion}"
+    equal(
+        f.database.execute(f"SELECT (extract(epoch FROM expires_at) * 1000)::bigint {row}"),
+        net.get(f"motions/{motion}")["expiresMs"],
+    )
+    suspension = net.output("gov propose suspend board -q --from alice").strip()
+    net.output(f"gov vote {suspension} yes --from validator1,alice")
+    net.output("devnet warp 11m")
+    net.output(f"gov watch {suspension}")
+    f.database.index(API)
+    equal(f.database.execute(f"SELECT status {row}"), "voided")
+
+
 def upgrades_the_first_schema(f: Fixture) -> None:
     """The old index has already passed the committees' blocks, and its owner has added a view."""
     schema = (REPOSITORY / "Tools/indexer/Sources/Indexer/schema.sql").read_text()
@@ -569,6 +587,7 @@ TESTS = (
     refuses_inconsistent_history,
     attributes_motions_to_their_committee,
     follows_elections_and_members,
+    follows_waits_and_suspensions,
     upgrades_the_first_schema,
     refuses_a_second_instance,
     explains_bad_settings_without_the_password,
@@ -587,6 +606,8 @@ PARAMETERS = (
     "gov.spendSmallPeriod=10m",
     "gov.peoplePeriod=10m",
     "gov.peopleDelay=1s",
+    "gov.spendSmallDelay=1s",
+    "gov.committeeDelay=1s",
 )
 
 if __name__ == "__main__":

@@ -13,9 +13,6 @@ BEGIN
         CASE event ->> 'type'
         WHEN 'membersChanged' THEN
             PERFORM pg_temp.put_committee(event ->> 'committee', event, event -> 'members');
-            PERFORM pg_temp.end_motion(
-                event || jsonb_build_object('motion', id, 'status', 'voided'), at_height, tx)
-            FROM jsonb_array_elements(event -> 'voided') AS id;
         WHEN 'committeeDissolved' THEN
             UPDATE committees SET dissolved_height = at_height
             WHERE address = event ->> 'committee';
@@ -28,11 +25,18 @@ BEGIN
                 'member', event -> 'author', 'approves', true), at_height);
         WHEN 'motionVoted' THEN
             PERFORM pg_temp.put_motion_vote(event, at_height);
+        WHEN 'motionWaiting' THEN
+            UPDATE motions SET expires_at = blocks.time + interval '1440 hours' -- 60 days
+            FROM blocks WHERE id = (event ->> 'motion')::bigint AND height = at_height;
         WHEN 'motionEnded' THEN
             PERFORM pg_temp.end_motion(event, at_height, tx);
         ELSE
             NULL;
         END CASE;
+        -- A change of members and a suspension both void the open motions.
+        PERFORM pg_temp.end_motion(
+            event || jsonb_build_object('motion', id, 'status', 'voided'), at_height, tx)
+        FROM jsonb_array_elements(event -> 'voided') AS id;
     END LOOP;
 END $$;
 
@@ -55,7 +59,7 @@ CREATE FUNCTION pg_temp.put_motion(m jsonb) RETURNS void LANGUAGE sql AS $$
     VALUES ((m ->> 'id')::bigint, m ->> 'committee', m ->> 'author', m ->> 'title',
         m ->> 'contentHash', m -> 'actions', (m ->> 'openedHeight')::bigint,
         pg_temp.to_time(m ->> 'expiresMs'))
-    ON CONFLICT (id) DO UPDATE SET actions = excluded.actions;
+    ON CONFLICT (id) DO UPDATE SET actions = excluded.actions, expires_at = excluded.expires_at;
 
     INSERT INTO motion_votes
     SELECT (m ->> 'id')::bigint, jsonb_array_elements_text(m -> list), list = 'approvals'
@@ -71,7 +75,7 @@ LANGUAGE sql AS $$
     ON CONFLICT (motion, member) DO UPDATE SET approves = excluded.approves, height = at_height;
 $$;
 
--- A voided motion ends with the change of members, not with the later refund of its deposit.
+-- A voided motion ends with the event that voids it, not with the later refund of its deposit.
 CREATE FUNCTION pg_temp.end_motion(event jsonb, at_height bigint, tx text) RETURNS void
 LANGUAGE sql AS $$
     INSERT INTO motions (id, committee, status, ended_height, ended_tx)
