@@ -26,6 +26,7 @@ struct CommitteeFigures {
             figures.measureElection()
             report = figures.report
         }
+        OversightFigures.measure(into: &report)
         let ballots = [10, isQuick ? 100_000 : 1_000_000]
         for (count, time) in zip(ballots, ClosingFigures.measureElections(ballots)) {
             report.add(
