@@ -9,11 +9,7 @@ import { buffer, json } from 'node:stream/consumers';
 import { addressOfKey, addressText } from '../../../../Sources/Client/JavaScript/address.js';
 import { Reader, concat, fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
 import { keyFrom } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
-import {
-  client as app,
-  get,
-  list,
-} from '../../../../Sources/Client/PageFiles/www/js/model/node.js';
+import { Client } from '../../../../Sources/Client/JavaScript/client.js';
 import { Connection, sleep } from '../../../../Sources/Client/JavaScript/connection.js';
 import {
   CACHE_MS,
@@ -21,7 +17,6 @@ import {
   RefreshSchedule,
   ballotCacheMs,
 } from '../../../../Sources/Client/PageFiles/www/js/model/refresh.js';
-import { chain, useChain } from '../../../../Sources/Client/PageFiles/www/js/model/session.js';
 import { signerOf } from '../../../../Sources/Client/PageFiles/www/js/model/transactions/transaction.js';
 import * as wire from '../../../../Sources/Client/JavaScript/wire.js';
 
@@ -40,6 +35,10 @@ const TRANSFERS_PER_TRANSACTION = 10;
 const BALLOTS = 'gov/proposals/1/votes';
 
 const [command, node] = process.argv.slice(2);
+// The app's own client keeps verified blocks in `localStorage`, which Node.js lacks.
+const app = new Client({ url: `${node}/` });
+const { get, list } = app.node;
+const chain = app.useChain({ ...(await get('chain')), prefix: 'alth' });
 const exemptFetch = fetch;
 const agent = new Agent({ keepAlive: true, maxFreeSockets: 6 * MEMBERS });
 const counts = { files: 0, requests: 0, refused: 0 };
@@ -267,8 +266,6 @@ async function replay(accounts, recording) {
   if (seconds > DEADLINE_SECONDS) console.log('SKIPPED: the deadline; this machine is too slow');
 }
 
-app.node.url = `${node}/`;
-useChain({ ...(await get('chain')), prefix: 'alth' });
 const accounts = await Promise.all(
   Array.from({ length: MEMBERS }, (_, index) => accountOf(new Uint8Array(32).fill(index + 1))),
 );
