@@ -61,8 +61,13 @@ export {
   countElection,
   countVote,
   hasPart,
+  hasWaited,
+  isObjectionable,
+  isReady,
   sharesFrom,
   splitByWeight,
+  suspensionDraft,
+  suspensionToJoin,
 } from './governance/counting.js';
 export {
   OPTIONS_MAX,
@@ -98,6 +103,7 @@ export {
   hasAction,
   hasCommittees,
   hasCommunity,
+  hasOversight,
   hasRule,
   isExpired,
   pace,

@@ -35,6 +35,12 @@ export const hasCommunity = (chain) => hasRule(chain, 'hasCommunityFeatures');
 /** @param {Chain} chain */
 export const hasCommittees = (chain) => hasRule(chain, 'hasCommittees');
 
+/**
+ * Whether elected committees' motions can wait, and holders can suspend and ratify committees.
+ * @param {Chain} chain
+ */
+export const hasOversight = (chain) => hasAction(chain, 'suspendCommittee');
+
 /** @type {(file: {validUntil: number, expiresAtMs?: number}, head: Head) => boolean} */
 export const isExpired = ({ validUntil, expiresAtMs }, { height, timeMs }) =>
   validUntil <= height || (expiresAtMs != null && expiresAtMs <= timeMs);

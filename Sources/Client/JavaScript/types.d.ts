@@ -253,6 +253,8 @@ export interface Election {
   threshold: number;
   candidates: { account: string; votes: Integer }[];
   restructures?: boolean | null;
+  /** Present if the vote opened under protocol version 6. */
+  ratification?: object;
 }
 
 /** In basis points. */

@@ -1,4 +1,4 @@
-// Counts votes, elections and petitions as the ledger does.
+// Counts votes, elections, petitions and objections as the ledger does.
 
 /** @import {Election, Integer, Rules, Share, Vote} from '../types.js' */
 /** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
@@ -52,7 +52,8 @@ export function countVote({ tally, totalPower, rules, allowsSecondCall, isSecond
  */
 export function countElection(proposal) {
   const { election, rules, totalPower, isReceipt, tally } = /** @type {Counted} */ (proposal);
-  const [{ seats, threshold, candidates, restructures }, { minYes }] = [election, rules];
+  const { seats, threshold, candidates, restructures, ratification } = election;
+  const { minYes, quorum } = rules;
   // The sort is stable, so a tie goes to the earlier nomination.
   const ranked = [...candidates]
     .map(({ account, votes }) => ({ account, votes: BigInt(votes) }))
@@ -62,7 +63,11 @@ export function countElection(proposal) {
   /** @param {typeof ranked} some */
   const accounts = (some) => some.map(({ account }) => account);
   const yes = total(ranked);
-  const minimum = divideUp(yes, 4n * BigInt(seats)) || 1n;
+  // From version 6, the minimum is a share of the quorum, so that no ballot can raise it.
+  const [base, divisor] = ratification
+    ? [BigInt(totalPower ?? 0) * BigInt(quorum.numerator), BigInt(quorum.denominator)]
+    : [yes, 1n];
+  const minimum = divideUp(base, divisor * 4n * BigInt(seats)) || 1n;
   const leaders = ranked.filter(({ votes }) => votes >= minimum).slice(0, seats);
   // Version 4 never drops a leader with a full quota. A receipt does not record its version, but
   // both select the same winners if the vote has passed.
@@ -99,6 +104,50 @@ export function petitionThreshold({ tally, totalPower, isSecondCall }, kind) {
   const reduced = kind === 'cancel' ? tally.yes : divideUp(tally.yes, 4n);
   return isSecondCall && reduced < usual ? reduced : usual;
 }
+
+/**
+ * The power that holds a committee's motions, or demands the ratification of an election.
+ * @param {bigint} totalPower
+ */
+export const objectionPower = (totalPower) => divideUp(3n * totalPower, 100n) || 1n;
+
+/**
+ * Whether nothing but approvals can keep a motion from executing.
+ * @param {{delay?: number, wait?: {ended?: boolean, heldBy?: number | null}}} motion
+ */
+export const hasWaited = ({ delay, wait }) =>
+  wait ? Boolean(wait.ended) && wait.heldBy == null : !delay;
+
+/**
+ * Whether a member may execute a motion now. `executable` ignores the wait and any hold.
+ * @param {{executable?: boolean, due?: boolean}} motion
+ */
+export const isReady = ({ executable, due }) => Boolean(due ?? executable);
+
+/**
+ * Whether holders can still object to a motion, or support the suspension that holds it.
+ * @param {{wait?: {ended: boolean, heldBy: number | null}}} motion
+ */
+export const isObjectionable = ({ wait }) => Boolean(wait && (!wait.ended || wait.heldBy != null));
+
+/**
+ * The suspension on which an objector votes Yes. Null if a new one must be proposed: an older one
+ * would leave objectors less than a full vote.
+ * @param {{ended: boolean, heldBy: number | null, suspension: number | null}} wait
+ */
+export const suspensionToJoin = ({ ended, heldBy, suspension }) =>
+  suspension ?? (ended ? heldBy : null);
+
+/**
+ * The proposal that an objection submits, as `althing committee object` words it.
+ * @param {{id: number, committeeName: string}} motion
+ */
+export const suspensionDraft = ({ id, committeeName: name }, reason = '') => ({
+  title: `Suspend the committee ${name}`,
+  body: `An objection to motion ${id}.${reason && `\n\n${reason}`}`,
+  actions: [{ type: /** @type {const} */ ('suspendCommittee'), name }],
+  conditions: [],
+});
 
 /**
  * Whether the node has a part of a proposal. Older nodes keep no archive.

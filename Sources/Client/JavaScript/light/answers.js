@@ -8,8 +8,8 @@ import { decimal } from '../text/numbers.js';
 import { fieldsOf } from '../wire.js';
 import { refuseUnless } from './blocks.js';
 import { parameterNames, readParameters } from './genesis.js';
-import { Lie, UNVERIFIED, digits, key, pageOf, parameterWithText, readAll, record, same,
-  unverified } from './result.js';
+import { Lie, UNVERIFIED, digits, key, pageOf, parameterWithText, readAll, record,
+  recordsOversight, same, unverified } from './result.js';
 
 const addressOf = (reader) => toHex(reader.raw(32));
 /** Reads what is known of a value and leaves out the rest. */
@@ -239,8 +239,17 @@ export const contract = ({ address }, state) =>
 
 // MARK: Parameters
 
+const COMMITTEE_DELAY_ID = 55;
+
+/** `gov.committeeDelay` has a record of its own, so that released clients can read the others. */
+async function storedParameters(state) {
+  const all = [...await state.read('030000', readParameters)];
+  if (await recordsOversight(state)) all.push([COMMITTEE_DELAY_ID, await state.amount('05008c')]);
+  return all.sort(([one], [other]) => one - other);
+}
+
 export const parameters = async (_, state) => ({
-  items: [...await state.read('030000', readParameters)].map(([id, stored]) => {
+  items: (await storedParameters(state)).map(([id, stored]) => {
     const name = parameterNames.get(id);
     refuseUnless(name, 'This chain has an unsupported parameter.');
     const [numerator, denominator] = `${stored}`.split('/').map(Number);

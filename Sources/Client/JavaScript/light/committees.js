@@ -17,6 +17,7 @@ import {
   u64,
   u8,
 } from '../codec.js';
+import { hasWaited } from '../governance/counting.js';
 import { motionContent } from '../wire.js';
 import { refuseUnless } from './blocks.js';
 import {
@@ -31,6 +32,7 @@ import {
   stalledMs,
 } from './result.js';
 import { committeeRecord, flag, rights } from './account.js';
+import { committeeOversight } from './oversight.js';
 
 /** @import {Fields, Read, State} from './result.js' */
 
@@ -99,7 +101,8 @@ export async function checkCommittee(committee, state, { time }) {
   same(`${name} exists:`, true, Boolean(signed));
   const hasTenure = signed.elected && (await recordsTenures(state));
   const tenure = hasTenure && (await read(state, `050088${digits(signed.address)}`, tenureRecord));
-  return { ...signed, seats: tenure?.seats, appointed: tenure?.appointed };
+  const { fields } = await committeeOversight(signed, state, time);
+  return { ...signed, ...fields, seats: tenure?.seats, appointed: tenure?.appointed };
 }
 
 export const checkPage = pageOf(checkCommittee, 'address');
@@ -148,6 +151,9 @@ async function readMotion(id, state, time, archive) {
     votes.filter(({ approves }) => approves === side).map(({ member }) => member),
   );
   const members = isOpen ? [...committee.members].map(({ account }) => account) : [];
+  const oversight = isOpen ? await committeeOversight(committee, state, time) : undefined;
+  const [delay, wait] = [oversight?.fields.delay || undefined, oversight?.waits.get(record.id)];
+  const executable = isOpen && approvals.length >= committee.threshold && !committee.termEnded;
   return {
     ...stored,
     committeeName: committee?.name ?? '',
@@ -157,7 +163,10 @@ async function readMotion(id, state, time, archive) {
     rejections,
     awaiting: members.filter((account) => !votes.some(({ member }) => member === account)),
     threshold: isOpen ? committee.threshold : null,
-    executable: isOpen && approvals.length >= committee.threshold && !committee.termEnded,
+    executable,
+    due: delay || wait ? executable && hasWaited({ delay, wait }) : undefined,
+    delay,
+    wait,
     deposit: String(deposit),
     ...dated('expires', expiresMs),
     ...dated('endedAt', end?.time ?? null),

@@ -25,7 +25,7 @@ export const parameterNames = new Map([
     bondedGoal equivocationCut downtimeCut yieldMax`),
   ...numbered(48, 'gov.', 'depositBase depositPeriod'),
   ...numbered(50, 'treasury.', 'outflowFloorSmall outflowFloorLarge'),
-  ...numbered(52, 'gov.', 'executionWindow petitionPeriod secondCall'),
+  ...numbered(52, 'gov.', 'executionWindow petitionPeriod secondCall committeeDelay'),
   [64, 'contracts.byteDeposit'],
   ...['text', 'fast', 'spendSmall', 'spendMedium', 'spendLarge', 'param', 'people', 'protocol',
     'constitution'].flatMap((track, index) => numbered(256 + 16 * index, `gov.${track}`,

@@ -2,6 +2,7 @@
 
 import { electedAddress } from '../address.js';
 import { Reader, fromHex } from '../bytes.js';
+import { lazily } from '../client.js';
 import {
   address,
   bytes,
@@ -32,6 +33,7 @@ import {
   pageOf,
   readAll,
   record,
+  recordsOversight,
   recordsTenures,
   resolve,
   same,
@@ -430,6 +432,20 @@ async function electionOf(
   };
 }
 
+const oversight = lazily(() => import('./oversight.js'));
+const OVERSEEN_ACTIONS = ['appointCommittee', 'electCommittee', 'suspendCommittee'];
+
+/** @type {(stored: Fields, actions: Fields[], state: State) => Promise<Fields>} */
+async function oversightOf(stored, actions, state) {
+  const concernsCommittee =
+    actions.some(({ type }) => OVERSEEN_ACTIONS.includes(type)) ||
+    actions[0]?.type === 'recallStream';
+  // Of the receipts, only an election's keeps its role.
+  const mayHaveRole = stored.vote ? concernsCommittee : stored.outcome && stored.isElection;
+  const hasRecord = mayHaveRole && (await recordsOversight(state));
+  return hasRecord ? oversight.proposalOversight(stored, state) : {};
+}
+
 /**
  * @param {Fields} response
  * @param {State} state
@@ -440,6 +456,7 @@ async function derive(response, state, bodies) {
   same(`proposal ${response.id} exists:`, true, Boolean(stored));
   const { id, status, vote, outcome, deadlines, comments, revisions } = stored;
   const content = await contentOf(response, stored, state, response.body ?? bodies?.get(id));
+  const role = await oversightOf(stored, content.actions, state);
   const [sum, required] = [stored.deposit.sum, stored.deposit.required].map(BigInt);
   const missing = required > sum ? required - sum : 0n;
   /** @type {(name: string, time: bigint) => Promise<Fields>} */
@@ -473,8 +490,14 @@ async function derive(response, state, bodies) {
       ...(await deadline('until', deadlines[1])),
     },
     election: stored.isElection
-      ? await electionOf(stored, content.actions[0] ?? {}, state, !bodies)
+      ? {
+          ...(await electionOf(stored, content.actions[0] ?? {}, state, !bodies)),
+          ratification: role.ratification,
+        }
       : undefined,
+    ratifies: role.ratifies,
+    suspension: role.suspension,
+    vetoCountsAsNo: role.vetoCountsAsNo,
     ...(status === 'voting' ? await deadline('endsAt', vote.end) : unverified('endsAtMs')),
     ...(outcome ? receiptFields(stored) : await unprunedFields(stored, content, state)),
     ...unverified(`track group mine failure snapshot submittedAtMs depositUntilMs opensAtMs

@@ -187,6 +187,17 @@ export async function recordsTenures(state) {
   return Boolean(latest) && latest.version !== (await versionHash(4));
 }
 
+/**
+ * Whether a chain is past protocol version 5, whose proofs lack the records of the oversight of
+ * committees. Before version 4, a proof has only the version in force, and not the history.
+ * @param {State} state
+ */
+export async function recordsOversight(state) {
+  if (!state.keys('000004').length) return !(await predates(state, 6));
+  const latest = (await record(state, '000004', versionHistory))?.at(-1)?.version;
+  return Boolean(latest) && !(await readAll([1, 2, 3, 4, 5], versionHash)).includes(latest);
+}
+
 // MARK: Display fields, as a node computes them
 
 /** The API shows these as decimal strings. */

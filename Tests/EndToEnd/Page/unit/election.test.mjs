@@ -205,15 +205,63 @@ test('a proposal links to its rivals, and an older node has no warnings', async 
   assert.match(markup(await proposalWarnings(proposal)), /Also in.*#\/proposals\/3"/s);
 });
 
+const ROLE = '05008d0000000000000001';
+const historyOf = async (version) =>
+  `01${toHex(await digest('alt.version.v1', utf8(version)))}${'00'.repeat(8)}`;
+
+/** The recorded election, as a node without the oversight of committees proves it. */
+async function electionUnder(version, changes) {
+  const response = recorded('election', {
+    'records.000004': await historyOf(version),
+    'election.ratification': undefined,
+    ...changes,
+  });
+  delete response.records[ROLE];
+  return response;
+}
+
+test('a node cannot hide or invent a ratification', async () => {
+  const read = async (changes) => (await verify(recorded('election', changes))).election;
+  assert.equal((await read()).ratification.required, false);
+  const irregular = { [`records.${ROLE}`]: '010000' };
+  const isRequired = { 'election.ratification.required': true };
+  assert.equal((await read({ ...irregular, ...isRequired })).ratification.required, true);
+  for (const changes of [irregular, isRequired, { 'election.ratification': undefined }])
+    await assert.rejects(read(changes), Lie);
+  // A vote that opened before the upgrade has no role.
+  const older = { [`records.${ROLE}`]: null, 'election.ratification': undefined };
+  assert.equal((await read(older)).ratification, undefined);
+  assert.equal((await verify(await electionUnder('5'))).election.ratification, undefined);
+  await assert.rejects(verify(await electionUnder('6')), /incomplete/);
+});
+
+test('from version 6, no ballot raises the minimum share', () => {
+  const proposal = election([700, 80, 5]);
+  assert.deepEqual(countElection(proposal).leaders, people.slice(0, 2));
+  proposal.election.ratification = {};
+  const { minimum, winners } = countElection(proposal);
+  assert.deepEqual([minimum, winners], [5n, people.slice(0, 3)]);
+});
+
+test('an archived election proves its minimum share, even if the node omits it', async () => {
+  const read = async (changes) =>
+    (await verify(recorded('archivedElection', changes))).election.ratification;
+  const { ratification } = recorded('archivedElection').election;
+  assert.equal(ratification.proposal, null);
+  assert.deepEqual(await read(), ratification);
+  assert.deepEqual(await read({ 'election.ratification': undefined }), ratification);
+  await assert.rejects(read({ 'election.ratification.proposal': 2 }), Lie);
+  await assert.rejects(read({ [`records.${ROLE}`]: null }), Lie);
+});
+
 test('a node cannot hide or invent a restructuring', async () => {
   const terms = 'records.05008a0000000000000001';
   const read = async (changes, omitted) => {
-    const response = recorded('election', { 'election.restructures': undefined, ...changes });
+    const response = await electionUnder('5', { 'election.restructures': undefined, ...changes });
     delete response.records[omitted?.split('.')[1]];
     return (await verify(response)).election.restructures;
   };
-  const four = toHex(await digest('alt.version.v1', utf8('4')));
-  assert.equal(await read({ 'records.000004': `01${four}${'00'.repeat(8)}` }, terms), undefined);
+  assert.equal(await read({ 'records.000004': await historyOf('4') }, terms), undefined);
   assert.equal(await read({ [terms]: null }), undefined);
   assert.equal(await read(), false);
   assert.equal(await read({ [terms]: '0100', 'election.restructures': true }), true);
