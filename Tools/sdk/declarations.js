@@ -5,7 +5,9 @@ import { PROVEN } from './src/proven.js';
 /** @typedef {Record<string, any>} Schema */
 
 /** Counters and times that the chain itself advances, so they never reach 2^53. */
-const CHAIN_NUMBER = /^(height|epoch|index|id|proposal|motion|timeMs|snapshot|\w+Height)$/;
+const CHAIN_NUMBER = /^(height|epoch|index|id|proposal|motion|ratifies|timeMs|snapshot|\w+Height)$/;
+/** A schema that has only such numbers. */
+const CHAIN_SCHEMA = 'MotionWait';
 /** Schemas whose numbers a user chooses. */
 const USER_SCHEMA = /^(Action|Condition|Schedule|Tranche|Origin|Intent|Written)/;
 
@@ -34,7 +36,7 @@ function typeOf(schema, owner = '', field = '') {
   /** @param {Schema} part */
   const inner = (part) => typeOf(part, owner, field);
   if ($ref) {
-    const isSafe = CHAIN_NUMBER.test(field) && !USER_SCHEMA.test(owner);
+    const isSafe = owner === CHAIN_SCHEMA || (CHAIN_NUMBER.test(field) && !USER_SCHEMA.test(owner));
     return isSafe && referenced(schema) === 'Number' ? 'number' : identifier(referenced(schema));
   }
   // The SDK encodes actions itself, from any exact integer.

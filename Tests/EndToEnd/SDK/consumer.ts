@@ -70,6 +70,14 @@ expect<number>((await client.committee(motion.committee)).threshold);
 expect<number | undefined>((await client.committee(motion.committee)).seats);
 expect<boolean | null>((await client.election(1)).restructures);
 await wallet.approveMotion(motion.id, { execute: false });
+expect<number | undefined>((await wallet.approveMotion(motion.id)).wait?.endMs);
+expect<string | undefined>((await client.election(1)).ratification?.needed);
+for (const { id, wait, unverified } of await client.waitingMotions()) {
+  expect<number | null>(wait.heldBy);
+  expect<number>(
+    (await wallet.objectToMotion(id, { reason: unverified.unusual[0] ?? '' })).proposal,
+  );
+}
 await wallet.elect(1, (await client.election(1)).count?.winners ?? { [text]: 10_000 });
 
 // @ts-expect-error: an unverified field

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, rename, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -53,9 +53,9 @@ export async function startNode(home, ...options) {
   return node;
 }
 
-function newChain(home, api = newAddress()) {
+function newChain(home, api = newAddress(), root = HOME) {
   const url = `http://${api}`;
-  const env = { HOME, PATH, ALTHING_HOME: `${HOME}/${home}`, ALTHING_NODE: url };
+  const env = { HOME: root, PATH, ALTHING_HOME: `${root}/${home}`, ALTHING_NODE: url };
   const cli = async (line, ...more) => {
     const words = [...line.split(/\s+/), ...more, '-q'];
     return (await promisify(execFile)(ALTHING, words, { env })).stdout.trim();
@@ -81,16 +81,27 @@ export async function devChain(home = 'dev', parameters = {}) {
   return started({ ...chain, node: await startNode(home) });
 }
 
+/** Devnets take their peer ports downwards from here. Their API ports are 100 higher. */
+let devnetPort = Number(process.argv[2]) + 100;
+
 /** A devnet of the newest protocol version, with parameters as `NAME=VALUE`. */
-export async function twoValidators(parameters) {
-  // Its API ports are 100 above its peer ports.
-  const first = Number(process.argv[2]) + 98;
-  const chain = newChain('.althing/devnet', `127.0.0.1:${first + 100}`);
+export async function devnet(validators, parameters) {
+  devnetPort -= validators;
+  const [first, root] = [devnetPort, await mkdtemp(`${HOME}/devnet-`)];
+  const chain = newChain('.althing/devnet', `127.0.0.1:${first + 100}`, root);
   cleanups.push(() => chain.cli('devnet down'));
-  await chain.cli(
-    `devnet up --validators 2 --ports ${first} ${parameters.replace(/\S+/g, '--set=$&')}`,
-  );
-  return started(chain);
+  const settings = parameters.replace(/\S+/g, '--set=$&');
+  await chain.cli(`devnet up --validators ${validators} --ports ${first} ${settings}`);
+  /** Advances the clocks in one step. `devnet warp` would produce many epochs. */
+  async function skip(minutes) {
+    const path = `${root}/.althing/devnet/conditions.json`;
+    const conditions = JSON.parse(await readFile(path, 'utf8'));
+    conditions.clockOffsetMilliseconds += minutes * 60_000;
+    await writeFile(`${path}.new`, JSON.stringify(conditions));
+    await rename(`${path}.new`, path);
+    await chain.cli('devnet warp 1s');
+  }
+  return started({ ...chain, skip });
 }
 
 /** Four validators, whose operators v1 to v4 hold 5,000 HBR each. The last node prunes early. */

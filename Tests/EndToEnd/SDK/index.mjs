@@ -8,4 +8,5 @@ import './committees.test.mjs';
 import './payments.test.mjs';
 import './source.test.mjs';
 import './power.test.mjs';
+import './oversight.test.mjs';
 import './restart.test.mjs';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { dev, test } from './context.mjs';
-import { twoValidators, until } from './fixtures.mjs';
+import { devnet, until } from './fixtures.mjs';
 
 const library = await import(`${process.env.REPOSITORY}/Sources/Client/JavaScript/index.js`);
 const { Lie, Refusal, addressBytes, resultOf, toHex, votingPower } = library;
@@ -63,8 +63,11 @@ const together = (...lines) => Promise.all(lines.map((line) => chain.cli(`${line
 
 test('derived voting power equals the node’s', async () => {
   // Votes outlast unbonding, so that the limits on unlocked stake apply.
-  chain = await twoValidators(`consensus.blockInterval=20ms consensus.idleInterval=100ms
-    consensus.epochLength=8 staking.warmUp=10m staking.unbonding=1h gov.textPeriod=1d`);
+  chain = await devnet(
+    2,
+    `consensus.blockInterval=20ms consensus.idleInterval=100ms
+    consensus.epochLength=8 staking.warmUp=10m staking.unbonding=1h gov.textPeriod=1d`,
+  );
   chain.read = await reader(chain);
   [alice, bob, carol, dave] = await Promise.all(
     ['alice', 'bob', 'carol', 'dave'].map((name) => chain.cli(`keys show ${name}`)),

@@ -12,6 +12,7 @@ import {
   readMotion,
   readProposal,
   readStake,
+  readWaitingMotions,
 } from './reads.js';
 import { simulate } from './transactions.js';
 import { Verifier } from './verifier.js';
@@ -79,6 +80,7 @@ function createClient(verifier, base) {
     election: (id, ...rest) => readElection(verifier, id, readOptions(rest)),
     committee: (address, ...rest) => readCommittee(verifier, address, readOptions(rest)),
     motion: (id, ...rest) => readMotion(verifier, id, readOptions(rest)),
+    waitingMotions: () => readWaitingMotions(verifier),
     contract: (address, options) => openContract(verifier, address, options),
     get,
     async *list(route, ...[parameters]) {

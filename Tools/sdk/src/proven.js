@@ -12,7 +12,7 @@ export const PROVEN = {
     rightsVersion`),
   Proposal: {
     ...fields(`id title body status proposer contentHash isReceipt actions conditions options
-      documents winner comments revisions totalPower`),
+      documents winner comments revisions totalPower ratifies suspension vetoCountsAsNo`),
     tally: fields('yes no abstain veto'),
     deposit: fields('sum required missing refund'),
   },

@@ -14,6 +14,9 @@ import { PROVEN, withUnverified } from './proven.js';
 /** @import * as SDK from './types.js' */
 /** @import {Verifier} from './verifier.js' */
 
+/** Far more than elected committees can queue, so that decoys cannot hide a motion. */
+const WAITING_MOTIONS_MAX = 100_000;
+
 /** @param {SDK.ReadOptions} [options] */
 function heightQuery(options = {}) {
   checkOptions(options, ['at']);
@@ -59,7 +62,7 @@ export async function readElection(verifier, id, options) {
   const proposal = await derivedProposal(verifier, id, options);
   const { election, isReceipt, verifiedAt } = proposal;
   ensure(election, `Proposal ${id} is not an election.`);
-  const { committee = null, candidatesHash, restructures = null } = election;
+  const { committee = null, candidatesHash, restructures = null, ratification = null } = election;
   // A receipt proves who was seated, but not their votes.
   const candidates = [...election.candidates].map((each) => ({
     ...each,
@@ -68,7 +71,7 @@ export async function readElection(verifier, id, options) {
   // Before the vote, the rules are unverified and cannot affect the count.
   const rules = proposal.totalPower ? proposal.rules : { minYes: { numerator: 0, denominator: 1 } };
   const count = isReceipt ? null : countElection({ ...proposal, rules });
-  return { committee, candidates, candidatesHash, restructures, count, verifiedAt };
+  return { committee, candidates, candidatesHash, restructures, ratification, count, verifiedAt };
 }
 
 /** @type {(verifier: Verifier, address: string, options?: SDK.ReadOptions) => Promise<any>} */
@@ -96,4 +99,24 @@ export async function readMotion(verifier, number, options) {
     actions: apiForm(motion.actions, verifier.chain),
     unverified: { duplicates },
   };
+}
+
+/**
+ * The list has no proof, so it only names the motions to read.
+ * @type {(verifier: Verifier) => Promise<SDK.WaitingMotion[]>}
+ */
+export async function readWaitingMotions(verifier) {
+  const { node } = verifier.client;
+  const request = node.list('motions', {}, WAITING_MOTIONS_MAX).catch((problem) => {
+    // Nodes before protocol version 6 lack the route.
+    if (problem.status !== 404) throw problem;
+    return [];
+  });
+  const motions = new Map();
+  for (const { id, totals, payees, unusual } of await verifier.fromThisChain(request)) {
+    const motion = await readMotion(verifier, id);
+    const unverified = { ...motion.unverified, totals, payees, unusual };
+    if (motion.wait) motions.set(motion.id, { ...motion, unverified });
+  }
+  return [...motions.values()];
 }

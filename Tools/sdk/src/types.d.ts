@@ -59,6 +59,15 @@ export type VerifiedMotion = Verified<
   }
 >;
 
+export type MotionWait = NonNullable<API.Motion['wait']>;
+
+/** An elected committee's approved motion, whose wait has begun and not lapsed. */
+export type WaitingMotion = VerifiedMotion & {
+  wait: MotionWait;
+  /** The node's summary. `unusual` says why the motion deserves a closer look. */
+  unverified: Pick<RouteItem<'/v1/motions'>, 'totals' | 'payees' | 'unusual'>;
+};
+
 export interface Election {
   /** Null if the proposal is pruned and the node has no archive of it. */
   committee: string | null;
@@ -74,9 +83,18 @@ export interface Election {
   candidatesHash: string;
   /**
    * Whether it changes the seats or the threshold, or replaces appointed members in mid-term. Null
-   * once the proposal is pruned, and under the rules of protocol version 4.
+   * once the proposal is pruned, and under the rules of protocol version 4. False from version 6.
    */
   restructures: boolean | null;
+  /** Null before the vote, and if the vote opened before protocol version 6. */
+  ratification: {
+    /** Whether the winners need a Yes/No vote even if nobody demands it. */
+    required: boolean;
+    /** The power with which the petition to reopen demands that vote. */
+    needed: string;
+    /** That vote, once it has opened. */
+    proposal: number | null;
+  } | null;
   /** Null once the proposal is pruned. */
   count: {
     /** The votes that a leader needs. */
@@ -133,12 +151,14 @@ export interface Client {
   /** Verifies a proposal's candidates, and counts their votes. */
   election(proposal: Integer, options?: ReadOptions): Promise<Verified<Election>>;
   election(proposal: Integer): Promise<Verified<Election>>;
-  /** Verifies the members, seats, threshold, term and the complete queue. */
+  /** Verifies the members, seats, threshold, term, delay, suspension and the complete queue. */
   committee(address: string, options?: ReadOptions): Promise<Verified<API.Committee>>;
   committee(address: string): Promise<Verified<API.Committee>>;
-  /** Verifies the actions, status and valid votes. Fails for an old motion without a proof. */
+  /** Verifies the actions, status, valid votes and wait. Fails for an old motion without a proof. */
   motion(id: Integer, options?: ReadOptions): Promise<VerifiedMotion>;
   motion(id: Integer): Promise<VerifiedMotion>;
+  /** Verifies each waiting motion, newest first. A node can omit one. */
+  waitingMotions(): Promise<WaitingMotion[]>;
   /** Verifies a contract's code hash and admin, and loads its method descriptions. */
   contract(address: string, options?: ContractOptions): Promise<Contract>;
 
@@ -380,11 +400,27 @@ export interface MotionDraft {
 export interface MotionMethods {
   /** Opens and approves a motion, and returns its ID. Never executes it. */
   openMotion(draft: MotionDraft, options?: SubmitOptions): Promise<number>;
-  /** The last approval also executes if the dry run succeeds, unless `execute` is false. */
-  approveMotion(id: Integer, options?: SubmitOptions & { execute?: boolean }): Promise<Receipt>;
+  /**
+   * The last approval also executes if the dry run succeeds, unless `execute` is false. A motion
+   * that must wait is only approved: the verified `wait` then says when it can execute.
+   */
+  approveMotion(
+    id: Integer,
+    options?: SubmitOptions & { execute?: boolean },
+  ): Promise<Receipt & { wait?: MotionWait }>;
   rejectMotion(id: Integer, options?: SubmitOptions): Promise<Receipt>;
   executeMotion(id: Integer, options?: SubmitOptions): Promise<Receipt>;
 }
+
+export type ObjectionOptions = Omit<SubmitOptions, 'sequence'> & {
+  /** Public, at most 280 characters. */
+  reason?: string;
+  /** For a new suspension. Default: the full deposit. */
+  deposit?: Integer;
+};
+
+/** The receipt of the Yes vote, and the suspension that it is for. */
+export type Objection = Receipt & { proposal: number };
 
 export interface Wallet extends FeePayer, MotionMethods {
   readonly publicKey: string;
@@ -415,6 +451,11 @@ export interface Wallet extends FeePayer, MotionMethods {
   elect(proposal: Integer, candidates: Allocation, options?: VoteOptions): Promise<Receipt>;
   /** Submits a proposal and returns its ID. */
   propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;
+  /**
+   * Votes Yes on the suspension that can hold a waiting motion. If there is none, this first
+   * proposes one, with a deposit.
+   */
+  objectToMotion(id: Integer, options?: ObjectionOptions): Promise<Objection>;
   /** Calls a contract's method. */
   call(
     contract: Contract,
@@ -467,6 +508,8 @@ export class AlthingError extends Error {
   replacedBy?: string;
   /** With `chain.mismatch`, if the node serves a restart of your chain. */
   restart?: Restart;
+  /** From `objectToMotion`: the suspension, which exists even if the vote failed. */
+  proposal?: number;
   /** Set if the transaction is final but failed. */
   receipt?: API.Transaction;
 }

@@ -2,7 +2,18 @@
 
 import { checkedActions } from './actions.js';
 import { checkedTimeout, identified, receiptOf, rethrowFromBroadcast } from './broadcast.js';
-import { addressOfKey, addressText, contentHash, fromHex, wire } from './client/index.js';
+import {
+  addressOfKey,
+  addressText,
+  contentHash,
+  fromHex,
+  hasWaited,
+  isObjectionable,
+  sleep,
+  suspensionDraft,
+  suspensionToJoin,
+  wire,
+} from './client/index.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
 import {
   electionBallot,
@@ -31,6 +42,8 @@ import {
 const BUILD_OPTIONS = ['memo', 'feePayer', 'sequence', 'validUntil'];
 const SUBMIT_OPTIONS = [...BUILD_OPTIONS, 'maxFee', 'timeoutMs', 'onSigned'];
 const MOTION_LIFETIME_MS = 14 * 86_400_000;
+/** A funded suspension opens in the next block. */
+const OPENING_POLL = { intervalMs: 200, countMax: 150 };
 
 /**
  * @type {(context: Context, account: Account, actions: unknown, options?: SDK.SubmitOptions) =>
@@ -149,8 +162,15 @@ function motionMethods(context, account) {
       const motion = await load(id, options, ['execute']);
       const { execute = true, ...rest } = options;
       const isLast = new Set([...motion.approvals, account.address]).size >= motion.threshold;
-      const executes = execute && isLast && (await wouldSucceed(account, motion));
-      return act(executes ? ['approveMotion', 'executeMotion'] : ['approveMotion'], motion, rest);
+      const executes =
+        execute && isLast && hasWaited(motion) && (await wouldSucceed(account, motion));
+      if (executes) return act(['approveMotion', 'executeMotion'], motion, rest);
+      const receipt = await act(['approveMotion'], motion, rest);
+      if (!motion.delay && !motion.wait) return receipt;
+      const { wait } = await readMotion(context.verifier, id).catch((error) => {
+        throw Object.assign(error, { hash: receipt.hash, receipt });
+      });
+      return wait ? { ...receipt, wait } : receipt;
     },
     rejectMotion: async (id, options = {}) =>
       act(['rejectMotion'], await load(id, options), options),
@@ -166,6 +186,53 @@ async function wouldSucceed({ verifier, address }, { id, status }) {
     .get(`motions/${id}/dry-run`, { executor: address })
     .catch(rethrow);
   return Object(dryRun).code === 'ok';
+}
+
+/**
+ * An objector's vote would otherwise fail after the deposit has been paid.
+ * @type {(verifier: Context['verifier'], address: string) => Promise<void>}
+ */
+async function requirePower(verifier, address) {
+  const request = verifier.client.node.get(`accounts/${address}/representatives`);
+  const { topics } = Object(await verifier.fromThisChain(request));
+  const hasPower = [...topics].some(({ own, received }) => own !== '0' || received !== '0');
+  ensure(hasPower, `${address} has no voting power, so it cannot object.`, 'gov.no_power');
+}
+
+/**
+ * Votes Yes on the suspension that can hold a motion, and first proposes one if needed.
+ * @type {(context: Context, wallet: SDK.Wallet, id: SDK.Integer, options: SDK.ObjectionOptions) =>
+ *   Promise<SDK.Objection>}
+ */
+async function object({ verifier }, wallet, id, options) {
+  // There can be two transactions, so neither can have a fixed sequence.
+  checkOptions(options, [
+    'reason',
+    'deposit',
+    ...SUBMIT_OPTIONS.filter((name) => name !== 'sequence'),
+  ]);
+  const { reason = '', deposit, ...rest } = options;
+  const motion = await readMotion(verifier, id);
+  ensure(
+    isObjectionable(motion),
+    `Motion ${id} is not waiting for objections. You can still propose suspendCommittee.`,
+    'motion.not_waiting',
+  );
+  const joined = suspensionToJoin(motion.wait);
+  if (joined == null) await requirePower(verifier, wallet.address);
+  let proposal =
+    joined ?? (await wallet.propose({ ...suspensionDraft(motion, reason), deposit }, rest));
+  try {
+    for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
+      if ((await derivedProposal(verifier, proposal)).status !== 'deposit') break;
+      await sleep(OPENING_POLL.intervalMs);
+    }
+    // Another objector may have been first.
+    proposal = joined ?? (await readMotion(verifier, id)).wait?.suspension ?? proposal;
+    return { ...(await wallet.vote(proposal, 'yes', { reason, ...rest })), proposal };
+  } catch (error) {
+    throw Object.assign(Object(error), { proposal });
+  }
 }
 
 /**
@@ -202,7 +269,8 @@ export async function openWallet(context, source, walletOptions) {
     return submit(context, account, [ballot], rest);
   }
 
-  return {
+  /** @type {SDK.Wallet} */
+  const wallet = {
     address: account.address,
     publicKey: account.key.publicKey,
     async build(actions, options = {}) {
@@ -235,6 +303,7 @@ export async function openWallet(context, source, walletOptions) {
       return create(context, account, action, options);
     },
     ...motionMethods(context, account),
+    objectToMotion: (id, options = {}) => object(context, wallet, id, options),
     async call(contract, method, values = [], options = {}) {
       checkOptions(options, ['payments', 'depositMax', ...SUBMIT_OPTIONS]);
       ensure(typeof contract?.action === 'function', 'Pass a contract from client.contract.');
@@ -243,4 +312,5 @@ export async function openWallet(context, source, walletOptions) {
       return submit(context, account, [action], rest);
     },
   };
+  return wallet;
 }

@@ -1,0 +1,148 @@
+// Waiting motions, objections, suspensions and ratifications, on a chain with a delay.
+
+import assert from 'node:assert/strict';
+import { dev, fails, open, runExample, set, test } from './context.mjs';
+import { devnet, mockNode, until } from './fixtures.mjs';
+
+const HOUR = 3_600_000;
+let chain, client, mock, reader, committee, recipient, alice, bob, carol, validator;
+
+const payment = (amount) => ({ type: 'transfer', to: recipient, amount });
+const statusOf = async (id) => (await client.proposal(id)).status;
+
+async function skipTo(minutes, id, status) {
+  await chain.skip(minutes);
+  await until(async () => (await statusOf(id)) === status);
+}
+
+/** Alice opens a motion, and Bob's approval starts its wait. */
+async function approvedMotion(title, amount) {
+  const id = await alice.openMotion({ committee, title, actions: [payment(amount)] });
+  return { id, ...(await bob.approveMotion(id)) };
+}
+
+/** Each edit of a response must contradict its proof. */
+async function refuses(path, read, ...edits) {
+  await read();
+  for (const edit of edits) {
+    mock.edits[path] = edit;
+    await fails('proof.invalid', read, edit);
+  }
+  delete mock.edits[path];
+}
+
+test('a small share of the power demands a ratification of an election', async () => {
+  chain = await devnet(
+    1,
+    `gov.committeeDelay=1h gov.peoplePeriod=30m gov.spendSmallPeriod=2h staking.unbonding=1d
+    gov.peopleDelay=1m gov.spendSmallDelay=1m consensus.blockInterval=20ms`,
+  );
+  [client, mock] = [await open(chain), await mockNode(chain)];
+  reader = await open(mock);
+  [alice, bob, carol, validator] = await Promise.all(
+    ['alice', 'bob', 'carol', 'validator1'].map(async (name) =>
+      client.wallet(await chain.cli(`keys export ${name}`)),
+    ),
+  );
+  recipient = (await client.wallet('b'.repeat(64))).address;
+  const amount = BigInt((await client.get('/v1/staking')).bonded) / 25n;
+  await carol.submit([{ type: 'delegate', validator: validator.address, amount }]);
+  const plan = { type: 'electCommittee', name: 'board', seats: 2, threshold: 2, term: 0 };
+  const id = await alice.propose({ title: 'Board', actions: [plan], discuss: HOUR / 2 });
+  const candidacy = { type: 'stand', proposal: id, deposit: client.parse('100') };
+  await Promise.all([alice, bob].map((each) => each.submit([candidacy])));
+  assert.equal((await client.election(id)).ratification, null);
+  await skipTo(30, id, 'voting');
+  await validator.elect(id, [alice.address, bob.address]);
+  await skipTo(30, id, 'queued');
+
+  const election = await client.election(id);
+  const reported = await client.get('/v1/gov/proposals/{id}', { id });
+  ({ committee } = election);
+  assert.equal(`${election.count.minimum}`, reported.election.minimumVotes);
+  assert.deepEqual(election.ratification, { ...reported.election.ratification, required: false });
+  assert.ok(BigInt(election.ratification.needed) < amount);
+  assert.ok(amount < BigInt(reported.petitions.reopen.needed));
+  await refuses(
+    `gov/proposals/${id}`,
+    () => reader.election(id),
+    ({ election }) => delete election.ratification,
+    ({ election }) => set({ required: true })(election.ratification),
+    ({ election }) => set({ needed: '1' })(election.ratification),
+  );
+
+  await carol.submit([{ type: 'signPetition', proposal: id, kind: 'reopen' }]);
+  await chain.skip(60);
+  await until(async () => (await client.election(id)).ratification.proposal === id + 1);
+  const { ratifies, vetoCountsAsNo } = await client.proposal(id + 1);
+  assert.deepEqual([await statusOf(id), ratifies, vetoCountsAsNo], ['queued', id, true]);
+  await validator.vote(id + 1, 'yes');
+  await skipTo(40, id + 1, 'queued');
+  await skipTo(1, id, 'executed');
+  await alice.transfer(committee, client.parse('10'));
+});
+
+test('an objection holds an approved motion, which later executes once', async () => {
+  const { id, wait } = await approvedMotion('Rent', 2e6);
+  assert.deepEqual([wait.endMs - wait.startMs, wait.ended], [HOUR, false]);
+  await fails('motion.waiting', () => alice.executeMotion(id));
+  const [waiting] = await client.waitingMotions();
+  assert.deepEqual([waiting.id, waiting.unverified.payees], [id, [recipient]]);
+  await refuses(
+    `motions/${id}`,
+    () => reader.motion(id),
+    set({ due: true }),
+    set({ delay: undefined }),
+    set({ wait: undefined }),
+    ({ wait }) => set({ endMs: wait.endMs + 1 })(wait),
+    ({ wait }) => set({ heldBy: 1 })(wait),
+  );
+
+  await fails('gov.no_power', () => alice.objectToMotion(id));
+  const quiet = { log: () => {} };
+  const watcher = { client, wallet: carol, approved: () => false, console: quiet };
+  await runExample('Object to a motion', watcher);
+  const { heldBy } = (await client.motion(id)).wait;
+  assert.equal((await client.proposal(heldBy)).suspension.holding, true);
+  assert.equal((await validator.objectToMotion(id)).proposal, heldBy);
+  await validator.vote(heldBy, 'no');
+  await refuses(
+    `gov/proposals/${heldBy}`,
+    () => reader.proposal(heldBy),
+    ({ suspension }) => set({ holding: false })(suspension),
+    set({ vetoCountsAsNo: undefined }),
+  );
+
+  const executeDue = () => runExample('Execute due motions', { client, wallet: bob, committee });
+  await chain.skip(90);
+  await executeDue();
+  await fails('motion.held', () => alice.executeMotion(id));
+  assert.equal(await client.balance(recipient), 0n);
+  await skipTo(40, heldBy, 'rejected');
+  await fails('motion.not_waiting', () => carol.objectToMotion(id));
+  await executeDue();
+  await executeDue();
+  assert.equal(await client.balance(recipient), 2_000_000n);
+});
+
+test('a suspension that passes voids the waiting motion', async () => {
+  const { id } = await approvedMotion('Raid', 7e6);
+  const { proposal } = await validator.objectToMotion(id, { reason: 'Not in the budget.' });
+  await skipTo(130, proposal, 'queued');
+  await skipTo(1, proposal, 'executed');
+  assert.equal((await client.motion(id)).status, 'voided');
+  assert.deepEqual(await client.waitingMotions(), []);
+  const { delay, suspendedUntilMs } = await client.committee(committee);
+  assert.ok(delay === HOUR && suspendedUntilMs > Date.now());
+  await refuses(
+    `committees/${committee}`,
+    () => reader.committee(committee),
+    set({ suspendedUntilMs: undefined }),
+    set({ delay: 0 }),
+    set({ waiting: [id] }),
+  );
+});
+
+test('an older chain has no waiting motions', async () => {
+  assert.deepEqual(await (await open(dev)).waitingMotions(), []);
+});
