@@ -76,6 +76,7 @@ class Crew:
         browser.wait("has no funds to pay from")
         self.press("Propose a budget", "Release period")
         equal(browser.run("return document.getElementById('0.manager').value"), self.address)
+        equal(browser.run("return document.getElementById('0.over').value"), "12 months")
         self.send(f"send {self.address} 900alt", "dave")
 
     def open_motions(self) -> None:

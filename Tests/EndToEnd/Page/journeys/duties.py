@@ -14,7 +14,7 @@ from proxy import Proxy
 from screens import Tour
 from story import sign
 
-BUDGET, GRANT, SPEND, POLL = range(1, 5)
+BUDGET, GRANT, SPEND, COUNCIL, POLL = range(1, 6)
 
 
 def fund_committees(net: Cooperative) -> None:
@@ -27,11 +27,13 @@ def fund_committees(net: Cooperative) -> None:
         BUDGET: "budget crew 500alt --expires 90d --title Payroll",
         GRANT: "grant paul --milestone design=200alt --reviewer jury --expires 90d --title Website",
         SPEND: "spend club 50alt --title Regatta",
+        COUNCIL: "appoint council --members nora,paul --threshold 2",
     }.items():
         net.approve(number, proposal)
         net.send(f"gov vote {number} yes", "v2")
     net.advance(7, SPEND, "queued")
     net.advance(2, SPEND, "executed")
+    net.advance(1, COUNCIL, "executed")
     net.send("send spam 10alt", "nora")
     net.send(f"stream pay {BUDGET} paul 10alt --memo Wages --as crew", "nora")
     net.send("send paul 1alt --memo Trophy --as club", "nora")
@@ -100,13 +102,25 @@ class Member(Tour):
         assert "reply" not in browser.text(".tasks")
 
     def claim_refunds(self) -> None:
-        """one transaction claims three refunds"""
-        self.browser.tap("Claim as Alice Ash: 3 deposit refunds")
+        """one transaction claims four refunds"""
+        self.browser.tap("Claim as Alice Ash: 4 deposit refunds")
         self.audit.inspect("refunds", "Claim your deposits")
         sign(self.browser, "Claimed")
         latest = self.net.node.get(f"accounts/{self.net.accounts['alice']}/history?kind=votes")
-        equal(latest["items"][0]["actions"], ["claimDeposit"] * 3)
+        equal(latest["items"][0]["actions"], ["claimDeposit"] * 4)
         assert "refund" not in self.tasks()
+
+    def propose_a_delay(self) -> None:
+        """without a delay, an elected committee's page warns and offers the remedy"""
+        browser = self.browser
+        self.go(f"committees/{self.net.node.get('committees?elected=1')['items'][0]['address']}")
+        self.audit.inspect("no-delay", "holders cannot stop a payment")
+        browser.tap("Propose a delay of 3 days")
+        self.submit("Review proposal", {"Title": "Let motions wait"})
+        self.audit.inspect("delay-review", "How long an elected committee")
+        sign(browser, "Proposal submitted")
+        (action,) = self.net.node.get(f"gov/proposals/{POLL + 1}")["actions"]
+        equal((action["name"], action["text"]), ("gov.committeeDelay", "3d"))
 
 
 CHAPTERS = (
@@ -116,6 +130,7 @@ CHAPTERS = (
     Member.work_in_committees,
     Member.read_reply,
     Member.claim_refunds,
+    Member.propose_a_delay,
 )
 
 

@@ -106,48 +106,43 @@ class Election(Debate):
         self.record("archivedElection", "1?proof=1")
 
     def reappoint(self) -> None:
-        """a filled vacancy keeps the term"""
-        board = self.get("committees?elected=1")["items"][0]
-        self.browser.go("#/propose/appoint?name=board", "Required approvals")
-        self.see("appointment-form", "Members")
-        self.put({"title": "Fill a vacancy", "0.members.2.": self.net.address("erin")})
+        """an appointment replaces the board, and needs a new term"""
+        browser = self.browser
+        browser.go("#/propose/appoint?name=board", "Required approvals")
+        self.see("appointment-form", "This committee has a term")
+        assert browser.run("return document.getElementById('0.term').validity.valueMissing")
+        self.put({"title": "Replace a member", "0.members.2.": self.net.address("erin")})
+        self.put({"0.term": "365d"})
         self.click("Review proposal")
-        self.browser.wait("fills a vacancy")
-        self.confirm("appointment-review", "stays 2 of 3", "Proposal submitted")
-        wait_for("the vote", lambda: self.get("gov/proposals/2")["status"] == "voting")
-        proposal = self.get("gov/proposals/2")
-        seating = proposal["endsAtMs"] + proposal["rules"]["delay"]
-        drift = seating + proposal["actions"][0]["term"] - board["termEndMs"]
-        assert abs(drift) < 600_000, drift
+        browser.wait("stays 2 of 3")
+        assert "vacancy" not in browser.text()
+        self.confirm("appointment-review", "Joins", "Proposal submitted")
 
-    def restructure(self) -> None:
-        """a restructuring costs more, and its ballot says so first"""
+    def change_the_threshold(self) -> None:
+        """an irregular election costs no more, but announces its ratification"""
         browser = self.browser
         tracks = {each["track"]: int(each["deposit"]) for each in self.get("gov/kinds")["tracks"]}
         browser.go("#/propose/election", "Nomination period")
         browser.fill("Committee name", "board\t")
-        browser.wait(f"at least {tracks['people'] // 10**6:,} ALT")
-        browser.replace("Required approvals", "3\t")
-        browser.wait(f"at least {tracks['constitution'] // 10**6:,} ALT")
-        self.put({"title": "A unanimous board", "discuss": "1d"})
         browser.wait("This committee has a term")
+        browser.replace("Required approvals", "3\t")
+        self.put({"title": "A unanimous board", "discuss": "1d"})
+        browser.wait(f"at least {tracks['people'] // 10**6:,} ALT")
         assert browser.run("return document.getElementById('0.term').validity.valueMissing")
         self.put({"0.term": "0d"})
         self.click("Review proposal")
-        self.confirm("restructuring-review", "from 2 of 3 seats to 3 of 3", "Proposal submitted")
+        self.confirm("irregular-review", "would not be regular", "Proposal submitted")
+        equal(int(self.get("gov/proposals/3")["deposit"]["required"]), tracks["people"])
         for account in "bob", "carol", "dave":
             self.cli(f"gov stand 3 --from {account}")
         browser.go("#/proposals/3", "See proposal 2")
-        browser.wait("the passed vote that opened last stands")
-        self.see("restructuring", "Vote No to keep the present structure")
+        self.see("irregular-election", "would not be regular")
         browser.leave()
         self.net.skip(1)
         wait_for("the vote", lambda: self.get("gov/proposals/3")["status"] == "voting")
         browser.open(f"{self.net.page}/#/proposals/3", "Review vote")
-        assert browser.text("#ballot").startswith("This election restructures")
-        browser.tap("No")
-        browser.wait("Vote No", "h1")
-        browser.wait("This election restructures", ".note b .unsure")
+        self.see("irregular-ballot", "A Yes/No vote on the winners opens when the timelock ends")
+        assert "restructure" not in browser.text()
 
     def delegate_to_the_board(self) -> None:
         """delegating votes to an elected committee gets a warning"""
@@ -191,7 +186,7 @@ def tell() -> None:
                 story.vote,
                 story.seat_the_winners,
                 story.reappoint,
-                story.restructure,
+                story.change_the_threshold,
                 story.delegate_to_the_board,
                 story.choose_five_of_nine,
             )

@@ -125,12 +125,15 @@ def name_representative(browser, net):
     browser.wait(f"“Bob” {short(net.address('bob'))} (100%)")
 
 
-def warm_up(browser, net):
-    """New stake cannot vote, and a new chain opens only polls."""
-    def check_proposal(words, *texts):
-        proposal = net.output(f"gov propose {words}", "--from", "alice", "-y", "-q")
+def propose(net, words):
+    return net.output(f"gov propose {words}", "--from", "alice", "-y", "-q")
+
+
+def warm_up(browser, net, earlier_poll):
+    """A new chain opens only polls, which count the stake that was bonded before they opened."""
+    def check_proposal(proposal, *texts):
         browser.open(f"{net.page}/#/proposals/{proposal}")
-        if words.startswith("text"):
+        if not net.get(f"gov/proposals/{proposal}")["actions"]:
             browser.wait("No votes yet.")
             browser.press("All thresholds")
         browser.press("Timeline")
@@ -139,9 +142,11 @@ def warm_up(browser, net):
         assert "If the deposit is incomplete" not in browser.text(), browser.text()
         net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
-    check_proposal("text Early", "Your voting power\n\nNone", WARM_UP, "can get a second call",
-                   "of the supply outside the treasury", "No invitations are still open")
-    check_proposal("param staking.minDelegation=3alt", "cannot open before about",
+    check_proposal(earlier_poll, "Your voting power\n\nNone", "polls that open from now on",
+                   WARM_UP, "can get a second call", "of the supply outside the treasury",
+                   "No invitations are still open")
+    check_proposal(propose(net, "text Later"), "Your voting power\n\n2,000 ALT")
+    check_proposal(propose(net, "param staking.minDelegation=3alt"), "cannot open before about",
                    "The deposit is complete", "Voting has not opened yet")
     browser.check()
     # An open page reloads its data during a warp, which slows the warp down.
@@ -481,10 +486,11 @@ def tell():
         step("a wallet")
         address = make_wallet(browser, net)
         step("tokens, stake, a representative")
+        poll = propose(net, "text Early")
         stake(browser, net)
         name_representative(browser, net)
         step("stake warm-up")
-        warm_up(browser, net)
+        warm_up(browser, net, poll)
         step("a proposal, from the form to its execution")
         decide(browser, net, "staking.minDelegation", "2 alt", period=7, timelock=3)
         if long_step("the same while a validator is gone, and every proposal form"):

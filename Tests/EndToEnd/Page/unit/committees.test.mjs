@@ -490,6 +490,7 @@ test('every committee event has a sentence', () => {
     proposal: 3,
     deposit: '1000000',
     displaced: true,
+    untilMs: 0,
   };
   for (const [type, expected] of Object.entries({
     membersChanged: /threshold of 1, which voided motion 6$/,
@@ -497,6 +498,9 @@ test('every committee event has a sentence', () => {
     motionOpened: /opened motion 7 of .*“March”$/,
     motionVoted: /rejected motion 7/,
     motionEnded: /ended as expired$/,
+    motionWaiting: /^motion 7 of .* waits for objections until .*1970/,
+    motionsHeld: /held until proposal 3 ends$/,
+    committeeSuspended: /suspended until .*1970.*, which voided motion 6$/,
     nominated: /proposal 3, with a deposit of 1 ALT$/,
     candidacyEnded: /was displaced/,
   }))

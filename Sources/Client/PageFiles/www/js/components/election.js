@@ -5,6 +5,7 @@ import {
   allocationProblem,
   checkProfile,
   countElection,
+  hasOversight,
   hasPart,
   inputText,
   sharesFrom,
@@ -14,10 +15,16 @@ import {
   areCandidatesLocked,
   candidateIdentity,
   minimumDeposit,
+  smallSeatVotes,
   spreadWarning,
   withBallot,
 } from '../model/governance/election.js';
-import { candidacyOf, isLive } from '../model/governance/governance.js';
+import {
+  candidacyOf,
+  isLive,
+  isReopenable,
+  needsRatification,
+} from '../model/governance/governance.js';
 import { verdict } from '../model/governance/tally.js';
 import { proven, verified } from '../model/light/seal.js';
 import { chain, me } from '../model/session.js';
@@ -38,6 +45,7 @@ import {
   link,
   listed,
   note,
+  numbered,
   paragraph,
   quoted,
   section,
@@ -45,7 +53,7 @@ import {
   soft,
 } from './parts.js';
 import { profileStatement } from './profile.js';
-import { ballotPath, rosterChange, voteLinks } from './proposals.js';
+import { ballotPath, petitionTitle, rosterChange, voteLinks } from './proposals.js';
 import { series } from './say.js';
 import { markedOnce, sure } from './verification.js';
 
@@ -91,7 +99,7 @@ function row(proposal, count, candidate) {
   const { yes } = proposal.tally;
   const support = count &&
     yes !== '0' && [
-      bar([['yes', part(votes, yes)]], part(count.minimum, yes)),
+      bar([['yes', part(votes, yes)]], Math.min(1, part(count.minimum, yes))),
       small(counted(proposal, `${chain.staked(votes)}, ${percent(votes, yes)} of the Yes votes`)),
     ];
   return html`<p class="threshold"><b>${accountTag(candidateIdentity(proposal, account))}</b>
@@ -127,9 +135,53 @@ const countOf = (proposal) =>
     ? countElection(proposal)
     : null;
 
-/** @param {Fields} election */
-const failureNotice = ({ name }) =>
+/** @type {(proposal: Fields, winners: string[]) => unknown} */
+function smallSeatNotice(proposal, winners) {
+  const votes = proposal.isReceipt ? null : smallSeatVotes(proposal, winners);
+  return (
+    votes !== null &&
+    caution(
+      'care',
+      sure(
+        proposal,
+        `A seat was won with only ${percent(votes, proposal.totalPower)} of the voting power.`,
+      ),
+      'Check that you trust every winner.',
+    )
+  );
+}
+
+/**
+ * Whether the winners of a vote that opened under protocol version 6 need a Yes/No vote.
+ * @param {Fields} proposal
+ */
+export function ratificationStatus(proposal) {
+  const { ratification } = proposal.election;
+  if (!ratification) return null;
+  if (ratification.proposal != null) {
+    const vote = numbered('proposal', ratification.proposal);
+    return isLive(proposal)
+      ? paragraph([bold('The winners are seated only if their ratification passes: '), vote, '.'])
+      : paragraph(['The winners were put to a ratification in ', vote, '.']);
+  }
+  if (!isLive(proposal)) return null;
+  if (needsRatification(proposal)) {
+    const cause = ratification.required
+      ? 'This election is not regular, or leaves seats empty.'
+      : 'Holders have demanded a ratification.';
+    return paragraph([bold(cause), ' A Yes/No vote on the winners opens when the timelock ends.']);
+  }
+  return (
+    proposal.status === 'queued' &&
+    paragraph(`Until the timelock ends, holders with ${chain.lacks(ratification.needed)}, which is 3%
+      of the voting power, can demand a Yes/No vote on these winners.`)
+  );
+}
+
+/** @param {Fields} proposal */
+const failureNotice = (proposal, { name } = proposal.election) =>
   section('elected', 'Nobody was seated', [
+    ratificationStatus(proposal),
     paragraph('Any sitting members stay, and an appointment can fill the committee instead.'),
     paragraph(
       link(
@@ -147,7 +199,7 @@ const failureNotice = ({ name }) =>
 export function electionResult({ proposal, seating: { sitting } }) {
   const { id, status, election, totalPower, petitions } = proposal;
   if (status !== 'queued' && status !== 'executed')
-    return !isLive(proposal) && status !== 'cancelled' && failureNotice(election);
+    return !isLive(proposal) && status !== 'cancelled' && failureNotice(proposal);
   const { threshold, committee, candidates } = election;
   const count = countOf(proposal);
   const members =
@@ -163,8 +215,11 @@ export function electionResult({ proposal, seating: { sitting } }) {
         counted(proposal, percent(count.mandate, totalPower)),
         ' of the voting power.',
       ]),
+    count && smallSeatNotice(proposal, members),
+    ratificationStatus(proposal),
     petitions.reopen.open &&
-      paragraph(link(`do/petition?kind=reopen&id=${id}`, 'Petition to reopen the vote')),
+      isReopenable(proposal) &&
+      paragraph(link(`do/petition?kind=reopen&id=${id}`, petitionTitle(proposal, 'reopen'))),
     status === 'executed' &&
       committee &&
       paragraph(link(`committees/${committee}`, 'See the committee')),
@@ -172,11 +227,14 @@ export function electionResult({ proposal, seating: { sitting } }) {
 }
 
 /** @param {Fields} proposal */
-export const countingRules = ({ election: { seats, threshold } }) =>
-  seats &&
-  small(`A winner needs the minimum share: ${percent(1, 4 * seats)} of the Yes votes. Any
-    ${threshold} winners can approve a motion, so together they need the minimum support, or the
-    weakest seats stay empty. Candidates can change their names and statements.`);
+export function countingRules({ totalPower, election: { seats, threshold, ratification } }) {
+  if (!seats) return null;
+  const isFixed = totalPower ? ratification : hasOversight(chain);
+  const share = `${percent(1, 4 * seats)} of the ${isFixed ? 'quorum' : 'Yes votes'}`;
+  return small(`A winner needs the minimum share: ${share}. Any ${threshold} winners can approve a
+    motion, so together they need the minimum support, or the weakest seats stay empty. Candidates
+    can change their names and statements.`);
+}
 
 /** @param {Fields} proposal */
 export function candidateList(proposal) {

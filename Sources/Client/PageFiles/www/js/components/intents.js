@@ -209,12 +209,15 @@ export const openingLabel = (motion) =>
 /** @param {Record<string, any>[]} motions of one committee's plans */
 export function openingRows(motions) {
   if (!motions.length) return [];
-  const [{ committee, threshold, expires, executesAtOnce }] = motions;
+  const [{ committee, threshold, delay, expires, executesAtOnce }] = motions;
   const total = motions.reduce((all, { deposit }) => all + BigInt(deposit), 0n);
   return [
     ['Committee', inFull(committee), executesAtOnce
       ? 'Your approval is enough. A second transaction, with its own fee, executes the motion.'
-      : `Needs ${threshold} approvals, including yours, within ${exactDuration(expires)}.`],
+      : threshold === 1 && delay ? 'Your approval is enough.'
+        : `Needs ${threshold} approvals, including yours, within ${exactDuration(expires)}.`],
+    delay > 0 && ['Wait', `${exactDuration(delay)} once approved`,
+      'Holders can object during this time. A member then executes the motion.'],
     ['Motion deposit', `${chain.exact(total)} at most, refunded`],
   ];
 }

@@ -1,6 +1,7 @@
 // The review of a motion's actions, wherever a member approves or executes them.
 
 import { Problem, motionContent, motionHash } from '../client/index.js';
+import { afterWait } from '../model/governance/roles.js';
 import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
 import { date } from '../model/text/format.js';
@@ -33,7 +34,10 @@ import { eventText, fill, needsDryRun, totals } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-/** @typedef {{id?: number, committee: string, title: string, actions: Fields[]}} Content */
+/**
+ * @typedef {{id?: number, committee: string, title: string, actions: Fields[],
+ *   due?: boolean}} Content
+ */
 
 /** More payments than this are shown as a list, and more events are collapsed. */
 const INLINE_MAX = 4;
@@ -180,7 +184,9 @@ export async function reviewMotion(content, executor) {
   const { id, committee, actions } = content;
   const decisions = actions.flatMap((each) => each.actions ?? []);
   const [run, contracts, alike, rankings, rosters] = await Promise.all([
-    id ? get(`motions/${id}/dry-run`, { executor }) : simulateMotion(content, String(executor)),
+    id
+      ? get(`motions/${id}/dry-run`, { executor, ...afterWait(content) })
+      : simulateMotion(content, String(executor)),
     contractWarning([...paymentsIn(actions), ...decisions]),
     likenesses(
       committee,

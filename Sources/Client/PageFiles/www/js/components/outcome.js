@@ -3,7 +3,7 @@
 import { readJournalFile, toBase64, utf8 } from '../client/index.js';
 import { lie } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
-import { localized } from '../model/text/format.js';
+import { date, localized } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
   bold,
@@ -13,10 +13,12 @@ import {
   newMemberHint,
   note,
   numbered,
+  paragraph,
   paragraphs,
   small,
   withoutCommands,
 } from './parts.js';
+import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -165,7 +167,14 @@ export function receipt(result, deed) {
     ${link(`txs/${result.hash}`, 'Details')}</p>${!result.isVerified && small(UNVERIFIED)}`;
   /** @type {Fields[]} */
   const events = result.events ?? [];
-  const hint = newMemberHint(events.find(({ type }) => type === 'motionOpened')?.committee);
+  const waiting = events.find(({ type }) => type === 'motionWaiting');
+  const hint = waiting
+    ? paragraph([
+        'The motion has no effect yet. A member can execute it from ',
+        sure(null, date(waiting.untilMs)),
+        ', unless holders object.',
+      ])
+    : newMemberHint(events.find(({ type }) => type === 'motionOpened')?.committee);
   const next = nextLink(result, deed.next);
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'

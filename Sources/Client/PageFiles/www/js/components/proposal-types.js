@@ -1,7 +1,7 @@
 // Groups and labels the proposal types. The node defines their fields, but describes them for API
 // users. A type or field that is not listed here keeps the node's description.
 
-import { hasCommunity, hasRule } from '../client/index.js';
+import { hasCommunity, hasOversight, hasRule } from '../client/index.js';
 import { chain } from '../model/session.js';
 
 /** @typedef {{name: string, fields?: Field[]} & Record<string, unknown>} Field */
@@ -16,6 +16,10 @@ const GROUPS = {
   Committees: {
     election: ['Election', 'Fill a committee’s seats from candidates who nominate themselves.'],
     appoint: ['Appointment', 'Name a committee’s members in a Yes/No vote.'],
+    suspend: [
+      'Suspension',
+      'Hold an elected committee’s waiting motions, and stop it for 60 days.',
+    ],
   },
   Treasury: {
     spend: ['Treasury payment', 'Pay one or more recipients.'],
@@ -69,18 +73,15 @@ const COMMITTEE_NAME = [
 const FIELDS = {
   'election.name': COMMITTEE_NAME,
   'appoint.name': COMMITTEE_NAME,
+  'suspend.name': ['Committee name'],
   'election.threshold': ['Required approvals', 'For each motion. More than half of the seats.'],
   'appoint.threshold': ['Required approvals', 'For each motion.'],
-  'appoint.term': [
-    'Term',
-    'For example, 12 months. Empty means no limit, or the present term if you fill a vacancy.',
-  ],
   'members.': ['Member'],
   'param.name': ['Parameter'],
   'schedule.amount': ['Total amount'],
   'budget.over': [
     'Release period',
-    'Funds then start at zero and grow evenly, for example over 12 months. Leave empty to release everything at once.',
+    'Funds start at zero and grow evenly, which limits what a manager can take. Clear this to release everything at once.',
   ],
   'vesting.cliff': ['Cliff', 'Optional. Nothing can be claimed for this long after execution.'],
   'vesting.over': ['Vesting period', 'For example, 2 years, counted from execution.'],
@@ -134,11 +135,22 @@ const FIELDS = {
   version: ['Version hash'],
 };
 
+/** Only before protocol version 6 can an appointment fill a vacancy. */
+const VACANCY_TERM = [
+  'Term',
+  'For example, 12 months. Empty means no limit, or the present term if you fill a vacancy.',
+];
+
+/** @type {(name: string, parent: string) => string[]} */
+const labelOf = (name, parent) =>
+  parent === 'appoint' && name === 'term' && !hasOversight(chain)
+    ? VACANCY_TERM
+    : (FIELDS[`${parent}.${name}`] ?? FIELDS[name] ?? []);
+
 /** @type {(fields: Field[], parent: string) => Field[]} */
 const labelled = (fields, parent) =>
   fields.map((field) => {
-    const [description = field.description, hint] =
-      FIELDS[`${parent}.${field.name}`] ?? FIELDS[field.name] ?? [];
+    const [description = field.description, hint] = labelOf(field.name, parent);
     const fallback = { duration: 0, text: '' }[String(field.type)];
     return {
       ...field,

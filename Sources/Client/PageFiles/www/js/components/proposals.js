@@ -1,18 +1,19 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
+import { hasOversight, hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, ratioPercent }
   from '../model/text/format.js';
-import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isSeating, outflowWaitEnd,
-  seatsOf } from '../model/governance/governance.js';
+import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isRatification, isSeating,
+  isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, seatsOf }
+  from '../model/governance/governance.js';
 import { units } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
 import { streamFundings } from '../model/treasury/streams.js';
 import { answerText, verdict } from '../model/governance/tally.js';
 import { html } from './dom.js';
-import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWarnings,
+import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWarnings, numbered,
   paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
 import { amountOf, needsDryRun, series } from './say.js';
@@ -55,12 +56,19 @@ export function phaseOf(proposal, status = proposal.status) {
   if (status === 'draft' && proposal.election) {
     return { ...phase, name: 'Nominations open', past: 'Nominations opened' };
   }
+  if (status === 'voting' && hasOversight(chain) && (isPoll(proposal) || isSuspension(proposal))) {
+    return { ...phase, remark: `${phase.remark} A new chain’s opening delay waives the warm-up.` };
+  }
   const isFunded = status === 'deposit' && proposal.deposit.missing === '0';
   return isFunded ? { ...phase, name: 'Awaiting vote', remark: '' } : phase;
 }
 
 /** @param {{title?: string, id?: number}} proposal */
 export const titleOf = ({ title, id }) => title?.trim() || `Proposal ${id}`;
+
+/** @param {Record<string, any>} proposal */
+export const proposerText = (proposal) =>
+  (isRatification(proposal) ? 'Opened automatically' : ['By ', who(proposal.proposer)]);
 
 export const titled = (proposal, tone = 'quiet') =>
   link(`proposals/${proposal.id}`, prose(titleOf(proposal)), tone);
@@ -94,7 +102,7 @@ export async function openingNotices({ id, track, actions }) {
     : computedDelay();
   const { end, tracks, pausedFor, earlyVote } = await request.catch(() => null) ?? {};
   if (earlyVote) return { early: earlyVote.message };
-  const waits = end?.atMs > chainNow()
+  const waits = end?.atMs > chainNow() && !isSuspension({ actions })
     && (tracks.includes(track) || actions.some(concernsTreasury));
   const pauses = pausedFor > 0 ? ` Pauses have added ${duration(pausedFor)}.` : '';
   return waits ? { delay: `This vote cannot open before about ${date(end.atMs)}, because a new chain
@@ -127,6 +135,8 @@ export function rosterChange(sitting, { members, threshold }) {
  */
 function restructuringNotice(proposal, sitting) {
   const { seats, threshold, restructures } = proposal.election;
+  // A vote follows the rules under which it opens, and version 6 has no restructurings.
+  if (hasOversight(chain) && !proposal.totalPower) return null;
   const isResized = sitting && (sitting.threshold !== threshold || seatsOf(sitting) !== seats);
   if (!(restructures ?? isResized)) return null;
   const change = isResized
@@ -154,7 +164,7 @@ export async function seatingNotices(proposal) {
   }
   const heading = (action) => seatings.length > 1 && small(['With ',
     series(action.members.map(who)), ` on ${action.name}:`]);
-  const vacancy = (action) => hasRule(chain, 'protectsCommitteeSeats')
+  const vacancy = (action) => hasRule(chain, 'protectsCommitteeSeats') && !hasOversight(chain)
     && hasVacancyFilledBy(sittingFor(action), action)
     && paragraph([sure(null, 'This appointment fills a vacancy.'),
       ' The committee stays elected, and any election under way continues.']);
@@ -188,13 +198,13 @@ export const exclusionText = ({ ownExcluded, receivedExcluded, cappedPower }) =>
  * @param {{deposit: {refund: string}, status: string, totalPower?: string}} proposal
  * @returns {string | undefined}
  */
-export const depositLoss = ({ deposit: { refund }, status, totalPower }) => ({
+export const depositLoss = ({ deposit: { refund, required }, status, totalPower }) => ({
   fourFifths: (!totalPower && {
     cancelled: 'The draft was withdrawn, so a fifth of its deposit went to the treasury.',
     expired: 'A fifth of the proposal’s deposit went to the treasury.',
   }[status]) || 'The quorum was not met, so a fifth of each deposit went to the treasury.',
   none: 'The deposits were burned because of heavy opposition.',
-})[refund];
+})[required === '0' ? 'all' : refund];
 
 /** A warning if the treasury's outflow limit delays the proposal's payment. */
 export function outflowWarning(proposal) {
@@ -206,12 +216,26 @@ export function outflowWarning(proposal) {
 }
 
 /**
- * @param {{petitions: Record<'cancel' | 'reopen', {needed: string}>}} proposal
+ * @param {Fields} proposal
  * @param {boolean} canReopen
  */
-export const petitionSizes = ({ petitions }, canReopen) =>
-  `A petition needs ${chain.lacks(petitions.cancel.needed)} to cancel the proposal${
-    canReopen ? `, or ${chain.lacks(petitions.reopen.needed)} to reopen the vote` : ''}.`;
+export function petitionSizes(proposal, canReopen) {
+  const size = (kind) => chain.lacks(petitionNeeded(proposal, kind));
+  const goal = proposal.election?.ratification ? 'demand a ratification' : 'reopen the vote';
+  return `A petition needs ${size('cancel')} to cancel the proposal${
+    canReopen ? `, or ${size('reopen')} to ${goal}` : ''}.`;
+}
+
+/** @type {(proposal: Fields, kind: string) => string} */
+export const petitionTitle = ({ election }, kind) => (kind === 'cancel' ? 'Petition to cancel'
+  : election?.ratification ? 'Demand a ratification' : 'Petition to reopen the vote');
+
+/** @param {Fields} proposal */
+export const ratificationNotice = (proposal) => proposal.ratifies != null && paragraph([
+  'This vote ratifies the winners of ',
+  link(`proposals/${proposal.ratifies}`, `election ${proposal.ratifies}`),
+  '. They are seated only if it passes.',
+  !proposal.rules.quorum.numerator && ' It needs no quorum, because the election had one.']);
 
 /** What a second call needs from an eligible vote. */
 export function reducedTestText({ tally, rules: { approve } }) {
@@ -253,7 +277,8 @@ export const ballotPath = ({ id, query }, deed, choice) =>
   asked(`do/${deed}`, { id, ...choice, ...(query.get('as') && { as: query.get('as') }) });
 
 /** @type {(page: Fields, answers: string[]) => unknown} */
-export const voteLinks = (page, answers) => paragraph(answers.map((answer) =>
+export const voteLinks = (page, answers) => paragraph(answers
+  .filter((answer) => answer !== 'veto' || !page.data?.proposal.vetoCountsAsNo).map((answer) =>
   link(ballotPath(page, 'vote', { answer }), untranslated(capital(answer)), 'button plain')),
 'votes');
 
@@ -276,10 +301,17 @@ export function mine(proposal) {
 }
 
 /**
- * Replaces the execution time of an election that is queued behind an appointment.
+ * Replaces the execution time of an election that awaits a ratification or an appointment.
  * @param {Record<string, any>} proposal
  */
-export function appointmentWait({ history }) {
+export function seatingWait(proposal) {
+  const { history, election, etaMs } = proposal;
+  if (needsRatification(proposal)) {
+    const id = election.ratification.proposal;
+    return id == null
+      ? ['A ratification opens in ', sure(null, duration(Math.max(0, etaMs - chainNow())))]
+      : ['Awaits its ratification, ', numbered('proposal', id)];
+  }
   const step = history?.at(-1);
   return step?.code === 'election.awaits_appointment' && sure(null,
     `Waits for proposal ${Number(step.facts?.proposal?.value)}, and may expire if that passes`);
@@ -292,7 +324,7 @@ export function remark(proposal) {
   }
   if (status === 'draft') return `Discussion: ${left(discussion.untilMs)}`;
   if (status === 'queued') return failure ? 'Retrying execution'
-    : appointmentWait(proposal) || ['Executes in ',
+    : seatingWait(proposal) || ['Executes in ',
       sure(null, duration(Math.max(0, etaMs - chainNow()))),
       tally.secondCall?.started && ', after a second call'];
   if (status !== 'deposit') return result && ['Ended ', time(result.timeMs)];

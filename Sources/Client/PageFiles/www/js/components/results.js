@@ -1,6 +1,7 @@
 // A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
 
 import { hasPart, rankedResult, rankedTie, winnerOf } from '../client/index.js';
+import { isLive } from '../model/governance/governance.js';
 import { verdict } from '../model/governance/tally.js';
 import { chain } from '../model/session.js';
 import { capital, grouped, part, percent } from '../model/text/format.js';
@@ -11,9 +12,12 @@ import {
   caution,
   folded,
   icon,
+  link,
   listed,
+  paragraph,
   paragraphs,
   prose,
+  section,
   small,
   userText,
 } from './parts.js';
@@ -66,12 +70,14 @@ export function results(proposal, { votes, lines }, explanation) {
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
-  const shares = [...SIDES, 'abstain'].map(
+  const options = SIDES.filter((option) => option !== 'veto' || !proposal.vetoCountsAsNo);
+  const shares = [...options, 'abstain'].map(
     (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
       ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
       <dd>${sure(proposal, chain.staked(votes[option]))}</dd></div>`,
   );
-  const help = 'The mark on the bar is the approval threshold. Veto also counts as No.';
+  const veto = proposal.vetoCountsAsNo ? 'A Veto is recorded as No.' : 'Veto also counts as No.';
+  const help = `The mark on the bar is the approval threshold. ${veto}`;
   return [
     !proposal.tally.ranked &&
       isTied(votes) &&
@@ -81,6 +87,31 @@ export function results(proposal, { votes, lines }, explanation) {
     quorum,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
   ];
+}
+
+/**
+ * How far an unfinished suspension is from holding its committee's waiting motions.
+ * @param {Record<string, any>} proposal
+ */
+export function holdProgress(proposal) {
+  if (!proposal.suspension || !isLive(proposal)) return null;
+  const { committee, needed, holding } = proposal.suspension;
+  const { yes } = proposal.tally;
+  const missing = BigInt(needed) - BigInt(yes);
+  const status = holding
+    ? 'The committee’s waiting motions are held until this proposal ends.'
+    : missing > 0n
+      ? `${chain.lacks(missing)} more in Yes votes will hold the committee’s waiting motions.`
+      : 'Nothing is held, because the committee was seated after this vote opened.';
+  return section('hold', 'Hold', [
+    paragraph(bold(sure(proposal, status))),
+    !holding && missing > 0n && bar([['yes', part(yes, needed)]]),
+    small([
+      `A hold needs Yes votes of ${chain.lacks(needed)}, which is 3% of the voting power. It covers
+      the motions whose wait had not ended when this vote opened. `,
+      link(`committees/${committee}`, 'See the committee'),
+    ]),
+  ]);
 }
 
 // MARK: Ranked votes

@@ -62,7 +62,7 @@ const FULLY_STATED = new Set(`transfer payFromStream createInvitation setProfile
   redelegate cancelUnbonding submitProposal proposeWithDocuments propose reviseProposal addDeposit
   castBallot castRanking castAllocation signPetition setRepresentatives stand
   createCommittee setMembers openMotion approveMotion rejectMotion spend stream budget grant vesting
-  describe appointCommittee electCommittee`.split(/\s+/));
+  describe appointCommittee electCommittee suspendCommittee`.split(/\s+/));
 
 /**
  * Whether a dry run may show more than the actions' rows. Any other dry run is folded away.
@@ -341,6 +341,8 @@ const decisions = {
   electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of
     the committee {name}, for {term}, replacing any members. Each motion needs {threshold}
     approval${each.threshold === 1 ? '' : 's'}.`, each),
+  suspendCommittee: `The committee {name} is suspended for 60 days, or until it is seated again.
+    This voids its open motions.`,
   createAsset: assetText,
   mint: 'The chain mints {amount} for {recipient}.',
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
@@ -477,6 +479,9 @@ const sentences = {
   motionOpened: '{author} opened {motion} of {committee}: {title}',
   motionVoted: '{member} {approves} {motion} of {committee}',
   motionEnded: '{motion} of {committee} ended as {status}',
+  motionWaiting: '{motion} of {committee} was approved, and waits for objections until {untilMs}',
+  motionsHeld: 'The waiting motions of {committee} are held until {proposal} ends',
+  committeeSuspended: '{committee} was suspended until {untilMs}{voided}',
   nominated: '{candidate} stood for election in {proposal}, with a deposit of {deposit}',
   candidacyEnded: '{candidate} {displaced} as a candidate in {proposal}',
   sessionGranted: '{account} granted the session key {key}',

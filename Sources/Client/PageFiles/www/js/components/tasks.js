@@ -1,6 +1,6 @@
 // The home page's to-do list, for all accounts in this browser and their committees.
 
-import { check, hasCommittees, toHex } from '../client/index.js';
+import { check, hasCommittees, isReady, toHex } from '../client/index.js';
 import {
   isKeyReplaced,
   recoveryProgress,
@@ -10,7 +10,12 @@ import {
 import { chainNow } from '../model/clock.js';
 import { candidacyOf, isSeating, stakeVotes } from '../model/governance/governance.js';
 import { markRead, unreadReplies } from '../model/governance/replies.js';
-import { motionsFor, pendingActions, pendingMilestone } from '../model/governance/roles.js';
+import {
+  motionsFor,
+  needsWait,
+  pendingActions,
+  pendingMilestone,
+} from '../model/governance/roles.js';
 import { proven } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import {
@@ -235,18 +240,53 @@ function voteTasks(agenda) {
   return [[subject, detail, 'Vote', `proposals/${first.id}`]];
 }
 
-/** @type {(agenda: Agenda) => Task[]} */
-const motionTasks = ({ owner, motions }) =>
-  (motions ?? [])
-    .filter(({ executable, awaiting }) => executable || awaiting.includes(owner.address))
-    .filter(({ committee }) => !membershipIn(committee)?.termEnded)
-    .sort((one, other) => one.expiresMs - other.expiresMs)
-    .map(({ id, executable, title, committee, expiresMs }) => [
-      executable ? 'Motion to execute' : 'Motion to approve',
-      [userText(title), ' in ', who(committee), `, ${left(expiresMs)}`],
+/**
+ * What a member must do about a motion. One that is approved and waits needs nothing.
+ * @type {(motion: Fields, member: string) => string | false}
+ */
+function motionSubject(motion, member) {
+  const { awaiting, approvals, threshold, wait } = motion;
+  if (isReady(motion)) return 'Motion to execute';
+  if (needsWait(motion) && approvals.includes(member)) return 'Motion to approve again';
+  const isApproved = wait && approvals.length >= threshold;
+  return !isApproved && awaiting.includes(member) && 'Motion to approve';
+}
+
+/** @param {Fields} motion */
+const motionDeadline = ({ due, wait, expiresMs }) =>
+  due ? Math.min(wait.lapseMs, expiresMs) : expiresMs;
+
+/**
+ * A committee's motions whose waits have ended are one task, which starts with the most urgent.
+ * @type {(agenda: Agenda) => Task[]}
+ */
+function motionTasks({ owner: { address }, motions }) {
+  const open = (motions ?? [])
+    .filter((each) => motionSubject(each, address) && !membershipIn(each.committee)?.termEnded)
+    .sort((one, other) => motionDeadline(one) - motionDeadline(other) || one.id - other.id);
+  return open.flatMap((motion) => {
+    const { id, title, committee } = motion;
+    const group = motion.due
+      ? open.filter((each) => each.due && each.committee === committee)
+      : [motion];
+    if (group[0] !== motion) return [];
+    const isAlone = group.length === 1;
+    /** @type {Task} */
+    const task = [
+      isAlone ? `${motionSubject(motion, address)}` : `${group.length} motions to execute`,
+      [
+        !isAlone && 'Next: ',
+        userText(title),
+        ' in ',
+        who(committee),
+        `, ${left(motionDeadline(motion))}`,
+      ],
       'Review',
       `motions/${id}`,
-    ]);
+    ];
+    return [task];
+  });
+}
 
 /** @type {(committee: Fields) => Task} */
 const termTask = ({ address, name, appointed, termEnded, termEndMs }) => [

@@ -213,7 +213,8 @@ const spendRecipients = async () =>
  */
 export async function trustedMemberships(recall) {
   await learnCommittees();
-  const own = memberships.filter(({ member, termEnded }) => isMine(member) && !termEnded);
+  const own = memberships.filter(({ member, termEnded, suspendedUntilMs }) =>
+    isMine(member) && !termEnded && !suspendedUntilMs);
   /** @type {string[]} */
   const funded = [];
   /** @param {Record<string, any>} membership */

@@ -49,6 +49,7 @@ import {
 } from '../components/parts.js';
 import { contractWarning } from '../components/recipients.js';
 import { totals } from '../components/say.js';
+import { waitStanding, waitText } from '../components/waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../model/bulk/journal.js').Run} Run */
@@ -241,12 +242,15 @@ function motionNotice({ run, statuses }) {
       ? link(`motions/${motion}`, isSingle ? 'See the motion' : `See motion ${motion}`)
       : [],
   );
+  const waits = statuses.some(({ openMotion }) => openMotion?.delay || openMotion?.wait);
   return (
     links.length > 0 &&
     note('care', 'clock', [
       paragraphs([
         bold(isSingle ? 'Motion opened' : 'Motions opened'),
-        'Nothing in a motion is paid until the committee approves and executes it.',
+        waits
+          ? 'Nothing in a motion is paid until it is approved, has waited and is executed.'
+          : 'Nothing in a motion is paid until the committee approves and executes it.',
       ]),
       newMemberHint(run.sender),
       paragraph(links, 'row'),
@@ -257,6 +261,12 @@ function motionNotice({ run, statuses }) {
 /** @param {BatchStatus} status */
 const isSettled = ({ stage, motionStatus = 'executed' }) =>
   stage === 'paid' && motionStatus === 'executed';
+
+/**
+ * Whether a batch is approved, but neither paid nor free to pay again.
+ * @param {BatchStatus} status
+ */
+const isQueued = ({ openMotion }) => Boolean(openMotion && waitStanding(openMotion));
 
 /** @param {Page} page */
 function controls(page) {
@@ -303,9 +313,17 @@ function controls(page) {
 }
 
 /** @type {(run: Run, batch: Batch, status: BatchStatus) => unknown} */
-function batchStatus({ sender }, batch, { stage, outcome, motionStatus }) {
+function batchStatus({ sender }, batch, status) {
+  const { stage, outcome, motionStatus } = status;
   const { isShared, paidBy, motion, restart } = batch;
   if (stage === 'blocked') return soft('Outcome unknown.');
+  if (isQueued(status))
+    return paragraph([
+      'Queued in ',
+      numbered('motion', motion),
+      '. ',
+      waitText(Object(status.openMotion)),
+    ]);
   if (motionStatus)
     return paragraph(['Status of ', numbered('motion', motion), `: ${motionStatus}.`]);
   if (outcome) return outcomeNotice(outcome);
@@ -382,6 +400,7 @@ export function view(page) {
   /** @type {any[]} */
   const actions = actionsOf(run.batches);
   const paid = actionsOf(run.batches.filter((_, at) => isSettled(statuses[at]))).length;
+  const queued = actionsOf(run.batches.filter((_, at) => isQueued(statuses[at]))).length;
   const { stream, expires } = actions[0];
   const plural = actions.length === 1 ? '' : 's';
   return [
@@ -402,6 +421,7 @@ export function view(page) {
       terms([
         ['Total', bold(totals(actions)), run.notes.join(' ')],
         paid > 0 && ['Paid so far', `${paid} of ${actions.length} rows`],
+        queued > 0 && ['Queued', `${queued} of ${actions.length} rows`],
         stream && ['Paid from', link(`streams/${stream}`, streamName('Budget', stream))],
         run.memo && ['Public note', userText(run.memo)],
         ...alike,

@@ -1,7 +1,8 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
-import { checkStream, committees } from '../client/index.js';
+import { checkStream, committees, hasOversight } from '../client/index.js';
 import { rightsOf } from '../model/accounts/authority.js';
+import { afterWait } from '../model/governance/roles.js';
 import { committeeOf, proven, provenList } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import {
@@ -12,7 +13,7 @@ import {
   learnCommittees,
   membershipIn,
 } from '../model/session.js';
-import { capital, date, inUnits, left } from '../model/text/format.js';
+import { capital, date, exactDuration, inUnits, left } from '../model/text/format.js';
 import { streamKind } from '../model/treasury/streams.js';
 import { resignationRisk, rosterFlags, rosterForm, termText } from '../components/committees.js';
 import { costNotice } from '../components/costs.js';
@@ -48,6 +49,7 @@ import { trackName } from '../components/say.js';
 import { streamTable } from '../components/stream-table.js';
 import { requireCommittees } from '../components/unavailable.js';
 import { markedOnce, sure } from '../components/verification.js';
+import { waitStanding } from '../components/waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -76,7 +78,9 @@ async function loadQueue(id) {
   /** @type {(motion: Fields) => Promise<[number, Fields | undefined]>} */
   const dryRun = async (motion) => [
     motion.id,
-    await get(`motions/${motion.id}/dry-run`, {}, { isOptional: true }).catch(() => undefined),
+    await get(`motions/${motion.id}/dry-run`, afterWait(motion), { isOptional: true }).catch(
+      () => undefined,
+    ),
   ];
   return {
     motions,
@@ -193,6 +197,8 @@ function memberActions(committee, membership) {
       elected && [
         link(`propose/election?name=${name}`, 'Propose an election', 'button plain slim'),
         link(`propose/appoint?name=${name}`, 'Propose members', 'button plain slim'),
+        hasOversight(chain) &&
+          link(`propose/suspend?name=${name}`, 'Propose a suspension', 'button plain slim'),
       ],
       membership &&
         !elected &&
@@ -205,6 +211,23 @@ function memberActions(committee, membership) {
     'row',
   );
 }
+
+/** @param {Fields} committee */
+const delayRow = (committee) =>
+  committee.delay > 0 && [
+    'Delay',
+    sure(committee, exactDuration(committee.delay)),
+    'Approved motions wait this long, so that holders can object.',
+  ];
+
+/** @param {Fields} committee */
+const noDelayNotice = ({ delay }) =>
+  delay === 0 &&
+  (chain.kind !== 'dev' || chain.rules === 'mainnet') &&
+  caution('care', 'Its motions execute at once, so holders cannot stop a payment.', [
+    link('propose/param?name=gov.committeeDelay&value=3d', 'Propose a delay of 3 days'),
+    ' for all elected committees.',
+  ]);
 
 /** @param {Fields} committee */
 function memberRows(committee) {
@@ -221,6 +244,7 @@ function memberRows(committee) {
       sure(committee, `${seats}, filled by ${appointed ? 'appointment' : 'election'}`),
     ],
     elected && ['Term', sure(committee, termText(committee))],
+    delayRow(committee),
     elected && [
       'Changing members',
       'Needs a community vote',
@@ -248,10 +272,16 @@ function outlook({ code, deadline, totals = [] }) {
 function motionRow(motion, dryRun) {
   const { id, title, author, status, approvals, threshold, expiresMs, endedAtMs } = motion;
   const { passed, timeMs = expiresMs } = dryRun?.deadline ?? {};
-  const remaining = timeMs < expiresMs ? sure(null, left(timeMs)) : left(expiresMs);
+  const { ended, endMs, lapseMs } = motion.wait ?? { lapseMs: expiresMs, ended: true };
+  // A held motion has no deadline.
+  const dueMs = lapseMs && Math.min(ended ? lapseMs : endMs, expiresMs);
+  const remaining = dueMs && (timeMs < dueMs ? sure(null, left(timeMs)) : left(dueMs));
   const [standing, when] =
     status === 'open'
-      ? [`${approvals.length} of ${threshold} approvals`, !passed && remaining]
+      ? [
+          waitStanding(motion) || `${approvals.length} of ${threshold} approvals`,
+          !passed && remaining,
+        ]
       : [capital(status), endedAtMs && date(endedAtMs)];
   return html`<b>${sure(motion, standing)}</b>
     <div><p>${link(`motions/${id}`, [`Motion ${id}: `, userText(title)])}</p>
@@ -260,8 +290,11 @@ function motionRow(motion, dryRun) {
 }
 
 /** @type {(committee: Fields, tone?: string) => unknown} */
-const budgetProposal = ({ address, frozen, termEnded }, tone) =>
-  !frozen && !termEnded && link(`propose/budget?manager=${address}`, 'Propose a budget', tone);
+const budgetProposal = ({ address, frozen, termEnded, suspendedUntilMs }, tone) =>
+  !frozen &&
+  !termEnded &&
+  !suspendedUntilMs &&
+  link(`propose/budget?manager=${address}`, 'Propose a budget', tone);
 
 /** @param {Fields} data */
 function funds({ committee, account, streams }) {
@@ -302,15 +335,25 @@ const noFundsNotice = ({ committee, account, streams }) =>
   ];
 
 /** @param {Fields} committee */
-const inactivityNotice = ({ frozen, termEnded, elected }) =>
-  (frozen || termEnded) &&
-  caution(
-    'care',
-    frozen ? 'Frozen: it has fewer members than its threshold.' : 'Its term has ended.',
-    elected
-      ? 'It can execute nothing until a proposal seats it again.'
-      : 'It can never spend again. Do not send it tokens.',
+function inactivityNotice({ frozen, termEnded, elected, suspendedUntilMs }) {
+  if (frozen || termEnded) {
+    return caution(
+      'care',
+      frozen ? 'Frozen: it has fewer members than its threshold.' : 'Its term has ended.',
+      elected
+        ? 'It can execute nothing until a proposal seats it again.'
+        : 'It can never spend again. Do not send it tokens.',
+    );
+  }
+  return (
+    suspendedUntilMs != null &&
+    caution(
+      'care',
+      `Holders have suspended this committee until ${date(suspendedUntilMs)}.`,
+      'It can execute nothing until then, unless a proposal seats it again.',
+    )
   );
+}
 
 /** @param {Fields} committee */
 const unanimityNotice = ({ members, threshold, elected }) =>
@@ -345,7 +388,7 @@ export function view(page) {
       ],
       [
         paragraph([mono(address), copy(address)], 'row'),
-        inactivityNotice(committee),
+        inactivityNotice(committee) || noDelayNotice(committee),
         unanimityNotice(committee),
       ],
     ),

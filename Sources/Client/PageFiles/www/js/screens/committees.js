@@ -77,17 +77,19 @@ const creation = (page) =>
     ]),
   );
 
+/** @param {Fields} committee */
+function thresholdText({ frozen, suspendedUntilMs, threshold, members }) {
+  if (frozen) return 'Frozen';
+  return suspendedUntilMs ? 'Suspended' : `${threshold} of ${members.length}`;
+}
+
 /** @param {Fields[]} committees */
 const committeeTable = (committees) =>
   committees.length
     ? table(
         [
           ['Committee', ({ address }) => whoAt(address, `committees/${address}`)],
-          [
-            'Threshold',
-            (each) =>
-              sure(each, each.frozen ? 'Frozen' : `${each.threshold} of ${each.members.length}`),
-          ],
+          ['Threshold', (each) => sure(each, thresholdText(each))],
           ['Term', (each) => sure(each, termText(each))],
           ['Open motions', (each) => sure(each, each.queue.length), 'n'],
         ],

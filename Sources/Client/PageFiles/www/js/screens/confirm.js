@@ -13,8 +13,9 @@ import { prepareReview, signingControls, signingDetails, signingRows } from './r
  */
 export async function load(page) {
   if (page.data) return page.data;
+  const mayPropose = page.id === 'propose' || page.id === 'object';
   /** @type {Record<string, any>} */
-  const deeds = await (page.id === 'propose' ? import('./submission.js') : import('./deeds.js'));
+  const deeds = await (mayPropose ? import('./submission.js') : import('./deeds.js'));
   const make = deeds[page.id];
   if (!make) throw pageProblem('unknown', 'Unknown transaction type.', 'Check the link.');
   if (!me) return {};
@@ -41,6 +42,6 @@ export function view(page) {
     ${deed.warning}${dryRun && nodeWarnings(dryRun)}
     ${terms([...deed.terms, ...signingRows(page)])}
     ${signingControls(page)}
-    ${state.uploadNotice && html`<div role="status">${state.uploadNotice}</div>`}
+    ${state.notice && html`<div role="status">${state.notice}</div>`}
     ${signingDetails(page)}</div>`;
 }

@@ -7,8 +7,8 @@ import { NumberError, addressBytes, allocationProblem, answers, argumentBytes, c
 import { held } from '../model/governance/attachments.js';
 import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
-import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, eligibleVotes, withdrawalCost }
-  from '../model/governance/governance.js';
+import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, futureVotes, isSuspension,
+  petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
 import { provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
@@ -22,8 +22,8 @@ import { intents, likeness, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
 import { accountTag, bdi, bold, caution, inFull, mono, paragraph, paragraphs, plainText, quoted,
   time, userText, who } from '../components/parts.js';
-import { depositLoss, exclusionText, openingNotices, proposalWarnings, rosterChange, seatingNotices,
-  titleOf } from '../components/proposals.js';
+import { depositLoss, exclusionText, openingNotices, petitionTitle, proposalWarnings,
+  ratificationNotice, rosterChange, seatingNotices, titleOf } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
   topics, whileUnbonding } from '../components/say.js';
@@ -165,8 +165,6 @@ function amountFrom({ amount }) {
   return parseQuery('amount', amount, parsePositiveAmount, chain);
 }
 
-const futureVotes = async () => eligibleVotes(chain, await get('staking'));
-
 /** What a fault costs, and when stake that leaves now is free. */
 async function risks(validator) {
   const staking = await get('staking');
@@ -296,7 +294,7 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
   return {
     sender: as || undefined, back: [`proposals/${id}${as ? `?as=${as}` : ''}`, 'Back to the proposal'],
     warning: [restructuring, await proposalWarnings(proposal), slateWarning(proposal),
-      await contractWarning(proposal.actions)],
+      await contractWarning(proposal.actions), ratificationNotice(proposal)],
     terms: [
       ...rows,
       // A ranking's rows already list the options.
@@ -313,7 +311,8 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
         !weight.ballot && followers(weight)],
       isOpen && answer && !isRanked(proposal) && !proposal.election
         && ['If voting ended now', sure(null, verdict(proposal, weight, answer).fact)],
-      proposal.election && !restructuring && ['Restructures the committee', sure(null, 'No')],
+      proposal.election && !proposal.election.ratification && !restructuring
+        && ['Restructures the committee', sure(null, 'No')],
       ['Proposal', proposalDetails(proposal)],
     ],
     reason: 280,
@@ -333,7 +332,9 @@ export const vote = about('castBallot', async (proposal, { id, as, answer }) => 
       'Open the proposal and choose one.');
   }
   const fields = { weights: ballot(answer) };
-  const rows = [MEANINGS[answer] && [capital(answer), MEANINGS[answer]]];
+  const meaning = answer === 'veto' && proposal.vetoCountsAsNo
+    ? 'This vote records a Veto as No.' : MEANINGS[answer];
+  const rows = [meaning && [capital(answer), meaning]];
   return {
     ...await voting(proposal, { id, as }, { isInFavour: answer === 'yes', rows, fields, answer }),
     title: html`Vote <span class="${answer}" translate="no">${capital(answer)}</span>`,
@@ -401,11 +402,11 @@ export const deposit = about('addDeposit', async ({
   id, track, actions, discussion, deposit: { missing },
 }) => ({
   title: `Deposit ${chain.exact(missing)}`, fields: { amount: missing },
-  terms: [['Voting opens', `As soon as a voting slot is free${
-    discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
+  terms: [['Voting opens', isSuspension({ actions }) ? 'At once'
+    : `As soon as a voting slot is free${discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
     (await openingNotices({ track, actions })).delay]],
   after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
-    hasRule(chain, 'settlesCancelledVotes')
+    hasRule(chain, 'settlesCancelledVotes') && !isSuspension({ actions })
     && `If the proposer cancels the vote, deposits are ${settledByTally}`],
   discussion && ['Withdrawal', 'Withdrawing the draft costs a fifth of its deposit.']],
   command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Deposit added',
@@ -457,13 +458,15 @@ async function signatureRow(id) {
     timelock ends counts.`];
 }
 
-export const petition = about('signPetition', async ({ id, petitions }, { kind }) => ({
-  title: kind === 'cancel' ? 'Petition to cancel' : 'Petition to reopen the vote', fields: { kind },
-  terms: [['Threshold', chain.exact(petitions[kind].needed),
-    `${chain.exact(petitions[kind].power)} has signed so far. Only your own stake counts.`],
-  await signatureRow(id)],
+export const petition = about('signPetition', async (proposal, { kind }) => ({
+  title: petitionTitle(proposal, kind), fields: { kind },
+  terms: [['Threshold', chain.exact(petitionNeeded(proposal, kind)),
+    `${chain.exact(proposal.petitions[kind].power)} has signed so far. Only your own stake counts.`],
+  kind === 'reopen' && proposal.election?.ratification
+    && ['Effect', 'The winners are seated only if a Yes/No vote on them passes.'],
+  await signatureRow(proposal.id)],
   after: [['Irreversible', 'Your signature is permanently public.']],
-  command: `gov petition ${kind} ${id}`, done: 'Petition signed',
+  command: `gov petition ${kind} ${proposal.id}`, done: 'Petition signed',
 }));
 
 export async function represent({ topic, account = '', weight = '' }) {

@@ -14,6 +14,7 @@ import { profileStatement } from '../components/profile.js';
 import { briefList } from '../components/proposals.js';
 import { hasNothing, loadTasks, taskList, unlistedMotionNotice } from '../components/tasks.js';
 import { sure } from '../components/verification.js';
+import { loadWaiting, waitingSection } from '../components/waiting.js';
 import { findAccounts } from './discover.js';
 
 /** An empty wallet may belong to someone who is joining, or who has recovered an account. */
@@ -37,6 +38,7 @@ export function load({ recall, state }) {
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
+    waiting: recall('waiting', loadWaiting, 'gov'),
     voting, queued: proposals('queued', 20), newest,
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
     staking: recall('staking', () => proven('staking', {}, check.staking)),
@@ -123,7 +125,7 @@ export const recentOf = (proposals) => proposals
   .sort((one, other) => lastChangeMs(other) - lastChangeMs(one)).slice(0, 5);
 
 export function view(page) {
-  const { voting, queued, drafts, newest, tasks, setup } = page.data;
+  const { voting, queued, drafts, newest, tasks, setup, waiting } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
   const recent = recentOf(newest.items);
   return html`<div class="home">${[
@@ -132,6 +134,7 @@ export function view(page) {
       profileStatement(community)),
     taskList(tasks, drafts.items, setup),
     unlistedMotionNotice(tasks),
+    waitingSection(waiting),
     section('open', 'Open votes', [open.length ? briefList(open)
       : soft(['No votes are open. ', link('propose', 'New proposal')]),
     more('proposals', voting, 'More open votes', { status: 'voting' }),

@@ -17,7 +17,7 @@ import { findInvitation, parseInvitation } from '../model/accounts/invitations.j
 import { invitationStake, planAcceptance } from '../model/accounts/joining.js';
 import { validatorsWithCapacity } from '../model/accounts/staking.js';
 import { listDelegates } from '../model/governance/delegates.js';
-import { eligibleVotes } from '../model/governance/governance.js';
+import { futureVotes } from '../model/governance/governance.js';
 import { canKeepKeys, keepKey } from '../model/keys.js';
 import { lie, profileOf, verified } from '../model/light/seal.js';
 import { client, get, pageProblem } from '../model/node.js';
@@ -345,7 +345,7 @@ async function accept({ invite, invitation, account, name, validator, representa
   async function confirm(fresh) {
     if (fresh.transaction.maxFee > feeCeiling(planned.transaction))
       throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
-    const votes = eligibleVotes(chain, await get('staking'));
+    const votes = await futureVotes();
     const outcome = validator
       ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
       : 'The tokens are in your wallet. Stake them to vote.';

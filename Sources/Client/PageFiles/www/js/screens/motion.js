@@ -1,6 +1,17 @@
 // A motion. For a member, the screen is also the review of the next step, so one tap signs it.
 
-import { decoded, encoded, motionContent, toHex, traitsOf } from '../client/index.js';
+import {
+  decoded,
+  encoded,
+  hasOversight,
+  hasWaited,
+  isObjectionable,
+  isReady,
+  motionContent,
+  toHex,
+  traitsOf,
+} from '../client/index.js';
+import { needsWait, nextDueMotion } from '../model/governance/roles.js';
 import { isProven, motionOf } from '../model/light/seal.js';
 import { get } from '../model/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../model/session.js';
@@ -27,6 +38,7 @@ import {
   userText,
   who,
 } from '../components/parts.js';
+import { objectionLink, waitText } from '../components/waiting.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -34,6 +46,7 @@ import { prepareReview, signingControls, signingDetails, signingRows } from './r
 /** @type {Record<string, {verbs: string[], label: string, done: string}>} */
 const STEPS = {
   approve: { verbs: ['approve'], label: 'Approve', done: 'Motion approved' },
+  renew: { verbs: ['approve'], label: 'Approve again', done: 'Wait started' },
   complete: {
     verbs: ['approve', 'execute'],
     label: 'Approve and execute',
@@ -53,13 +66,14 @@ const canVote = ({ status, approvals, rejections, awaiting }, account) =>
  * @type {(motion: Fields, account: string, succeeds: boolean) => (string | false)[]}
  */
 export function stepsFor(motion, account, succeeds) {
-  const { approvals, rejections, threshold, executable, author, endedHeight } = motion;
+  const { approvals, rejections, threshold, author, endedHeight } = motion;
   const withdrawal = author === account && endedHeight == null && 'withdraw';
   if (!canVote(motion, account)) return [false, withdrawal];
   const isLast = approvals.length + 1 >= threshold;
-  const approval = !approvals.includes(account) && (isLast && succeeds ? 'complete' : 'approve');
+  const first = isLast && succeeds && hasWaited(motion) ? 'complete' : 'approve';
+  const approval = approvals.includes(account) ? needsWait(motion) && 'renew' : first;
   return [
-    executable && succeeds ? 'execute' : approval,
+    isReady(motion) && succeeds ? 'execute' : approval,
     !rejections.includes(account) && 'reject',
     withdrawal,
   ];
@@ -147,24 +161,40 @@ export async function load(page) {
   const [{ value: record, reason }] = /** @type {Fields[]} */ (await Promise.allSettled([request]));
   if (reason) return loadUnproven(id, reason);
   if (!isProven(record)) return page.data ?? {};
-  const { status, approvals, rejections, endedHeight } = record;
-  const version = JSON.stringify([personalAddress(), status, approvals, rejections, endedHeight]);
+  const { status, approvals, rejections, endedHeight, delay, wait } = record;
+  const version = JSON.stringify([
+    personalAddress(),
+    status,
+    approvals,
+    rejections,
+    endedHeight,
+    delay,
+    wait,
+  ]);
   const fresh = !state.step && (await recall(version, () => inspect(record, query)));
   // The user may have signed while this was loading.
-  return state.step ? Object.assign(page.data, { record }) : fresh;
+  if (!state.step) return fresh;
+  const hasRun = status === 'executed' && record.elected && hasOversight(chain);
+  const next =
+    hasRun && (await recall('next', () => nextDueMotion(record), 'gov').catch(() => null));
+  return Object.assign(page.data, { record, next });
 }
 
 /** @param {Fields} motion */
-function statusText({ status, approvals, threshold, expiresMs, endedHeight, endedAtMs }) {
-  if (status === 'open')
-    return [bold(`${approvals.length} of ${threshold} approvals.`), ` Expires ${date(expiresMs)}.`];
+function statusText(motion) {
+  const { status, approvals, threshold, elected, wait, expiresMs, endedHeight, endedAtMs } = motion;
+  if (status === 'open') {
+    const count = bold(`${approvals.length} of ${threshold} approvals.`);
+    return [count, !wait && ` Expires ${date(expiresMs)}.`, ' ', waitText(motion)];
+  }
+  const suspension = elected && hasOversight(chain) ? ', or holders suspended it' : '';
   const place = endedHeight != null && [
     ` on ${date(endedAtMs)}, in `,
     numbered('block', endedHeight),
   ];
   return [
     [bold(capital(status)), place, '. '],
-    status === 'voided' && 'The committee’s members or threshold changed. ',
+    status === 'voided' && `The committee’s members or threshold changed${suspension}. `,
     status !== 'executed' && 'None of its actions took effect.',
   ];
 }
@@ -178,13 +208,14 @@ const voteRows = ({ approvals, rejections, awaiting }) =>
   }).map(([name, members]) => members.length > 0 && [name, paragraphs(members.map(who))]);
 
 /** @param {Fields} page */
-function otherSteps({ data: { record, steps, deed }, state, query }) {
+function otherSteps({ data: { record, steps, deed, next }, state, query }) {
   const path = `motions/${record.id}`;
   if (state.step) {
+    if (next) return paragraph(link(`motions/${next.id}`, 'Review the next due motion', 'button'));
     // Two members may approve at the same moment, and neither as the last.
     return (
       state.step === 'done' &&
-      record.executable &&
+      isReady(record) &&
       deed.done === STEPS.approve.done &&
       paragraph(link(`${path}?do=execute`, 'Review the execution', 'button'))
     );
@@ -218,6 +249,14 @@ function otherSteps({ data: { record, steps, deed }, state, query }) {
   ];
 }
 
+/** @param {Fields} motion */
+const objection = (motion) =>
+  isObjectionable(motion) && [
+    paragraph(objectionLink(motion)),
+    small(`Objecting is a Yes vote on suspending the committee. 3% of the voting power holds its
+      waiting motions until that vote has ended.`),
+  ];
+
 /** @param {Fields} page */
 export function view(page) {
   const { record, review, deed, isUnproven } = page.data;
@@ -232,6 +271,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
+    !page.state.step && !page.query.has('do') && objection(record),
     paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),

@@ -5,9 +5,9 @@ import { held } from '../model/governance/attachments.js';
 import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { date, duration, left, ratioPercent } from '../model/text/format.js';
-import { REVISIONS_MAX, canCastBallot, candidateRefund, eligibleVotes, expectsSecondCall, isLive,
-  isReopenable, isRevisable, outflowWaitEnd, withdrawalCost }
-  from '../model/governance/governance.js';
+import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, futureVotes, isLive,
+  isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
+  petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
 import { gather, get } from '../model/node.js';
 import { listBallots, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { ballotCacheMs } from '../model/refresh.js';
@@ -24,12 +24,13 @@ import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
   link, listed, numbered, paragraph, prose, section, small, soft, terminal, times, userText, who }
   from '../components/parts.js';
-import { appointmentWait, changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices,
-  outflowWarning, petitionSizes, phaseOf, proposalWarnings, reducedTestText, seatingNotices,
-  secondCallNotice, titleOf, voteLinks } from '../components/proposals.js';
+import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
+  petitionSizes, petitionTitle, phaseOf, proposalWarnings, ratificationNotice, reducedTestText,
+  seatingNotices, seatingWait, secondCallNotice, titleOf, voteLinks }
+  from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
-import { rankedResults, results, voterCount } from '../components/results.js';
+import { holdProgress, rankedResults, results, voterCount } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, needsDryRun, particulars, refund } from '../components/say.js';
@@ -69,7 +70,7 @@ export function load({ id, query, recall, state }) {
     const data = await gather({
       proposal, ballotsMax, voter, weight,
       // Only explains why an account cannot vote.
-      staking: weight?.then(({ power }) => power === '0' && get('staking')),
+      laterVotes: weight?.then(({ power }) => power === '0' && futureVotes()),
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
       opening: proposal.then(openingNotices),
@@ -92,7 +93,8 @@ export function load({ id, query, recall, state }) {
 }
 
 const top = ({ proposal }) => heading(prose(titleOf(proposal)), '',
-  html`<span>Proposal ${proposal.id} by ${who(proposal.proposer)}</span>
+  html`<span>Proposal ${proposal.id}${isRatification(proposal) ? ', opened automatically'
+    : [' by ', who(proposal.proposer)]}</span>
       <span>${phaseOf(proposal).name}${proposal.status === 'voting'
     && ` until ${date(proposal.endsAtMs)} (${left(proposal.endsAtMs)})`}</span>
       ${proposal.revisions?.count > 1
@@ -172,6 +174,10 @@ function objectionText(proposal, canReopen) {
     return [petitionSizes(proposal, canReopen),
       status === 'voting' && ' More Yes votes can raise these thresholds.'];
   }
+  if (canReopen && proposal.election?.ratification) {
+    return `3% of eligible stake can demand a ratification of the winners, and a third can cancel
+      the proposal.`;
+  }
   return canReopen ? `A tenth of eligible stake can petition to reopen the vote, and a third to
     cancel the proposal.`
     : 'A third of eligible stake can petition to cancel the proposal.';
@@ -210,14 +216,15 @@ function next(proposal, canReopen) {
       later(closesAtMs, 'Voting ends', rules.endsEarly ? 'Or as soon as it passes.'
         : rules.confirm > 0 && `A change of outcome${proposal.election ? ' or winners' : ''} within
           ${duration(rules.confirm)} of the end extends the vote.`),
-      (outflowWaitEnd(proposal) ? reported : later)(executesAtMs, actions.length
+      (outflowWaitEnd(proposal) ? reported : later)(executesAtMs, needsRatification(proposal)
+        ? 'Timelock ends; a ratification opens if passed' : actions.length
         ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
       ? [now('Retrying execution', 'Anyone can also retry it manually.'),
         reported(failure.untilMs, 'Fails permanently', 'If no retry has succeeded by then.')]
-      : [now('Timelock', objection), appointmentWait(proposal)
-        ? ['', 'Later', appointmentWait(proposal)] : reported(etaMs, 'Execution', '')];
+      : [now('Timelock', objection), seatingWait(proposal)
+        ? ['', 'Later', seatingWait(proposal)] : reported(etaMs, 'Execution', '')];
     default: return [];
   }
 }
@@ -234,6 +241,12 @@ function details({ proposal, canReopen, electionViews }) {
         proposal.election ? 'Nominations ended' : 'Discussion ended', remark];
     }
     if (code === 'gov.by_restart') return ['past', instant(timeMs), 'Cancelled by a chain restart'];
+    if (code === 'election.ratification_demanded') {
+      return ['past', instant(timeMs), 'Holders demanded a ratification'];
+    }
+    if (code === 'election.awaits_ratification') {
+      return ['past', instant(timeMs), 'Its ratification opened'];
+    }
     if (code === 'gov.second_call') {
       return ['past', instant(timeMs), 'Second call began',
         'Turnout was too low. Earlier ballots still count.'];
@@ -276,7 +289,10 @@ function ballots({ data: { proposal, votes, ballotsMax }, state, reload }) {
 const depositText = ({ sum, required, missing }) => (missing === '0' ? 'The deposit is complete.'
   : `${chain.exact(sum)} of ${chain.exact(required)} is deposited.`);
 
-function waits({ deposit, depositUntilMs }, delay) {
+function waits({ deposit, depositUntilMs, actions }, delay) {
+  if (deposit.missing === '0' && isSuspension({ actions })) {
+    return ['Voting has not opened yet.', 'A suspension needs no voting slot, and opens shortly.'];
+  }
   if (deposit.missing === '0') return ['Voting has not opened yet.', delay ??
     `Only a few votes of each kind run at once, and the largest deposit goes first. On a new
     chain, most votes also wait until members’ stake has warmed up.`];
@@ -304,7 +320,7 @@ function story(proposal, canReopen, delay) {
     case 'deposit': return waits(proposal, delay);
     case 'queued': return failure ? [failure.error.message, html`No action took effect. Execution
       is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
-      : [[appointmentWait(proposal)
+      : [[seatingWait(proposal)
         || ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow())))], '.'],
         `Until then, holders can object. ${petitionSizes(proposal, canReopen)}`];
     case 'executed':
@@ -354,7 +370,7 @@ const powerTitle = (voter) =>
   (voter === me.address && !me.member ? 'Your voting power' : ['Voting power of ', who(voter)]);
 
 /** Why somebody without a key, or without stake, cannot vote. */
-function bystander({ proposal, voter, weight, staking }) {
+function bystander({ proposal, voter, weight, laterVotes }) {
   if (!me) {
     return weighs('Your vote', 'You need a wallet', hasCrypto
       ? 'Setup takes about three minutes.' : 'Voting needs HTTPS.',
@@ -364,7 +380,7 @@ function bystander({ proposal, voter, weight, staking }) {
   if (exclusionText(weight)) return weighs(powerTitle(voter), 'None', exclusionText(weight));
   return weighs(powerTitle(voter), 'None', html`${who(voter)} had no stake at this
     vote’s snapshot, block ${proposal.snapshot}. New stake counts in
-    ${eligibleVotes(chain, staking)}.`,
+    ${laterVotes}.`,
   link('validators', 'Stake for future votes', 'button plain'));
 }
 
@@ -391,9 +407,9 @@ const ballotLinks = (page) => voteLinks(page, answers);
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit, canReopen }) {
   const { id, status, failure, petitions, proposer, deposit } = proposal;
-  const petition = (kind, text) => petitions[kind].open && [text, 'do/petition',
+  const petition = (kind) => petitions[kind].open && [petitionTitle(proposal, kind), 'do/petition',
     `Signed by ${chain.has(petitions[kind].power)} of the required
-    ${chain.lacks(petitions[kind].needed)}.`, { kind }];
+    ${chain.lacks(petitionNeeded(proposal, kind))}.`, { kind }];
   const isOwnDraft = status === 'draft' && proposer === me?.address;
   const ownRefund = candidateRefund(proposal, me?.address);
   return [
@@ -405,12 +421,12 @@ function deeds({ proposal, ownDeposit, canReopen }) {
     (status === 'deposit' || isOwnDraft) && deposit.missing !== '0'
       && ['Add to the deposit', 'do/deposit', refund],
     status === 'queued' && failure && ['Retry execution', 'do/execute', 'You pay the gas fee.'],
-    canReopen && petition('reopen', 'Petition to reopen the vote'),
-    petition('cancel', 'Petition to cancel'),
+    canReopen && petition('reopen'),
+    petition('cancel'),
     ownDeposit && !['held', 'none'].includes(deposit.refund) && ['Claim deposit refund',
       'do/claim-deposit', `You deposited ${chain.has(ownDeposit)}. ${depositLoss(proposal) ?? ''}`],
-    status === 'deposit' && proposer === me?.address && ['Withdraw proposal', 'do/cancel',
-      withdrawalCost(chain, proposal)],
+    status === 'deposit' && proposer === me?.address && !isSuspension(proposal)
+      && ['Withdraw proposal', 'do/cancel', withdrawalCost(chain, proposal)],
     isOwnDraft && [proposal.election ? 'Cancel the election' : 'Withdraw draft', 'do/cancel',
       withdrawalCost(chain, proposal)],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
@@ -425,7 +441,7 @@ function actionPanel(page) {
       ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
     return [bystander(data) ?? [ownVote(data), costNotice(page, { payer: data.voter }), form(page)],
       data.proposal.proposer === me?.address && !data.proposal.election
-      && !data.proposal.tally.secondCall?.started
+      && !data.proposal.tally.secondCall?.started && !isSuspension(data.proposal)
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
   }
   const all = deeds(data);
@@ -443,11 +459,13 @@ export function view(page) {
   const actions = actionPanel(page);
   return html`<div class="two decision ${electsNow ? 'even' : ''}">
     <div class="main">${top(data)}${electionViews?.electionResult(data)}
+      ${ratificationNotice(proposal)}${isVoting && electionViews?.ratificationStatus(proposal)}
       ${data.related}${archiveNotice(proposal)}
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${!electsNow && data.seating?.restructuring}
-      ${effect(data)}${data.upgrades?.map(upgradePreview)}${!isVoting && outcome(page)}</div>
+      ${effect(data)}${holdProgress(proposal)}
+      ${data.upgrades?.map(upgradePreview)}${!isVoting && outcome(page)}</div>
     ${actions && html`<aside id="ballot" aria-label="Actions"
       class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}">
       ${electsNow && data.seating?.restructuring}${actions}</aside>`}

@@ -9,8 +9,9 @@ import { chain } from '../model/session.js';
 import { left } from '../model/text/format.js';
 import { html } from '../components/dom.js';
 import { asked, column, copy, goTo, heading, icon, link, listed, mono, more, paragraph, small, soft,
-  terms, time, who } from '../components/parts.js';
-import { leaderText, mine, phaseOf, phases, remark, titled } from '../components/proposals.js';
+  terms, time } from '../components/parts.js';
+import { leaderText, mine, phaseOf, phases, proposerText, remark, titled }
+  from '../components/proposals.js';
 import { voteBar, voterCount } from '../components/results.js';
 import { effects } from '../components/say.js';
 import { sure } from '../components/verification.js';
@@ -48,8 +49,8 @@ function standing(proposal) {
 
 /** @param {Record<string, any>} proposal */
 function byline(proposal) {
-  const { proposer, submittedAtMs, comments } = proposal;
-  const facts = [['By ', who(proposer)],
+  const { submittedAtMs, comments } = proposal;
+  const facts = [proposerText(proposal),
     // A receipt keeps only its last step.
     hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
     voterCount(proposal), comments && `${comments.count} comment${comments.count === 1 ? '' : 's'}`];

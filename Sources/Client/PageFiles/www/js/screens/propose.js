@@ -1,7 +1,7 @@
 // A new proposal: what it should do, then a form for it, made of what the node says about its kind.
 
-import { check, hasAction, hasCommittees, hasCommunity, hasCrypto, hasRule, parsePeriod }
-  from '../client/index.js';
+import { check, hasAction, hasCommittees, hasCommunity, hasCrypto, hasOversight, hasRule,
+  parsePeriod } from '../client/index.js';
 import { attach, isLoaded, requireLoaded } from '../model/governance/attachments.js';
 import { chainNow } from '../model/clock.js';
 import { depositTopUp, hasVacancyFilledBy, isDraftable, isRestructuredBy, isRevisable, seatsOf }
@@ -81,7 +81,7 @@ function adoptSitting({ data, state }, kind) {
 function restOfTerm(data, { name, members, threshold }, discuss) {
   const sitting = sittingCommittee(data, name);
   const roster = { members, threshold: Number(threshold) };
-  if (!sitting?.termEndMs || !hasVacancyFilledBy(sitting, roster)) return 0;
+  if (hasOversight(chain) || !sitting?.termEndMs || !hasVacancyFilledBy(sitting, roster)) return 0;
   const tracks = ['people', ...sitting.tracks];
   const rows = data.kinds.tracks.filter(({ track }) => tracks.includes(track));
   const longest = (column) => Math.max(...rows.map(({ rules }) => Number(rules[column])));
@@ -97,10 +97,14 @@ function restOfTerm(data, { name, members, threshold }, discuss) {
  */
 function fieldsOf({ data, state }, { kind, fields }) {
   const sitting = sittingCommittee(data, state.typed['0.name']);
-  if (kind !== 'election' || !sitting?.termEndMs) return fields;
+  const mayKeepTerm = kind !== 'election' && !hasOversight(chain);
+  if (mayKeepTerm || !sitting?.termEndMs) return fields;
   const hint = 'This committee has a term. Enter the next, such as 12 months, or 0d for no limit.';
   return fields.map((each) => (each.name === 'term' ? { ...each, required: true, hint } : each));
 }
+
+/** A budget that is released gradually limits what a captured manager can take. */
+const GRADUAL_BUDGET = { '0.over': '12 months', '0.expires': '13 months' };
 
 async function initialForm({ id, query }, data) {
   const sitting = sittingCommittee(data, query.get('name'));
@@ -108,7 +112,9 @@ async function initialForm({ id, query }, data) {
   if (data.draft) return revisionForm(data.draft, data);
   if (id === 'choice') return emptyChoice();
   const typed = id === 'describe' ? await currentProfile()
-    : { '0.name': query.get('name'), '0.manager': query.get('manager') };
+    : { '0.name': query.get('name'), '0.manager': query.get('manager'),
+      ...(id === 'budget' && GRADUAL_BUDGET),
+      ...(id === 'param' && { '0.value': query.get('value') }) };
   return { typed, counts: {} };
 }
 
@@ -222,7 +228,7 @@ function seatingTracks(data, { kind }, typed) {
     // The review reports an invalid term.
   }
   const restructures =
-    kind === 'election' && hasRule(chain, 'protectsCommitteeSeats')
+    kind === 'election' && hasRule(chain, 'protectsCommitteeSeats') && !hasOversight(chain)
     && isRestructuredBy(sitting, plan);
   return ['people', ...sitting.tracks, ...restructures ? ['constitution'] : []];
 }
@@ -329,7 +335,8 @@ export function view(page) {
         @toggle="${({ target }) => page.set({ isPreviewing: target.open })}">
         <summary>Preview</summary>
         ${state.isPreviewing && proposalText(state.body ?? state.initialBody)}</details>
-      ${attachments(page)}${state.outline ? conditionEditor(form, data) : conditions(page, form)}
+      ${attachments(page)}${state.outline ? conditionEditor(form, data)
+    : id !== 'suspend' && conditions(page, form)}
       ${hasCommunity(chain) && isDraftable(kind) && draftFields(page)}
       <button class="button">Review proposal</button></form>
     ${chain.kind !== 'main' && chain.rules !== 'mainnet' && small(`This is a

@@ -81,7 +81,7 @@ function confirmUnchanged(reviewed, fresh) {
     || (fresh.isWhole !== reviewed.isWhole
       && ['keys_changed', 'The number of signatures needed has changed.'])
     || (hasMotionChanged(fresh, reviewed)
-      && ['committee_changed', 'The threshold has changed, or the motion has a new warning.'])
+      && ['committee_changed', 'The motion has a new threshold, delay or warning.'])
     || (fresh.isShortened && now.validUntil < before.validUntil
       && ['expiry_changed', 'The file would expire earlier.']);
   if (!change) return;
@@ -95,7 +95,7 @@ function confirmUnchanged(reviewed, fresh) {
  * @param {import('../model/governance/attachments.js').Attachment[]} documents
  */
 async function uploadAttachments(page, documents) {
-  const report = (uploadNotice) => page.set({ uploadNotice });
+  const report = (notice) => page.set({ notice });
   report(note('care', 'clock', 'Uploading attachments. Keep this tab open.'));
   await upload(documents).then(
     () => report(note('', 'check', 'The attachments are uploaded.')),
@@ -145,6 +145,7 @@ async function act(page, typed, isRetry = false) {
       if (result.status === 'ok' && documents?.length && !result.opensMotion) {
         uploadAttachments(page, documents);
       }
+      if (result.status === 'ok') page.data.deed.followUp?.(page, result);
     } else {
       await withStorageLock(() => signAndSend(page, texts));
     }

@@ -1,15 +1,26 @@
-// The review of a new proposal or a revision.
+// The review of a new proposal, a revision or an objection to a waiting motion.
 
-import { isRanked, optionsOf } from '../client/index.js';
+import {
+  isObjectionable,
+  isRanked,
+  optionsOf,
+  sleep,
+  suspensionDraft,
+  suspensionToJoin,
+} from '../client/index.js';
 import { requireLoaded } from '../model/governance/attachments.js';
 import { proposalFile } from '../model/governance/draft.js';
 import {
   REVISIONS_MAX,
   depositTopUp,
   isSeating,
+  isSuspension,
   mayGetSecondCall,
 } from '../model/governance/governance.js';
-import { learnCode, unitOf } from '../model/light/seal.js';
+import { provenProposal } from '../model/governance/proposals.js';
+import { ballot } from '../model/governance/tally.js';
+import { learnCode, motionOf, unitOf, verified } from '../model/light/seal.js';
+import { get, pageProblem } from '../model/node.js';
 import { chain, me } from '../model/session.js';
 import {
   date,
@@ -19,11 +30,23 @@ import {
   ratioPercent,
   spanText,
 } from '../model/text/format.js';
-import { plan } from '../model/transactions/transaction.js';
+import { plan, submit } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
+import { paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
-import { bold, nodeWarnings, paragraphs, quoted, userText } from '../components/parts.js';
+import {
+  bold,
+  caution,
+  link,
+  nodeWarnings,
+  note,
+  numbered,
+  paragraphs,
+  quoted,
+  userText,
+  who,
+} from '../components/parts.js';
 import {
   foldedChanges,
   openingNotices,
@@ -31,7 +54,7 @@ import {
   seatingNotices,
 } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
-import { effects, particulars, refund, trackName } from '../components/say.js';
+import { effects, particulars, refund, totals, trackName } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -74,6 +97,10 @@ const thresholdText = ({ quorum, approve, minYes }) =>
 /** @type {(track: string, actions: Fields[], election?: Fields) => string} */
 function trackReason(track, actions, election) {
   if (election?.restructures) return ', tightened by “constitution” for a restructuring';
+  if (isSuspension({ actions })) return ', which also decides the recall of a budget';
+  if (track === 'constitution' && actions.some(({ name }) => name === 'gov.committeeDelay')) {
+    return ': a shorter delay leaves holders less time to object';
+  }
   if (actions.some(isSeating)) {
     return ', tightened by every track that gave the committee funds or a role';
   }
@@ -112,7 +139,13 @@ function votingRows(proposal) {
 }
 
 /** @param {Fields} proposal */
-function editingRow({ discussion, revisions, election }) {
+function editingRow({ discussion, revisions, election, actions }) {
+  if (isSuspension({ actions })) {
+    return [
+      'Irreversible',
+      'You cannot withdraw a suspension, because other holders may rely on it.',
+    ];
+  }
   if (election) {
     return [
       'Not editable',
@@ -172,8 +205,10 @@ async function commandLine(draft, deposit) {
   return { command: `gov propose ${words.filter(Boolean).map(quoted).join(' ')}`, files };
 }
 
-export async function propose() {
-  const draft = draftOf('propose');
+export const propose = () => proposalReview(draftOf('propose'));
+
+/** @param {Fields} draft */
+async function proposalReview(draft) {
   const { title, body, documents = [], proposal: id, discuss, sender } = draft;
   requireLoaded(documents);
   const outline = {
@@ -253,5 +288,144 @@ export async function propose() {
     documents: documents.filter((/** @type {Fields} */ each) => !each.isPublished),
     ...(await commandLine(draft, deposit)),
     done: id ? 'Draft revised' : 'Proposal submitted',
+  };
+}
+
+// MARK: Objections
+//
+// An objection is a Yes vote on a committee's suspension, which the objector proposes if needed.
+
+/** A funded suspension opens in the next block. */
+const OPENING_POLL = { intervalMs: 500, countMax: 60 };
+
+/**
+ * Another objector may have been first, and all must vote on the same suspension.
+ * @type {(proposed: number, motion: number) => Promise<number>}
+ */
+async function commonSuspension(proposed, motion) {
+  for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
+    if ((await verified(provenProposal(proposed))).status !== 'deposit') break;
+    await sleep(OPENING_POLL.intervalMs);
+  }
+  return (await verified(motionOf(motion))).wait?.suspension ?? proposed;
+}
+
+/** @type {(id: number, deed: Fields) => Promise<boolean>} */
+async function voteYes(id, { sender, feePayer }) {
+  const { contentHash } = await verified(provenProposal(id));
+  const action = {
+    type: 'castBallot',
+    proposal: id,
+    contentHash,
+    weights: ballot('yes'),
+    reason: '',
+  };
+  const { result } = await submit(sender, [action], { feePayer, mayShare: false });
+  return result?.status === 'ok';
+}
+
+/**
+ * Never throws: the suspension exists, so a failure must not lead back to proposing it.
+ * @type {(motion: number, page: Fields, result: Fields) => Promise<void>}
+ */
+async function support(motion, { set, data: { deed } }, { receipt }) {
+  set({ notice: note('care', 'clock', 'Casting your Yes vote. Keep this tab open.') });
+  let id = receipt?.isTrusted && receipt.proposal;
+  async function vote() {
+    id = await commonSuspension(id, motion);
+    return voteYes(id, deed);
+  }
+  const outcome = id && (await vote().catch((problem) => problem));
+  set({
+    notice:
+      outcome === true
+        ? note('', 'check', bold(['Your Yes vote is recorded in ', numbered('proposal', id), '.']))
+        : caution('bad', 'The suspension exists, but your Yes vote is not confirmed.', [
+            outcome?.message,
+            ' Do not propose it again. ',
+            link(id ? `proposals/${id}` : 'proposals', 'Vote on its page'),
+            '.',
+          ]),
+  });
+}
+
+/** @param {Fields} motion */
+function motionRow({ id, title, committee, actions }) {
+  const payments = paymentsIn(actions);
+  return [
+    `Motion ${id}`,
+    [userText(title), ' in ', who(committee)],
+    payments.length > 0 && ['It pays ', totals(payments), '.'],
+  ];
+}
+
+const HOLD_ROW = [
+  'Hold',
+  'Yes votes of 3% hold the committee’s waiting motions until the suspension has been decided.',
+];
+
+/** @type {(id: number) => Promise<Fields>} */
+async function joining(id) {
+  if ((await verified(provenProposal(id))).status !== 'voting') {
+    throw pageProblem(
+      'not_voting',
+      `The vote on the suspension, proposal ${id}, has ended.`,
+      'Open that proposal to see its result.',
+    );
+  }
+  const { vote } = await import('./deeds.js');
+  const review = await vote({ id: `${id}`, answer: 'yes', as: undefined });
+  return { ...review, lead: `You vote Yes on proposal ${id}, the committee’s suspension.` };
+}
+
+/** @type {(motion: any) => Promise<Fields>} */
+async function proposing(motion) {
+  // The vote would otherwise fail after the deposit has been paid.
+  const { topics } = await get(`accounts/${me.address}/representatives`);
+  if ([...topics].every(({ own, received }) => own === '0' && received === '0')) {
+    throw pageProblem(
+      'no_power',
+      'You cannot object, because this account has no voting power.',
+      'To open the vote for others, choose “Propose a suspension” on the committee’s page.',
+    );
+  }
+  /** @type {Fields} */
+  const review = await proposalReview({ ...suspensionDraft(motion), sender: me.address });
+  return {
+    ...review,
+    lead: 'You propose to suspend its committee. A second transaction then votes Yes.',
+    terms: [...review.terms].filter((row) => row?.[0] !== 'Description'),
+    files: undefined,
+    done: 'Suspension proposed',
+    followUp: support.bind(null, motion.id),
+  };
+}
+
+/** @param {{id?: string}} query */
+export async function object({ id = '' }) {
+  if (me.member) {
+    throw pageProblem(
+      'committee',
+      'A committee cannot object in one step.',
+      'Switch to your own account.',
+    );
+  }
+  const motion = await verified(motionOf(id));
+  if (!isObjectionable(motion)) {
+    throw pageProblem(
+      'not_waiting',
+      `Motion ${motion.id} is not waiting for objections.`,
+      motion.elected ? 'You can still propose to suspend its committee.' : '',
+    );
+  }
+  const suspension = suspensionToJoin(motion.wait);
+  const review = await (suspension == null ? proposing(motion) : joining(suspension));
+  return {
+    ...review,
+    title: `Object to motion ${motion.id}`,
+    back: [`motions/${motion.id}`, 'Back to the motion'],
+    terms: [motionRow(motion), HOLD_ROW, ...review.terms],
+    label: 'Sign and object',
+    command: `committee object ${motion.id}`,
   };
 }

@@ -13,10 +13,11 @@ import { recordOutcome, savedRuns, slotsOf } from './journal.js';
 
 /**
  * `unsigned` needs a new transaction, `signed` may still execute, and `blocked` may have executed.
- * A committee's batch counts as `paid` while its motion is open, too.
+ * A committee's batch counts as `paid` while its motion is open, waiting or held, too.
  * @typedef {'unsigned' | 'signed' | 'paid' | 'blocked'} Stage
  * @typedef {{stage: Stage, outcome?: import('../../client/index.js').Outcome,
- *   motionStatus?: string, canAbandon?: boolean, predatesRestart?: boolean}} BatchStatus
+ *   motionStatus?: string, openMotion?: Fields, canAbandon?: boolean,
+ *   predatesRestart?: boolean}} BatchStatus
  */
 
 /** @param {Fields} problem */
@@ -37,6 +38,7 @@ async function statusOfMotion(batch, id) {
   const isOwn = batch.isProven || (!batch.file && !isDiscarded);
   if (!isOwn || !isProven(motion) || !isTrusted(client.light.known))
     return unprovenStatus(batch, isDiscarded);
+  if (motion.status === 'open') return { stage: 'paid', motionStatus: 'open', openMotion: motion };
   return { stage: isDiscarded ? 'unsigned' : 'paid', motionStatus: motion.status };
 }
 

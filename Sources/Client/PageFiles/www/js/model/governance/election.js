@@ -84,3 +84,20 @@ export function minimumDeposit({ candidates }) {
  */
 export const sharesText = (shares) =>
   shares.map(({ candidate, weight }) => `${candidate}=${weight / 100}%`).join();
+
+/**
+ * The votes of the weakest winner, if they are under half of an even share and under 5% of all
+ * power. Matches `smallSeatWarning` in `ProposalMoment.swift`.
+ * @type {(proposal: Fields, winners: string[]) => bigint | null}
+ */
+export function smallSeatVotes({ election, totalPower, tally }, winners) {
+  const [least] = [...election.candidates]
+    .filter(({ account }) => winners.includes(account))
+    .map(({ votes }) => BigInt(votes))
+    .sort((one, other) => Number(one - other));
+  const isSmall =
+    least !== undefined &&
+    20n * least < BigInt(totalPower) &&
+    2n * BigInt(election.seats) * least < BigInt(tally.yes);
+  return isSmall ? least : null;
+}

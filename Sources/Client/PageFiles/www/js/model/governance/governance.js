@@ -1,7 +1,8 @@
 // Governance rules that the web app derives from API responses.
 
-import { hasCommunity, hasRule } from '../../client/index.js';
+import { hasCommunity, hasOversight, hasRule } from '../../client/index.js';
 import { chainNow } from '../clock.js';
+import { get } from '../node.js';
 import { chain } from '../session.js';
 import { date, duration } from '../text/format.js';
 
@@ -11,11 +12,13 @@ import { date, duration } from '../text/format.js';
  * Whether a petition may reopen the vote during the proposal's timelock. On the fast track that
  * depends on the vote's emergency flag, which is set when the vote passes. The light client
  * verifies `open` against that flag.
- * @param {{track: string, petitions: {reopened: boolean, reopen: {open: boolean}}}} proposal
+ * @param {Record<string, any>} proposal
  * @returns {boolean}
  */
-export const isReopenable = ({ track, petitions }) =>
-  track === 'fast' ? petitions.reopen.open : !petitions.reopened;
+export const isReopenable = ({ track, petitions, election }) =>
+  track === 'fast'
+    ? petitions.reopen.open
+    : !petitions.reopened && !election?.ratification?.required;
 
 /**
  * When a spend is expected to fit the treasury's outflow limit.
@@ -39,6 +42,19 @@ export function eligibleVotes(chain, { nextElection }) {
   if (!warmUpMs) return 'votes that open from now on';
   const from = date(nextElection.expected.atMs + warmUpMs);
   return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
+}
+
+/**
+ * Like `eligibleVotes`, with the polls that count new stake during a new chain's opening delay.
+ * @param {Parameters<typeof eligibleVotes>[1]} [staking]
+ */
+export async function futureVotes(staking) {
+  const votes = eligibleVotes(chain, staking ?? (await get('staking')));
+  if (!hasOversight(chain) || !Number(chain.parameter('staking.warmUp'))) return votes;
+  const delay = await get('gov/opening-delay').catch(() => null);
+  return delay?.end?.atMs > chainNow()
+    ? `polls that open from now on, and in other ${votes}`
+    : votes;
 }
 
 /**
@@ -90,6 +106,33 @@ export function hasVacancyFilledBy({ seats, members, threshold, appointed }, ros
 
 /** @param {Record<string, any>} action */
 export const isSeating = ({ type }) => type === 'electCommittee' || type === 'appointCommittee';
+
+/**
+ * Unlike the field `suspension`, this also holds before the vote.
+ * @param {Record<string, any>} proposal
+ */
+export const isSuspension = ({ actions }) => actions?.[0]?.type === 'suspendCommittee';
+
+/**
+ * Only a ratification has the treasury as its proposer. Its receipt lacks `ratifies`.
+ * @param {Record<string, any>} proposal
+ */
+export const isRatification = ({ proposer }) => proposer === chain.treasury;
+
+/**
+ * The power that a petition needs. For an election, the API's `needed` of the petition to reopen
+ * keeps the formula of protocol version 5.
+ * @type {(proposal: Record<string, any>, kind: string) => string}
+ */
+export const petitionNeeded = ({ petitions, election }, kind) =>
+  (kind === 'reopen' && election?.ratification?.needed) || petitions[kind].needed;
+
+/**
+ * Whether an election's winners get a Yes/No vote, or already have one.
+ * @param {Record<string, any>} proposal
+ */
+export const needsRatification = ({ election, petitions }) =>
+  Boolean(election?.ratification && (election.ratification.required || petitions.reopened));
 
 /** @param {Record<string, any>} proposal */
 export const isLive = ({ status }) => ['draft', 'deposit', 'voting', 'queued'].includes(status);
@@ -148,7 +191,10 @@ export function mayGetSecondCall(chain, { track, actions }) {
   if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
   if (hasRule(chain, 'restrictsSecondCalls')) {
     const isLow = track === 'spend-S' || track === 'spend-M';
-    return actions.every(({ type }) => type === 'upgrade' || (isLow && SPENDS.includes(type)));
+    return actions.every(
+      ({ type }) =>
+        ['upgrade', 'suspendCommittee'].includes(type) || (isLow && SPENDS.includes(type)),
+    );
   }
   return actions.every(({ type, name = '', value }) => {
     if (track === 'constitution')
@@ -222,7 +268,8 @@ export function depositTopUp(required, deposited, isMinimum) {
 }
 
 /**
- * Fast-track actions and slashing refunds cannot be drafts or ranked options.
+ * Fast-track actions, slashing refunds and suspensions cannot be drafts or ranked options.
  * @param {Fields} kind from `/v1/gov/kinds`
  */
-export const isDraftable = ({ track, action }) => track !== 'fast' && action !== 'returnStake';
+export const isDraftable = ({ track, action }) =>
+  track !== 'fast' && !['returnStake', 'suspendCommittee'].includes(action);

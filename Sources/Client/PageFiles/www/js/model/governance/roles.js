@@ -20,6 +20,28 @@ export async function motionsFor(member, trusted) {
 }
 
 /**
+ * The oldest other motion of a committee whose wait is over, so that members can execute one after
+ * another.
+ * @param {Fields} motion
+ * @returns {Promise<Fields | undefined>}
+ */
+export const nextDueMotion = async ({ id, committee }) =>
+  (await openMotions(committee)).findLast((each) => each.due && each.id !== id);
+
+/**
+ * The query for a motion's dry run, which would otherwise fail during a wait or a hold.
+ * @param {{due?: boolean}} motion
+ */
+export const afterWait = ({ due }) => (due == null ? {} : { afterWait: 1 });
+
+/**
+ * Whether a motion has enough approvals, but needs one again to start its wait.
+ * @param {Fields} motion
+ */
+export const needsWait = ({ approvals, threshold, delay, wait }) =>
+  Boolean(delay) && !wait && approvals.length >= threshold;
+
+/**
  * What a committee is already deciding, so that its members do not open a second motion for it.
  * @param {string} committee
  * @returns {Promise<Fields[]>} the actions of its open motions, each with `motion` and `committee`

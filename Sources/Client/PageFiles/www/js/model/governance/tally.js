@@ -13,7 +13,7 @@ const split = (power, weights) =>
   byAnswer((answer) => (BigInt(power) * BigInt(weights[answer])) / 10_000n);
 
 /** The tally if an account gave this answer now: its part leaves those who voted with it. */
-function tallyWith({ tally }, weight, answer) {
+function tallyWith({ tally, vetoCountsAsNo }, weight, answer) {
   const votes = amounts(tally);
   if (!answer) return votes;
   const before = weight.ballot
@@ -23,7 +23,8 @@ function tallyWith({ tally }, weight, answer) {
     // A representative's ballot may be capped below the delegated part.
     votes[each] -= cast[each] < votes[each] ? cast[each] : votes[each];
   }
-  votes[answer] += BigInt(weight.cappedPower ?? weight.power);
+  const counted = vetoCountsAsNo && answer === 'veto' ? 'no' : answer;
+  votes[counted] += BigInt(weight.cappedPower ?? weight.power);
   return votes;
 }
 
@@ -64,14 +65,15 @@ function linesOf(proposal, votes, isReduced) {
     ...mandate === null && { isMet: false, state: 'Too few candidates have enough votes' },
   });
   return [
-    line('quorum', 'Quorum', voiced + votes.abstain, total),
+    { ...line('quorum', 'Quorum', voiced + votes.abstain, total),
+      ...!rules.quorum.numerator && { name: 'Turnout', threshold: 'no quorum required' } },
     line('approve', 'Approval', votes.yes, voiced),
     line('minYes', 'Minimum support', votes.yes, total),
-    {
+    ...proposal.vetoCountsAsNo ? [] : [{
       id: 'veto', name: 'Veto limit', isMet: 3n * votes.veto <= voiced,
       share: percent(votes.veto, voiced), of: 'non-abstaining votes',
       threshold: 'at most a third allowed', state: 'Exceeded',
-    },
+    }],
     ...election?.seats ? [mandateLine(countElection(proposal))] : [],
   ];
 }
@@ -93,7 +95,7 @@ export function verdict(proposal, weight, given) {
   const hasVotes = answers.some((answer) => votes[answer]);
   const facts = {
     quorum: hasVotes ? 'Quorum not reached yet.' : 'No votes yet.',
-    approve: 'Not passing: approval is too low.',
+    approve: hasVotes ? 'Not passing: approval is too low.' : 'No votes yet.',
     support: 'Not passing: approval is too low.',
     minYes: 'Not passing yet: too little stake has voted Yes.',
     veto: 'Not passing: more than a third voted Veto.',

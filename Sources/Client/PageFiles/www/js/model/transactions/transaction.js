@@ -102,15 +102,15 @@ async function requestMotion({ address: committee, member }, actions, memo, feeP
   // Only a list without a note is signed with the default title.
   const title = memo || listTitle(actions);
   const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
-  const [run, { threshold }] =
+  const [run, { threshold, delay }] =
     await Promise.all([simulateMotion(opening, member), get(`committees/${committee}`)]);
   if (run.code !== 'ok') throw new Problem({ ...run, detail: run.error }, 422);
   const { events, proposals, deposit, warnings = [] } = run;
   const withMotion = (planned) => ({
     ...planned,
     simulation: { ...planned.simulation, events, proposals, warnings: [] },
-    motion: { ...opening, member, feePayer, threshold, deposit, warnings,
-      executesAtOnce: threshold === 1 && planned.isWhole },
+    motion: { ...opening, member, feePayer, threshold, delay, deposit, warnings,
+      executesAtOnce: threshold === 1 && !delay && planned.isWhole },
   });
   return { intent: { sender: member, actions: [opening], feePayer }, withMotion };
 }
@@ -121,7 +121,7 @@ async function requestMotion({ address: committee, member }, actions, memo, feeP
  */
 export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
   now?.member !== before?.member || now?.threshold !== before?.threshold
-  || now?.warnings.length > before?.warnings.length;
+  || now?.delay !== before?.delay || now?.warnings.length > before?.warnings.length;
 
 /**
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a

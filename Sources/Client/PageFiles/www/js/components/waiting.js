@@ -1,0 +1,158 @@
+// Elected committees' motions that wait for objections: their status, and the list on Home.
+
+import { hasOversight, isObjectionable } from '../client/index.js';
+import { needsWait } from '../model/governance/roles.js';
+import { list } from '../model/node.js';
+import { chain } from '../model/session.js';
+import { date, exactDuration, inUnits, left } from '../model/text/format.js';
+import { html } from './dom.js';
+import {
+  act,
+  bold,
+  folded,
+  icon,
+  link,
+  listed,
+  numbered,
+  paragraph,
+  section,
+  small,
+  soft,
+  userText,
+  who,
+  whoAt,
+} from './parts.js';
+import { series } from './say.js';
+import { sure } from './verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/** Far more than elected committees can queue, so that decoys cannot hide a motion. */
+const MOTIONS_MAX = 100_000;
+const PAYEES_NAMED_MAX = 3;
+
+// MARK: One motion
+
+/**
+ * The short status of an open motion whose wait has begun or lapsed; otherwise false.
+ * @param {Fields} motion
+ */
+export function waitStanding(motion) {
+  const { wait, due } = motion;
+  if (!wait) return needsWait(motion) && 'Approve again';
+  if (wait.heldBy != null) return 'Held';
+  return wait.ended ? due && 'Ready to execute' : 'Waiting';
+}
+
+/**
+ * Says when an open motion can execute. False if it need not wait.
+ * @param {Fields} motion
+ */
+export function waitText(motion) {
+  const { delay, wait, due } = motion;
+  if (!wait) {
+    if (!delay) return false;
+    return needsWait(motion)
+      ? `It needs a new wait before it can execute. Another approval starts a wait of
+        ${exactDuration(delay)}.`
+      : `Once approved, it waits ${exactDuration(delay)}, so that holders can object.`;
+  }
+  if (wait.heldBy != null) {
+    const suspension = numbered('proposal', wait.heldBy);
+    return [bold('Held'), ' until ', suspension, ', a vote to suspend the committee, has ended.'];
+  }
+  if (!wait.ended)
+    return [bold(`Waiting until ${date(wait.endMs)}`), ', so that holders can object.'];
+  return [
+    bold(due ? 'Ready to execute.' : 'Its wait has ended.'),
+    ` After ${date(wait.lapseMs)}, it needs a new approval and wait.`,
+  ];
+}
+
+/** @param {Fields} motion */
+export const objectionLink = (motion) =>
+  isObjectionable(motion) && act('Object', `do/object?id=${motion.id}`, `to motion ${motion.id}`);
+
+// MARK: Home
+
+/**
+ * The motions that holders can still stop, oldest first. No proof covers this list.
+ * @returns {Promise<Fields[] | null>} null if the request failed
+ */
+export async function loadWaiting() {
+  if (!hasOversight(chain)) return [];
+  const motions = await list('motions', {}, MOTIONS_MAX).catch(() => null);
+  return motions?.filter(isObjectionable).reverse() ?? null;
+}
+
+/** @param {Fields[]} motions */
+function paymentText(motions) {
+  const totals = motions.flatMap((each) => each.totals);
+  const payees = [...new Set(motions.flatMap((each) => each.payees))];
+  const amounts = [...new Set(totals.map(({ asset }) => asset))].map((asset) => {
+    const own = totals.filter((each) => each.asset === asset);
+    const sum = own.reduce((all, { amount }) => all + BigInt(amount), 0n);
+    return Number(asset) ? inUnits(sum, own[0]) : chain.exact(sum);
+  });
+  const rest = payees.length - PAYEES_NAMED_MAX;
+  const names = [...payees.slice(0, PAYEES_NAMED_MAX).map(who), rest > 0 && `${rest} more`];
+  return (
+    amounts.length > 0 && ['Pays ', bold(series(amounts)), ' to ', series(names.filter(Boolean))]
+  );
+}
+
+/** @param {Fields} motion */
+const deadlineText = ({ wait: { heldBy, endMs } }) =>
+  heldBy == null
+    ? `Object by ${date(endMs)} (${left(endMs)})`
+    : ['Held by ', numbered('proposal', heldBy)];
+
+/** @param {Fields} motion */
+const committeeName = ({ committee }) => whoAt(committee, `committees/${committee}`);
+
+/** @type {(motion: Fields, isGrouped?: boolean) => unknown} */
+function motionRow(motion, isGrouped) {
+  const { id, title, unusual } = motion;
+  return html`<div>${paragraph(bold(link(`motions/${id}`, [`Motion ${id}: `, userText(title)])))}
+    ${paragraph(paymentText([motion]), 'small')}
+    ${unusual.length > 0 && paragraph([icon('alert'), ' ', unusual.join(' ')], 'small care')}
+    ${small([!isGrouped && [committeeName(motion), ' · '], deadlineText(motion)])}</div>
+    ${objectionLink(motion)}`;
+}
+
+/**
+ * A hold covers all of a committee's waiting motions, so one objection serves the group.
+ * @param {Fields[]} motions the routine ones of one committee
+ */
+function groupRow(motions) {
+  if (motions.length === 1) return motionRow(motions[0]);
+  const [first] = motions.toSorted(
+    (one, other) =>
+      Number(one.wait.heldBy != null) - Number(other.wait.heldBy != null) ||
+      one.wait.endMs - other.wait.endMs,
+  );
+  const rows = listed('tasks', motions, (/** @type {Fields} */ each) => motionRow(each, true));
+  return html`<div>${paragraph(bold(`${motions.length} routine motions`))}
+    ${paragraph(paymentText(motions), 'small')}
+    ${small([committeeName(first), ' · ', deadlineText(first)])}
+    ${folded('Show each motion', rows)}</div> ${objectionLink(first)}`;
+}
+
+/** @param {Fields[] | null} motions from `loadWaiting` */
+export function waitingSection(motions) {
+  if (!motions) return soft('Could not check for waiting motions. Reload to retry.');
+  const routine = motions.filter(({ unusual }) => !unusual.length);
+  const groups = [
+    ...motions.filter(({ unusual }) => unusual.length).map((each) => [each]),
+    ...[...new Set(routine.map(({ committee }) => committee))].map((address) =>
+      routine.filter(({ committee }) => committee === address),
+    ),
+  ];
+  return (
+    motions.length > 0 &&
+    section('waiting', 'Waiting motions', listed('tasks waiting', groups, groupRow), [
+      soft('Elected committees have approved these. 3% of the voting power can hold them.'),
+      small([sure(null, 'This list has no proof.'), ' Open a motion to verify it.']),
+    ])
+  );
+}

@@ -1,0 +1,241 @@
+"""Holders ratify an elected board, and hold its payroll, which then executes exactly once.
+
+$SCREENSHOTS may name a directory for pictures of each screen.
+"""
+
+from audit import Audit
+from community import Story
+from harness.browser import Browser
+from harness.devnet import Devnet
+from harness.expect import equal, wait_for
+from harness.steps import play, step
+from story import sign, visit
+
+SETTINGS = (
+    "gov.committeeDelay=2h",
+    "gov.peoplePeriod=1h",
+    "gov.spendSmallPeriod=5h",
+    *(f"gov.{track}Confirm=10m" for track in ("people", "spendSmall")),
+    "staking.unbonding=2d",
+)
+ELECTION, RATIFICATION, SUSPENSION, GRANT, SECOND_SUSPENSION = range(1, 6)
+PAYROLL, RENT, MILESTONE = range(1, 4)
+SWITCH = """
+const { accounts, actAs } = await import('./js/model/session.js');
+await actAs(accounts.find(({ name }) => name === arguments[0]).id);
+"""
+BUTTONS = "return [...document.querySelectorAll('main button')].map((each) => each.innerText)"
+
+
+class Harbour(Story):
+    """Alice, Bob and Carol are the board. Dave and Erin each have about 2% of the voting power."""
+
+    def __init__(self, browser: Browser, net: Devnet) -> None:
+        super().__init__(browser, net)
+        self.audit = Audit(browser)
+        self.payees = self.payees[:3]
+
+    def open(self, path: str, text: str) -> None:
+        self.browser.open(f"{self.net.page}/#/{path}", text)
+
+    def act_as(self, name: str) -> None:
+        self.browser.run(SWITCH, name)
+
+    def restore_another(self, name: str) -> None:
+        self.open("wallet?new", "Restore a wallet")
+        self.browser.press("Restore a wallet")
+        self.browser.wait("Restore your wallet")
+        self.put({"phrase": self.cli(f"keys export {name} -q"), "name": name})
+        self.browser.press("Restore")
+        self.browser.wait("is ready")
+
+    def skip(self, hours: float, proposal: int = 0, status: str = "") -> None:
+        self.browser.leave()
+        self.net.skip(hours / 24)
+        if proposal:
+            wait_for(status, lambda: self.get(f"gov/proposals/{proposal}")["status"] == status)
+
+    def balances(self) -> list[int]:
+        accounts = (self.get(f"accounts/{each}") for each in self.payees)
+        return [sum(int(each["amount"]) for each in account["balances"]) for account in accounts]
+
+    def open_payroll(self, wage: int, note: str) -> None:
+        browser = self.browser
+        browser.go(f"#/committees/{self.board}", "Approved motions wait this long")
+        browser.press("Pay a CSV list")
+        browser.wait("This opens a motion")
+        self.upload("address,amount\n" + "".join(f"{each},{wage}\n" for each in self.payees))
+        browser.fill("Public note", note)
+        browser.press("Review payments")
+        browser.wait("2 hours once approved")
+        browser.press("Open motion")
+        browser.wait("Motion opened")
+        self.list_path = browser.run("return location.hash").removeprefix("#/")
+
+    def check_queued(self, text: str) -> None:
+        """The list offers nothing to sign, and reports no payment."""
+        self.open(self.list_path, "Queued in motion 1")
+        self.browser.wait(text)
+        assert "Open motion" not in self.browser.run(BUTTONS)
+        assert "paid in full" not in self.browser.text()
+        equal(self.balances(), [0, 0, 0])
+
+    def elect(self) -> None:
+        power = int(self.get("staking")["bonded"])
+        for holder in "dave", "erin":
+            self.cli(f"stake delegate validator1 {power // 50 // 10**6}alt --from {holder}")
+        self.cli("gov propose election board --seats 3 --threshold 2 --nominations 1h --from bob")
+        for name in "alice", "bob", "carol":
+            self.cli(f"gov stand {ELECTION} --name {name.title()} --from {name}")
+        self.skip(1, ELECTION, "voting")
+        self.cli(f"gov vote {ELECTION} --for alice=48%,bob=48%,carol=4% --from validator1")
+        self.skip(1, ELECTION, "queued")
+        self.restore(self.net.page, "dave")
+
+    def ratify(self) -> None:
+        """holders see a small winner, and demand a ratification"""
+        browser = self.browser
+        self.open(f"proposals/{ELECTION}", "A seat was won with only 3.8%")
+        self.audit.inspect("oversight-winners", "can demand a Yes/No vote on these winners")
+        browser.press("Demand a ratification")
+        browser.wait("The winners are seated only if a Yes/No vote on them passes")
+        sign(browser, "Petition signed")
+        self.cli(f"gov petition reopen {ELECTION} --from erin")
+        browser.go(f"#/proposals/{ELECTION}", "Holders have demanded a ratification")
+        self.skip(2, RATIFICATION, "voting")
+        self.open(f"proposals/{RATIFICATION}", "It needs no quorum")
+        self.audit.inspect("oversight-ratification", "opened automatically")
+        assert "Veto" not in browser.text("#ballot")
+        self.cli(f"gov vote {RATIFICATION} yes --from validator1")
+        self.skip(1, RATIFICATION, "queued")
+        self.skip(2, ELECTION, "executed")
+        self.board = self.get("committees?elected=1")["items"][0]["address"]
+        self.cli(f"send {self.board} 100alt --from alice")
+
+    def approve(self) -> None:
+        """the last approval pays nothing, and says when the motion can execute"""
+        browser = self.browser
+        self.restore_another("alice")
+        self.open_payroll(10, "March")
+        self.cli(f"committee approve {PAYROLL} --from bob")
+        self.check_queued("Waiting until")
+        self.audit.inspect("oversight-payroll")
+
+        self.cli(f"send carol 5alt --memo Rent --as {self.board} --from bob")
+        browser.go(f"#/motions/{RENT}", "Once approved, it waits 2 hours")
+        assert "Approve and execute" not in browser.run(BUTTONS)
+        browser.press("Approve")
+        self.audit.inspect("oversight-approved", "A member can execute it from")
+
+    def object(self) -> None:
+        """one objection proposes the suspension, and another joins it"""
+        browser = self.browser
+        browser.go(f"#/do/object?id={PAYROLL}", "this account has no voting power")
+        self.act_as("dave")
+        self.open("", "Pays 30 ALT")
+        self.audit.inspect("oversight-home", "Object by")
+        assert "Motion to" not in browser.text()
+        browser.press(f"Object to motion {PAYROLL}")
+        self.audit.inspect("oversight-objection", "You propose to suspend its committee")
+        browser.press("Sign and object")
+        browser.wait("Your Yes vote is recorded")
+        browser.go(f"#/proposals/{SUSPENSION}", "more in Yes votes will hold")
+        self.audit.inspect("oversight-suspension")
+        self.restore_another("erin")
+        browser.go(f"#/motions/{RENT}", "Waiting until")
+        browser.press("Object")
+        browser.wait(f"You vote Yes on proposal {SUSPENSION}")
+        browser.press("Sign and object")
+        browser.wait("Vote recorded")
+        browser.go("#/", f"Held by proposal {SUSPENSION}")
+        self.act_as("alice")
+
+    def hold(self) -> None:
+        """a held payroll stays queued beyond its wait"""
+        self.skip(4.5)
+        self.check_queued(f"Held until proposal {SUSPENSION}")
+        self.browser.go(f"#/motions/{PAYROLL}", "You have approved")
+        self.audit.inspect("oversight-held", "Held until")
+        assert "motion.held" not in self.browser.text()
+        assert "Execute" not in self.browser.run(BUTTONS)
+        self.cli(f"gov vote {SUSPENSION} no --from validator1")
+        self.skip(1, SUSPENSION, "rejected")
+
+    def execute(self) -> None:
+        """due motions are one task, and the list is paid once"""
+        browser = self.browser
+        self.open("", "2 motions to execute")
+        assert "Waiting motions" not in browser.text()
+        browser.press("Review as alice: 2 motions to execute")
+        self.audit.inspect("oversight-due", "Ready to execute")
+        equal(browser.text("h1"), f"Motion {PAYROLL}")
+        browser.press("Execute")
+        browser.wait("Motion executed")
+        browser.press("Review the next due motion")
+        browser.wait("Ready to execute")
+        browser.press("Execute")
+        browser.wait("Motion executed")
+        equal(self.get(f"committees/{self.board}")["queue"], [])
+        self.open(self.list_path, "This list is paid in full")
+        equal(self.balances(), [10_000_000] * 3)
+        browser.check()
+
+    def pay_milestone(self) -> None:
+        """a milestone survives a wait that lapses, and is paid once"""
+        browser = self.browser
+        plan = "dave --milestone design=20alt --reviewer board --expires 90d --title Website"
+        self.cli(f"gov propose grant {plan} --from bob")
+        self.cli(f"gov vote {GRANT} yes --from validator1")
+        self.skip(5, GRANT, "executed")
+        self.open("", "Milestone to approve")
+        browser.press("Review as board: Milestone")
+        browser.press("Approve milestone")
+        browser.press("Open motion")
+        browser.wait("Motion opened")
+        self.cli(f"committee approve {MILESTONE} --from bob")
+        self.open("", "Pays 20 ALT")
+        assert "to approve" not in browser.text()
+        self.skip(4)
+        self.open("", "Motion to approve again")
+        assert "Milestone to approve" not in browser.text()
+        browser.press("Review as alice: Motion to approve again")
+        self.audit.inspect("oversight-lapsed", "Another approval starts a wait")
+        browser.press("Approve again")
+        browser.wait("Wait started")
+        self.skip(2)
+        self.open(f"motions/{MILESTONE}", "Ready to execute")
+        browser.press("Execute")
+        browser.wait("Motion executed")
+        self.open("", "Open votes")
+        assert "Milestone to approve" not in browser.text()
+
+    def suspend(self) -> None:
+        """routine motions form a group, and a suspension voids them"""
+        browser = self.browser
+        self.open_payroll(1, "Bonus")
+        self.cli(f"send carol 1alt --memo Stamps --as {self.board} --from alice")
+        for motion in self.get(f"committees/{self.board}")["queue"]:
+            self.cli(f"committee approve {motion} --from bob")
+        self.open("", "2 routine motions")
+        self.audit.inspect("oversight-routine", "Pays 4 ALT")
+        self.cli(f"committee object {motion} --from validator1")
+        self.skip(5, SECOND_SUSPENSION, "executed")
+        self.open(f"committees/{self.board}", "Holders have suspended this committee")
+        self.audit.inspect("oversight-suspended", "No motions are open")
+        self.open(self.list_path, "voided")
+        assert "Queued" not in browser.text()
+        equal(self.balances(), [10_000_000] * 3)
+
+
+def main() -> None:
+    with visit(*SETTINGS, rules="dev") as (browser, net):
+        story = Harbour(browser, net)
+        long = story.pay_milestone, story.suspend
+        quick = story.elect, story.ratify, story.approve, story.object, story.hold, story.execute
+        play((*quick, *long), long=long)
+        equal(story.audit.faults, [])
+    step("done")
+
+
+if __name__ == "__main__":
+    main()
