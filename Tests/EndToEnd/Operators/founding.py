@@ -115,8 +115,10 @@ def ten_commands(cluster):
     summary = cluster.output(CREATE)
     for text in ["cafe-harbour (main)", "5 % of the stake (455 HBR at launch)", "24 % can empty"]:
         assert text in summary, summary
+    assert "approved payments wait 3d" in " ".join(summary.split()), summary
     launch(nodes, summary)
     nodes[0].wait_height(1)
+    equal(int(nodes[0].get("gov/params/gov.committeeDelay")["value"]), 3 * 86_400_000)
     link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
     (cluster.directory / "link").write_text(link)
     cluster.send("invite accept --link-file link --validator v1", "alice")
