@@ -13,6 +13,7 @@ import mail
 import minutes
 import moments
 import notifications
+import oversight
 import reports
 import statements
 from harness.dao import DAO
@@ -79,8 +80,20 @@ MEMBER_CHAPTERS = (
     committees.report_an_election_and_its_term,
     committees.resume_with_an_older_node_and_progress_file,
 )
+# These have a chain whose elected committees must wait.
+OVERSIGHT_CHAPTERS = (
+    oversight.launch,
+    oversight.only_approve_until_the_wait_ends,
+    oversight.tell_approvers_when_a_motion_is_due,
+    oversight.group_routine_payments,
+    oversight.pay_a_held_payroll_once,
+    oversight.renew_a_lapsed_wait,
+    oversight.suspend_the_board,
+)
 
 if __name__ == "__main__":
+    with DAO("oversight") as net:
+        play(OVERSIGHT_CHAPTERS, net, long=OVERSIGHT_CHAPTERS[-2:])
     with DAO("members") as net:
         play(MEMBER_CHAPTERS, net, long={committees.report_an_election_and_its_term})
     with DAO("records") as net:
