@@ -115,7 +115,6 @@ def ten_commands(cluster):
     summary = cluster.output(CREATE)
     for text in ["cafe-harbour (main)", "5 % of the stake (455 HBR at launch)", "24 % can empty"]:
         assert text in summary, summary
-    assert "approved payments wait 3d" in " ".join(summary.split()), summary
     launch(nodes, summary)
     nodes[0].wait_height(1)
     equal(int(nodes[0].get("gov/params/gov.committeeDelay")["value"]), 3 * 86_400_000)
@@ -125,7 +124,8 @@ def ten_commands(cluster):
     cluster.send("gov propose text Bylaws", "v1")
     nodes[0].wait("the vote", lambda: nodes[0].get("gov/proposals/1")["status"] == "voting")
     cluster.send("gov vote 1 yes", "alice")
-    assert '"yes":"8100000000"' in cluster.output("gov show 1")
+    # Until the opening delay ends, a poll also counts the stake from the invitation.
+    equal(cluster.run("gov show 1")["tally"]["yes"], str(8_100_000_000 + 998_890_000))
 
 
 @trial
@@ -136,7 +136,8 @@ def corrections(cluster):
     cluster.genesis.write_text("another chain")
     cluster.expect_error(f"{CREATE} {ANSWERS}", "file.exists")
     cluster.genesis.unlink()
-    cluster.output(f"{CREATE} {ANSWERS} {columns}")
+    explanation = cluster.output(f"{CREATE} {ANSWERS} {columns}")
+    assert "approved payments wait 3d" in " ".join(explanation.split()), explanation
     for flag in ["--set quorum=9%", "--set gov.textQuorum=1%", "--validators 3", "--kind x"]:
         assert cluster.attempt(f"{CREATE} {flag}").returncode in (1, 64), flag
     node, *_ = prepare(cluster, "v1", "v2", "v3")
