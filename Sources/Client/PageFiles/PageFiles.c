@@ -77,6 +77,9 @@ static const struct PageFile files[] = {
     {"js/client/light/links.js", (const unsigned char[]){
 #embed "www/js/client/light/links.js" suffix(, 0)
     }},
+    {"js/client/light/oversight.js", (const unsigned char[]){
+#embed "www/js/client/light/oversight.js" suffix(, 0)
+    }},
     {"js/client/light/proposals.js", (const unsigned char[]){
 #embed "www/js/client/light/proposals.js" suffix(, 0)
     }},
@@ -259,6 +262,9 @@ static const struct PageFile files[] = {
     }},
     {"js/components/verification.js", (const unsigned char[]){
 #embed "www/js/components/verification.js" suffix(, 0)
+    }},
+    {"js/components/waiting.js", (const unsigned char[]){
+#embed "www/js/components/waiting.js" suffix(, 0)
     }},
     {"js/load-failure.js", (const unsigned char[]){
 #embed "www/js/load-failure.js" suffix(, 0)
