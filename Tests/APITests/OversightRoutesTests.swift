@@ -78,6 +78,7 @@ struct OversightRoutesTests {
             let answer = try await client.get("/v1/motions/1?proof=1")
             let wait = try #require((answer.decoded() as MotionJSON).wait)
             #expect(wait.heldBy == id && wait.suspension == id && wait.lapse == nil)
+            #expect(wait.suspensions == [id])
             #expect(answer.proves(.committees(.oversight(Self.board))))
             // Release 0.5 cannot decode the action.
             for (agent, isProven) in [("althing/5", false), ("althing/6", true)] {

@@ -192,6 +192,28 @@ def renew_a_lapsed_wait(net: DAO) -> None:
     equal(execute_due(net), [number])
 
 
+def unite_the_objectors_to_a_replaced_motion(net: DAO) -> None:
+    def voters(proposal: int) -> set[str]:
+        return {ballot["voter"] for ballot in net.items(f"gov/proposals/{proposal}/votes")}
+
+    first = approve(net, "ivan 500alt")["id"]
+    net.run(f"committee object {first} --from carol")
+    net.skip(25 / 24)
+    net.run(f"committee withdraw {first} --from alice")
+    second = approve(net, "ivan 500alt")["id"]
+    net.run(f"committee object {second} --from dave")
+    wait = net.get(f"motions/{second}")["wait"]
+    older, newer = wait["suspensions"]
+    equal((wait["heldBy"], wait["suspension"]), (older, newer))
+    carol, dave = net.address("carol"), net.address("dave")
+    equal((voters(older), voters(newer)), ({carol, dave}, {dave}))
+    net.run(f"committee withdraw {second} --from alice")
+    net.proposals["replacement"] = newer
+    for proposal in (older, newer):
+        net.run(f"gov vote {proposal} no --from validator1")
+    advance(net, 7.1, "replacement", "rejected")
+
+
 def suspend_the_board(net: DAO) -> None:
     before, number = funds(net), approve(net, "ivan all")["id"]
     with webhook() as hook:

@@ -87,6 +87,7 @@ OVERSIGHT_CHAPTERS = (
     oversight.tell_approvers_when_a_motion_is_due,
     oversight.group_routine_payments,
     oversight.pay_a_held_payroll_once,
+    oversight.unite_the_objectors_to_a_replaced_motion,
     oversight.renew_a_lapsed_wait,
     oversight.suspend_the_board,
 )

@@ -18,7 +18,7 @@ import Testing
         // The adversary has held an honest payment, or been stopped by a suspension.
         #expect(game.startsCaptured ? game.wasSuspended : game.longestPayment > 5)
         // The wait, a vote with all its extensions, and a day for the members to notice.
-        #expect(game.longestPayment <= 3 + 7 + 5 + 1)
+        #expect(game.longestPayment <= 3 + 7 + 6 + 1)
     }
 
     @Test(arguments: seeds.prefix(2))
@@ -29,8 +29,9 @@ import Testing
     }
 }
 
-/// Honest holders look every day or two, and object to what they dislike. They back only two
-/// candidates in elections. In odd seeds, the adversary's puppets sit on the board from the start.
+/// Each honest holder looks every day or two, and objects to a raid unless a suspension that they
+/// backed is still open. They back only two candidates in elections. In odd seeds, the adversary's
+/// puppets sit on the board from the start.
 private final class OversightAdversary {
     private static let loot = Community.newcomers[0]
     private static let staff = Community.newcomers[1]
@@ -40,7 +41,8 @@ private final class OversightAdversary {
     private let dice: Dice
     private var motions: [MotionID: (content: MotionContent, opened: Timestamp)] = [:]
     private var election: ProposalID?
-    private var nextLook = Timestamp(0)
+    private var nextLooks: [Address: Timestamp] = [:]
+    private var backed: [Address: [ProposalID]] = [:]
     private(set) var wasSuspended = false
     /// In days, from the approval.
     private(set) var longestPayment: UInt64 = 0
@@ -60,9 +62,10 @@ private final class OversightAdversary {
     func search(days: UInt64) throws {
         let end = net.now.advanced(by: days * Milliseconds.day)
         while net.now < end, stolen == 0 {
-            if net.now >= nextLook {
-                try look()
-                nextLook = net.now.advanced(by: dice.pick([24, 36, 48]) * Milliseconds.hour)
+            for voter in ContestedBoard.voters where net.now >= nextLooks[voter] ?? net.now {
+                try look(as: voter)
+                let hours: UInt64 = dice.pick([24, 36, 48])
+                nextLooks[voter] = net.now.advanced(by: hours * Milliseconds.hour)
             }
             try runPayroll()
             try attack()
@@ -89,23 +92,36 @@ private final class OversightAdversary {
 
     // MARK: Honest holders and members
 
-    private func look() throws {
-        let waits = oversight?.waits.filter { isTheft($0.motion) && net.now < $0.end } ?? []
-        if waits.contains(where: { oversight?.rally(against: $0) == nil }) {
-            try net.send(net.submission([.suspending()]), from: ContestedBoard.voters[0])
+    /// As `committee object` does.
+    private func object(as voter: Address) throws {
+        let open = proposals(.voting).map(\.proposal.id)
+        guard backed[voter]?.contains(where: open.contains) != true,
+            let record = oversight,
+            let wait = record.waits.last(where: {
+                isTheft($0.motion) && (net.now < $0.end || record.hold(of: $0) != nil)
+            })
+        else { return }
+        if net.now < wait.end, record.rally(against: wait) == nil {
+            try net.send(net.submission([.suspending()]), from: voter)
             try net.append([])
         }
-        for view in proposals(.voting) {
+        backed[voter] = oversight?.supported
+        for id in backed[voter] ?? [] { _ = try net.attempt(net.ballot(on: id), from: voter) }
+    }
+
+    private func look(as voter: Address) throws {
+        try object(as: voter)
+        for view in proposals(.voting) where !(view.proposal.isSuspension && board.isCaptured) {
             let id = view.proposal.id
             let ballot =
                 view.proposal.isElection
                 ? try board.ballot(in: id, for: Community.operators.prefix(2))
                 : try net.ballot(on: id, likes(view) ? .allYes : BallotWeights(no: 10_000))
-            for voter in ContestedBoard.voters { _ = try net.attempt(ballot, from: voter) }
+            _ = try net.attempt(ballot, from: voter)
         }
         for view in proposals(.queued) where view.proposal.isElection {
             let petition = PetitionSignature(proposal: view.proposal.id, kind: .reopen)
-            _ = try net.attempt(.signPetition(petition), from: ContestedBoard.voters[0])
+            _ = try net.attempt(.signPetition(petition), from: voter)
         }
     }
 

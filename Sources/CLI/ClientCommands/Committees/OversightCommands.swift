@@ -47,8 +47,8 @@ extension CommitteeCommand {
         static let configuration = CommandConfiguration(
             commandName: "object", abstract: "Object to an elected committee's waiting motion.",
             discussion: """
-                Votes Yes on the committee's suspension, and first proposes one if needed. With 3% \
-                of the voting power, all its waiting motions are held until that vote has ended.
+                Votes Yes on the committee's open suspensions, and first proposes one if needed. \
+                With 3% of the voting power, its waiting motions are held until that vote has ended.
 
                 Example:
                   althing committee object 4 --from carol
@@ -68,16 +68,17 @@ extension CommitteeCommand {
             try options.refuseCommittee()
             let builder = try await TransactionBuilder(options)
             let motion = try await builder.client.get(Routes.motion, id).value
-            let wait = try motion.objectionableWait()
-            var suspension = wait.suspension ?? (wait.ended ? wait.heldBy : nil)
-            if suspension == nil { suspension = try await propose(against: motion, builder) }
-            guard let suspension else { return }
-            try await support(suspension, against: motion, builder)
+            var wait = try motion.objectionableWait()
+            if wait.suspension == nil, !wait.ended {
+                guard let joined = try await propose(against: motion, builder) else { return }
+                wait = joined
+            }
+            try await support(wait, against: motion, builder)
         }
 
-        /// - Returns: nil if nothing was sent.
+        /// - Returns: the wait with its suspension; nil if nothing was sent.
         private func propose(against motion: MotionJSON, _ builder: TransactionBuilder) async throws
-            -> ProposalID?
+            -> MotionWaitJSON?
         {
             let sender = try builder.onlySender(orElse: "suspension.one_proposer")
             let (name, chain) = (motion.committeeName, builder.chain)
@@ -103,8 +104,15 @@ extension CommitteeCommand {
                 Console.note("submitted the suspension as proposal \(proposal)")
                 _ = try await opened(proposal, builder)
                 // Another objector may have been first.
-                let now = try await builder.client.get(Routes.motion, id).value
-                return now.wait?.suspension ?? proposal
+                let wait = try await builder.client.get(Routes.motion, id).value.wait
+                if let wait, wait.suspension != nil { return wait }
+                throw CommandError(
+                    "motion.not_waiting",
+                    "proposal \(proposal) did not open while motion \(id) was waiting, so it "
+                        + "cannot hold the motion",
+                    hint: "you can still vote to suspend the committee: "
+                        + NextCommand.text(["gov", "vote", "\(proposal)", "yes"], from: [sender]),
+                    exit: .refused)
             }
             if !options.dryRun {
                 Console.note(
@@ -142,23 +150,43 @@ extension CommitteeCommand {
         }
 
         private func support(
-            _ suspension: ProposalID, against motion: MotionJSON, _ builder: TransactionBuilder
+            _ wait: MotionWaitJSON, against motion: MotionJSON, _ builder: TransactionBuilder
         ) async throws {
-            let proposal = try await opened(suspension, builder)
-            guard proposal.status == .voting, proposal.suspension?.committee == motion.committee
-            else {
-                throw CommandError(
-                    "gov.not_voting",
-                    "the suspension, proposal \(suspension), is not open for votes",
-                    hint: "see its status: " + NextCommand.text(["gov", "show", "\(suspension)"]))
+            let main = wait.suspension ?? wait.heldBy
+            var open: [ProposalJSON] = []
+            for id in wait.suspensions {
+                let proposal = try await builder.client.get(Routes.proposal, id).value
+                guard proposal.status == .voting, proposal.suspension?.committee == motion.committee
+                else { continue }
+                // An older snapshot may lack the voter's stake, and that ballot would fail all.
+                let canVote = id == main ? true : try await hasPower(in: id, builder)
+                if canVote { open.append(proposal) }
             }
+            guard let shown = open.first(where: { $0.id == main }) ?? open.first else {
+                let number = main.map { "\($0)" } ?? "NUMBER"
+                throw CommandError(
+                    "gov.not_voting", "the suspension, proposal \(number), is not open for votes",
+                    hint: "see its status: " + NextCommand.text(["gov", "show", number]))
+            }
+            let numbers = open.map { "\($0.id)" }.joined(separator: ", ")
             let results = try await builder.send(
-                [.vote(BallotWeights(yes: 10_000), on: proposal, reason: reason)],
-                summary: "vote yes on proposal \(suspension): suspend the committee "
-                    + "\(printable(motion.committeeName)) for 60 days")
+                open.map { .vote(BallotWeights(yes: 10_000), on: $0, reason: reason) },
+                summary: "vote yes on proposal\(open.count == 1 ? "" : "s") \(numbers): suspend the "
+                    + "committee \(printable(motion.committeeName)) for 60 days")
             guard !results.isEmpty, !options.client.quiet else { return }
-            let now = try await builder.client.get(Routes.proposal, suspension).value
+            let now = try await builder.client.get(Routes.proposal, shown.id).value
             now.holdText(builder.chain).map(Console.note)
+        }
+
+        private func hasPower(in proposal: ProposalID, _ builder: TransactionBuilder) async throws
+            -> Bool
+        {
+            for sender in builder.senders {
+                let weight = try await builder.client.unverified(
+                    Routes.weight, proposal, try builder.address(of: sender))
+                if weight.unmarked(.advice).power == .zero { return false }
+            }
+            return true
         }
     }
 }

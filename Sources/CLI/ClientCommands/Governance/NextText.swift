@@ -186,6 +186,8 @@ struct NextText {
             !proposal.petitions.reopened, hardEnd >= end,
             (hardEnd.value - end.value) / 5 < proposal.rules.confirm.value
         else { return [] }
+        // A suspension's hold extends its vote too, even past the hard end.
+        guard proposal.suspension == nil else { return ["voting was extended by a late vote"] }
         return [
             "voting was extended because the outcome changed late; it ends no later than "
                 + WhenText.print(at: hardEnd)

@@ -15,8 +15,10 @@ public struct MotionWaitJSON: Codable, Sendable {
     @Nullable public var lapseMs: Timestamp?
     /// The suspension that holds the motion.
     @Nullable public var heldBy: ProposalID?
-    /// To object, vote Yes on this suspension. If it is null, first propose one.
+    /// The suspension that all objectors to this motion join. If it is null, first propose one.
     @Nullable public var suspension: ProposalID?
+    /// To object, vote Yes on each of these that is open for votes. They include the two above.
+    public let suspensions: [ProposalID]
 
     init(_ wait: MotionWait, _ oversight: CommitteeOversight, after head: NodeStatus) {
         let (dates, hold) = (DeadlineDates(after: head), oversight.hold(of: wait))
@@ -26,6 +28,7 @@ public struct MotionWaitJSON: Codable, Sendable {
         (lapse, lapseMs) = (hold == nil ? dates.date(of: wait.lapse) : nil).told
         heldBy = hold?.proposal
         suspension = oversight.rally(against: wait)?.proposal
+        suspensions = oversight.supported
     }
 }
 

@@ -42,7 +42,9 @@ extension ProposalJSON {
         }
         var current: [ProposalMoment] = []
         if let number = extensionNumber {
-            let key = "extended.\(id).\(opening.height).\(number)"
+            // A late hold moves the hard end too, and so can repeat a number.
+            let hold = suspension?.holding == true ? ".held" : ""
+            let key = "extended.\(id).\(opening.height).\(number)\(hold)"
             current.append(make(.voteExtended, key, before: rules.confirm.value))
         }
         if now < end, end <= now.advanced(by: lead) {

@@ -78,6 +78,12 @@ public struct CommitteeOversight: CanonicalCodable, Hashable, Sendable {
         rallies.first { $0.openedAt.advanced(by: Self.rallyPeriod) > wait.start && $0.covers(wait) }
     }
 
+    /// Every suspension that an objection supports, oldest first. A committee that replaces its
+    /// motion gets a new rally, which must not part later objectors from earlier ones.
+    public var supported: [ProposalID] {
+        Set((rallies + [hold].compactMap(\.self)).map(\.proposal)).sorted()
+    }
+
     public mutating func didOpen(_ vote: SuspensionVote) {
         if let last = rallies.last, vote.openedAt < last.openedAt.advanced(by: Self.rallyPeriod) {
             return

@@ -179,7 +179,7 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public var isEmergency = false
     /// No ballot counts from this time on; changes of the outcome near it move it.
     public var end: Timestamp
-    /// What `end` can never pass.
+    /// The latest `end`. Only the start of a suspension's hold can move it.
     public var hardEnd: Timestamp
     public var tally: BallotAmounts
     public var ballots: UInt64
