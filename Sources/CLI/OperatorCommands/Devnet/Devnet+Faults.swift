@@ -37,14 +37,24 @@ extension Devnet {
                     "devnet.running", "validator \(running) is already running", exit: .refused)
             }
             try start(nodes.filter { numbers.contains($0.number) })
-        case .pause(let numbers):
-            for process in try find(numbers, in: processes) { Foundation.kill(process.id, SIGSTOP) }
-        case .resume(let numbers):
-            for process in try find(numbers, in: processes) { Foundation.kill(process.id, SIGCONT) }
+        case .pause(let numbers): try await setPaused(true, numbers)
+        case .resume(let numbers): try await setPaused(false, numbers)
         case .warp(let milliseconds):
             try await warp(by: milliseconds)
         }
         try noteChange()
+    }
+
+    /// A signal takes effect later, and callers decide by the state which validators to wait for.
+    private func setPaused(_ isPaused: Bool, _ numbers: [Int]) async throws {
+        for process in try find(numbers, in: processes()) {
+            Foundation.kill(process.id, isPaused ? SIGSTOP : SIGCONT)
+        }
+        for _ in 0..<250 {
+            let current = processes()
+            if numbers.allSatisfy({ current[$0]?.isPaused != !isPaused }) { return }
+            try await Task.sleep(for: .milliseconds(20))
+        }
     }
 
     private func place(
