@@ -37,7 +37,7 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
 }
 
 @Suite struct ElectionViewTests {
-    /// Three seats and a threshold of 2. The mandate needs 80 votes.
+    /// Three seats and a threshold of 2, counted as in version 5. The mandate needs 80 votes.
     private func election(_ votes: [Int], statement: String = "") throws -> ProposalJSON {
         let candidates = zip("abcd", votes).map {
             """
@@ -51,7 +51,10 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
              "rules": {"minYes": {"numerator": 8, "denominator": 100}}}
             """)
         proposal.election = try Sample.value(
-            #"{"seats": 3, "threshold": 2, "candidates": [\#(candidates.joined(separator: ","))]}"#,
+            """
+            {"seats": 3, "threshold": 2, "ratification": null,
+             "candidates": [\(candidates.joined(separator: ","))]}
+            """,
             of: ElectionJSON.self)
         return proposal
     }

@@ -75,8 +75,8 @@ const operations = {
 };
 
 const UNVERIFIED_OR_LOCAL = 'get list events simulate wallet format parse';
-/** These read and sign as `rank`, `rejectMotion` and `account` do. */
-const EQUIVALENT = 'elect approveMotion executeMotion sponsor';
+/** These read and sign as `rank`, `rejectMotion`, `account`, `motion`, `propose` and `vote` do. */
+const EQUIVALENT = 'elect approveMotion executeMotion sponsor waitingMotions objectToMotion';
 
 const { client, wallet } = await open();
 const { methods } = (await client.contract(vesting)).unverified;

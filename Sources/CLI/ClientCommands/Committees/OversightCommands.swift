@@ -171,7 +171,8 @@ extension CommitteeCommand {
             let numbers = open.map { "\($0.id)" }.joined(separator: ", ")
             let results = try await builder.send(
                 open.map { .vote(BallotWeights(yes: 10_000), on: $0, reason: reason) },
-                summary: "vote yes on proposal\(open.count == 1 ? "" : "s") \(numbers): suspend the "
+                summary:
+                    "vote yes on proposal\(open.count == 1 ? "" : "s") \(numbers): suspend the "
                     + "committee \(printable(motion.committeeName)) for 60 days")
             guard !results.isEmpty, !options.client.quiet else { return }
             let now = try await builder.client.get(Routes.proposal, shown.id).value
