@@ -48,6 +48,8 @@ export async function committeeOversight({ address: account, elected }, state, t
   const { hold, rallies = [], suspendedUntil } = stored ?? {};
   const stalled = await stalledMs(state);
   const now = time - stalled;
+  const supported = new Set([...rallies, ...(hold ? [hold] : [])].map(({ proposal }) => proposal));
+  const suspensions = [...supported].sort((one, other) => one - other);
   const waits = new Map();
   for (const { motion, start, end, lapse } of stored?.waits ?? []) {
     const isHeld = Boolean(hold) && hold.openedAt < end;
@@ -62,6 +64,7 @@ export async function committeeOversight({ address: account, elected }, state, t
       ...dated('lapse', isHeld ? null : lapse + stalled),
       heldBy: isHeld ? hold.proposal : null,
       suspension: rally?.proposal ?? null,
+      suspensions,
     });
   }
   const fields = {
