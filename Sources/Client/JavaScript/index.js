@@ -64,10 +64,12 @@ export {
   hasWaited,
   isObjectionable,
   isReady,
+  mainSuspension,
+  needsSuspension,
   sharesFrom,
   splitByWeight,
   suspensionDraft,
-  suspensionToJoin,
+  suspensionsToSupport,
 } from './governance/counting.js';
 export {
   OPTIONS_MAX,
@@ -97,7 +99,15 @@ export {
   readIdentity,
   readParameters,
 } from './light/genesis.js';
-export { Lie, apiForm, numbered, pageOf, resultOf, same } from './light/result.js';
+export {
+  Lie,
+  apiForm,
+  numbered,
+  pageOf,
+  recordsOversight,
+  resultOf,
+  same,
+} from './light/result.js';
 export {
   FILE_LIFETIME_MS,
   hasAction,
@@ -138,7 +148,12 @@ export {
   topicNames,
   writeContent,
 } from './transactions/actions.js';
-export { atPrice, feeCeiling } from './transactions/fees.js';
+export {
+  FOLLOW_UP_FEE_MULTIPLE,
+  atPrice,
+  feeCeiling,
+  followUpCeiling,
+} from './transactions/fees.js';
 export {
   bytesOf,
   createdAccounts,

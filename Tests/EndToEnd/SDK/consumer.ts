@@ -74,6 +74,8 @@ expect<number | undefined>((await wallet.approveMotion(motion.id)).wait?.endMs);
 expect<string | undefined>((await client.election(1)).ratification?.needed);
 for (const { id, wait, unverified } of await client.waitingMotions()) {
   expect<number | null>(wait.heldBy);
+  expect<number[]>(wait.suspensions);
+  expect<number[]>((await wallet.objectToMotion(id)).proposals);
   expect<number>(
     (await wallet.objectToMotion(id, { reason: unverified.unusual[0] ?? '' })).proposal,
   );

@@ -5,6 +5,8 @@ import { dev, fails, open, runExample, set, test } from './context.mjs';
 import { devnet, mockNode, until } from './fixtures.mjs';
 
 const HOUR = 3_600_000;
+/** Over a day, so that two suspensions that objectors join can be open at once. */
+const VOTE_MINUTES = 30 * 60;
 let chain, client, mock, reader, committee, recipient, alice, bob, carol, validator;
 
 const payment = (amount) => ({ type: 'transfer', to: recipient, amount });
@@ -34,7 +36,7 @@ async function refuses(path, read, ...edits) {
 test('a small share of the power demands a ratification of an election', async () => {
   chain = await devnet(
     1,
-    `gov.committeeDelay=1h gov.peoplePeriod=30m gov.spendSmallPeriod=2h staking.unbonding=1d
+    `gov.committeeDelay=1h gov.peoplePeriod=30m gov.spendSmallPeriod=30h staking.unbonding=7d
     gov.peopleDelay=1m gov.spendSmallDelay=1m consensus.blockInterval=20ms`,
   );
   [client, mock] = [await open(chain), await mockNode(chain)];
@@ -96,6 +98,7 @@ test('an objection holds an approved motion, which later executes once', async (
     set({ wait: undefined }),
     ({ wait }) => set({ endMs: wait.endMs + 1 })(wait),
     ({ wait }) => set({ heldBy: 1 })(wait),
+    ({ wait }) => set({ suspensions: [1] })(wait),
   );
 
   await fails('gov.no_power', () => alice.objectToMotion(id));
@@ -118,17 +121,63 @@ test('an objection holds an approved motion, which later executes once', async (
   await executeDue();
   await fails('motion.held', () => alice.executeMotion(id));
   assert.equal(await client.balance(recipient), 0n);
-  await skipTo(40, heldBy, 'rejected');
+  await skipTo(VOTE_MINUTES, heldBy, 'rejected');
   await fails('motion.not_waiting', () => carol.objectToMotion(id));
   await executeDue();
   await executeDue();
   assert.equal(await client.balance(recipient), 2_000_000n);
 });
 
+test('objectors to a replaced motion also support the earlier suspension', async () => {
+  const first = await approvedMotion('Raid', 7e6);
+  const { proposal: older } = await carol.objectToMotion(first.id);
+  await bob.submit([
+    { type: 'delegate', validator: validator.address, amount: client.parse('50') },
+  ]);
+  await chain.skip(25 * 60);
+  await alice.submit([{ type: 'withdrawMotion', motion: first.id }]);
+  const { id } = await approvedMotion('The same raid', 7e6);
+
+  const { proposal: newer, proposals, events } = await validator.objectToMotion(id);
+  assert.deepEqual(proposals, [older + 1, older]);
+  const ballots = events.filter(({ type }) => type === 'ballotCast');
+  assert.deepEqual(
+    ballots.map(({ proposal }) => proposal),
+    proposals,
+  );
+  const { wait } = await client.motion(id);
+  assert.deepEqual(
+    [wait.heldBy, wait.suspension, wait.suspensions],
+    [older, newer, [older, newer]],
+  );
+  await refuses(
+    `motions/${id}`,
+    () => reader.motion(id),
+    ({ wait }) => wait.suspensions.shift(),
+    ({ wait }) => delete wait.suspensions,
+  );
+  // Bob staked after the older snapshot.
+  assert.deepEqual((await bob.objectToMotion(id)).proposals, [newer]);
+
+  await alice.submit([{ type: 'withdrawMotion', motion: id }]);
+  for (const each of proposals) await validator.vote(each, 'no');
+  await skipTo(VOTE_MINUTES, newer, 'rejected');
+});
+
+test('a suspension that opens after the wait is not reported as an objection', async () => {
+  const { id } = await approvedMotion('Late', 1e6);
+  const late = () => carol.objectToMotion(id, { onSigned: () => chain.skip(61) });
+  const { proposal } = await fails('motion.not_waiting', late);
+  assert.equal(await statusOf(proposal), 'voting');
+  assert.deepEqual((await chain.get(`gov/proposals/${proposal}/votes`)).items, []);
+  await alice.submit([{ type: 'withdrawMotion', motion: id }]);
+  await skipTo(VOTE_MINUTES, proposal, 'rejected');
+});
+
 test('a suspension that passes voids the waiting motion', async () => {
   const { id } = await approvedMotion('Raid', 7e6);
   const { proposal } = await validator.objectToMotion(id, { reason: 'Not in the budget.' });
-  await skipTo(130, proposal, 'queued');
+  await skipTo(VOTE_MINUTES + 10, proposal, 'queued');
   await skipTo(1, proposal, 'executed');
   assert.equal((await client.motion(id)).status, 'voided');
   assert.deepEqual(await client.waitingMotions(), []);
@@ -143,6 +192,13 @@ test('a suspension that passes voids the waiting motion', async () => {
   );
 });
 
-test('an older chain has no waiting motions', async () => {
+test('only a chain without oversight may lack the list of waiting motions', async () => {
   assert.deepEqual(await (await open(dev)).waitingMotions(), []);
+  const older = await mockNode(dev);
+  for (const { replies } of [older, mock]) {
+    replies.motions = (response) => response.writeHead(404).end('{"code": "api.not_found"}');
+  }
+  assert.deepEqual(await (await open(older)).waitingMotions(), []);
+  mock.edits.chain = set({ protocolVersion: 5 });
+  await fails('api.not_found', () => reader.waitingMotions());
 });

@@ -7,6 +7,8 @@ import {
   checkProposal,
   committees,
   countElection,
+  recordsOversight,
+  votingPower,
 } from './client/index.js';
 import { checkOptions, ensure, unsigned } from './errors.js';
 import { PROVEN, withUnverified } from './proven.js';
@@ -57,6 +59,12 @@ export async function derivedProposal(verifier, number, options, finish) {
 export const readProposal = (verifier, id, options) =>
   derivedProposal(verifier, id, options, withUnverified(PROVEN.Proposal));
 
+/** @type {(verifier: Verifier, id: number, voter: string) => Promise<{power: string}>} */
+export const readWeight = (verifier, id, voter) =>
+  verifier.read(`gov/proposals/${id}/votes/${voter}`, { voter }, (response, state) =>
+    votingPower.weight(id, voter, response, state),
+  );
+
 /** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
 export async function readElection(verifier, id, options) {
   const proposal = await derivedProposal(verifier, id, options);
@@ -102,14 +110,26 @@ export async function readMotion(verifier, number, options) {
 }
 
 /**
+ * Reads the protocol version from a proof, because a node could claim an older one.
+ * @type {(verifier: Verifier) => Promise<boolean>}
+ */
+async function hasOversight(verifier) {
+  const { applies } = await verifier.read('chain', {}, async (_, state) => {
+    const applies = await recordsOversight(state);
+    return { applies: () => applies };
+  });
+  return applies;
+}
+
+/**
  * The list has no proof, so it only names the motions to read.
  * @type {(verifier: Verifier) => Promise<SDK.WaitingMotion[]>}
  */
 export async function readWaitingMotions(verifier) {
   const { node } = verifier.client;
-  const request = node.list('motions', {}, WAITING_MOTIONS_MAX).catch((problem) => {
+  const request = node.list('motions', {}, WAITING_MOTIONS_MAX).catch(async (problem) => {
     // Nodes before protocol version 6 lack the route.
-    if (problem.status !== 404) throw problem;
+    if (problem.status !== 404 || (await hasOversight(verifier))) throw problem;
     return [];
   });
   const motions = new Map();

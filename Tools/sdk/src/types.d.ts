@@ -157,7 +157,7 @@ export interface Client {
   /** Verifies the actions, status, valid votes and wait. Fails for an old motion without a proof. */
   motion(id: Integer, options?: ReadOptions): Promise<VerifiedMotion>;
   motion(id: Integer): Promise<VerifiedMotion>;
-  /** Verifies each waiting motion, newest first. A node can omit one. */
+  /** Verifies each waiting motion, newest first. A node can omit one; see `committee`. */
   waitingMotions(): Promise<WaitingMotion[]>;
   /** Verifies a contract's code hash and admin, and loads its method descriptions. */
   contract(address: string, options?: ContractOptions): Promise<Contract>;
@@ -419,8 +419,13 @@ export type ObjectionOptions = Omit<SubmitOptions, 'sequence'> & {
   deposit?: Integer;
 };
 
-/** The receipt of the Yes vote, and the suspension that it is for. */
-export type Objection = Receipt & { proposal: number };
+/** The receipt of the Yes votes. */
+export type Objection = Receipt & {
+  /** The first of `proposals`: `wait.suspension` or `wait.heldBy`, if its vote is open. */
+  proposal: number;
+  /** Each of `wait.suspensions` that received a Yes vote. */
+  proposals: number[];
+};
 
 export interface Wallet extends FeePayer, MotionMethods {
   readonly publicKey: string;
@@ -452,8 +457,8 @@ export interface Wallet extends FeePayer, MotionMethods {
   /** Submits a proposal and returns its ID. */
   propose(draft: ProposalDraft, options?: SubmitOptions): Promise<number>;
   /**
-   * Votes Yes on the suspension that can hold a waiting motion. If there is none, this first
-   * proposes one, with a deposit.
+   * Votes Yes on the committee's open suspensions, `wait.suspensions`, in one transaction. If a
+   * waiting motion has no `wait.suspension`, this first proposes one, with a deposit.
    */
   objectToMotion(id: Integer, options?: ObjectionOptions): Promise<Objection>;
   /** Calls a contract's method. */

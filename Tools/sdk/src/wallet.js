@@ -9,9 +9,11 @@ import {
   fromHex,
   hasWaited,
   isObjectionable,
+  mainSuspension,
+  needsSuspension,
   sleep,
   suspensionDraft,
-  suspensionToJoin,
+  suspensionsToSupport,
   wire,
 } from './client/index.js';
 import { checkOptions, ensure, fromNode, rethrow, unsigned } from './errors.js';
@@ -22,7 +24,7 @@ import {
   reviewedProposal,
   weightedBallot,
 } from './governance.js';
-import { derivedProposal, readMotion } from './reads.js';
+import { derivedProposal, readMotion, readWeight } from './reads.js';
 import { openKey } from './signers.js';
 import {
   build,
@@ -200,7 +202,27 @@ async function requirePower(verifier, address) {
 }
 
 /**
- * Votes Yes on the suspension that can hold a motion, and first proposes one if needed.
+ * Waits for a new suspension to open, and reads the motion again: another objector may have been
+ * first.
+ * @type {(verifier: Context['verifier'], id: SDK.Integer, proposal: number) => Promise<any>}
+ */
+async function motionOnceOpen(verifier, id, proposal) {
+  for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
+    if ((await derivedProposal(verifier, proposal)).status !== 'deposit') break;
+    await sleep(OPENING_POLL.intervalMs);
+  }
+  const motion = await readMotion(verifier, id);
+  ensure(
+    motion.wait?.suspension != null,
+    `Proposal ${proposal} did not open while motion ${id} was waiting, so it cannot hold the ` +
+      'motion. You can still vote on it to suspend the committee.',
+    'motion.not_waiting',
+  );
+  return motion;
+}
+
+/**
+ * Votes Yes on the committee's open suspensions, and first proposes one if needed.
  * @type {(context: Context, wallet: SDK.Wallet, id: SDK.Integer, options: SDK.ObjectionOptions) =>
  *   Promise<SDK.Objection>}
  */
@@ -212,24 +234,36 @@ async function object({ verifier }, wallet, id, options) {
     ...SUBMIT_OPTIONS.filter((name) => name !== 'sequence'),
   ]);
   const { reason = '', deposit, ...rest } = options;
-  const motion = await readMotion(verifier, id);
+  let motion = await readMotion(verifier, id);
   ensure(
     isObjectionable(motion),
     `Motion ${id} is not waiting for objections. You can still propose suspendCommittee.`,
     'motion.not_waiting',
   );
-  const joined = suspensionToJoin(motion.wait);
-  if (joined == null) await requirePower(verifier, wallet.address);
-  let proposal =
-    joined ?? (await wallet.propose({ ...suspensionDraft(motion, reason), deposit }, rest));
+  const proposes = needsSuspension(motion.wait);
+  if (proposes) await requirePower(verifier, wallet.address);
+  let proposal = proposes
+    ? await wallet.propose({ ...suspensionDraft(motion, reason), deposit }, rest)
+    : Number(mainSuspension(motion.wait));
   try {
-    for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
-      if ((await derivedProposal(verifier, proposal)).status !== 'deposit') break;
-      await sleep(OPENING_POLL.intervalMs);
-    }
-    // Another objector may have been first.
-    proposal = joined ?? (await readMotion(verifier, id)).wait?.suspension ?? proposal;
-    return { ...(await wallet.vote(proposal, 'yes', { reason, ...rest })), proposal };
+    if (proposes) motion = await motionOnceOpen(verifier, id, proposal);
+    const open = await suspensionsToSupport(
+      motion,
+      (each) => derivedProposal(verifier, each),
+      (each) => readWeight(verifier, each, wallet.address),
+    );
+    const closed = `The suspension, proposal ${proposal}, is not open for votes.`;
+    ensure(open.length > 0, closed, 'gov.not_voting');
+    const proposals = open.map((each) => each.id);
+    [proposal] = proposals;
+    /** @type {any[]} */
+    const ballots = open.map(({ id: each, contentHash }) => ({
+      ...weightedBallot('yes'),
+      proposal: each,
+      contentHash,
+      reason,
+    }));
+    return { ...(await wallet.submit(ballots, rest)), proposal, proposals };
   } catch (error) {
     throw Object.assign(Object(error), { proposal });
   }

@@ -1,6 +1,10 @@
 // Counts votes, elections, petitions and objections as the ledger does.
 
 /** @import {Election, Integer, Rules, Share, Vote} from '../types.js' */
+/**
+ * @typedef {{ended: boolean, heldBy: number | null, suspension: number | null,
+ *   suspensions: number[]}} Wait
+ */
 /** @typedef {{started: boolean, yesNeeded: bigint, met: boolean, decisive: boolean}} SecondCall */
 /** @typedef {{election: Election, rules: Rules, totalPower: Integer | null, isReceipt: boolean,
  *   tally: {passing: boolean}}} Counted */
@@ -131,12 +135,38 @@ export const isReady = ({ executable, due }) => Boolean(due ?? executable);
 export const isObjectionable = ({ wait }) => Boolean(wait && (!wait.ended || wait.heldBy != null));
 
 /**
- * The suspension on which an objector votes Yes. Null if a new one must be proposed: an older one
- * would leave objectors less than a full vote.
- * @param {{ended: boolean, heldBy: number | null, suspension: number | null}} wait
+ * Whether an objector must first propose a suspension. An older one would leave objectors less than
+ * a full vote.
+ * @param {Wait} wait
  */
-export const suspensionToJoin = ({ ended, heldBy, suspension }) =>
-  suspension ?? (ended ? heldBy : null);
+export const needsSuspension = ({ ended, suspension }) => !ended && suspension == null;
+
+/**
+ * The suspension that decides this motion.
+ * @param {Wait} wait
+ */
+export const mainSuspension = ({ suspension, heldBy }) => suspension ?? heldBy;
+
+/**
+ * The proposals on which an objection votes Yes, the main one first. They include the suspensions
+ * of the committee's other motions, so that replacing a motion does not divide its objectors.
+ * @template {{id: number, status: string, suspension?: {committee: string}}} Proposal
+ * @param {{committee: string, wait: Wait}} motion
+ * @param {(id: number) => Promise<Proposal>} readProposal must verify the proposal
+ * @param {(id: number) => Promise<{power: Integer}>} readWeight of the voter
+ */
+export async function suspensionsToSupport({ committee, wait }, readProposal, readWeight) {
+  /** @type {Proposal[]} */
+  const open = [];
+  for (const id of wait.suspensions) {
+    const proposal = await readProposal(id);
+    if (proposal.status !== 'voting' || proposal.suspension?.committee !== committee) continue;
+    if (id === mainSuspension(wait)) open.unshift(proposal);
+    // An older snapshot may lack the voter's stake, and that ballot would fail the transaction.
+    else if (BigInt((await readWeight(id)).power) > 0n) open.push(proposal);
+  }
+  return open;
+}
 
 /**
  * The proposal that an objection submits, as `althing committee object` words it.

@@ -51,3 +51,12 @@ export function automaticFee(gas, floor, { admission, congestion }) {
  * @param {{maxFee: Integer}} transaction
  */
 export const feeCeiling = ({ maxFee }) => (3n * BigInt(maxFee)) / 2n;
+
+/** Executing a list of payments, or casting several ballots, takes more gas than proposing it. */
+export const FOLLOW_UP_FEE_MULTIPLE = 5n;
+
+/**
+ * The maximum fee of a second transaction that is signed without a review of its own.
+ * @param {{maxFee: Integer}} reviewed the first transaction
+ */
+export const followUpCeiling = (reviewed) => FOLLOW_UP_FEE_MULTIPLE * feeCeiling(reviewed);

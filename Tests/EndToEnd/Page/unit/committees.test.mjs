@@ -124,13 +124,31 @@ test('a review shows only the node’s warnings, and an earlier deadline', async
 
 test('only a threshold of 1 executes at once, and a failure does not throw', async () => {
   const opening = { receipt: { motion: 7, isTrusted: true } };
-  const run = async () => executeAtOnce((await plan(crew, [pay(1)])).motion, opening);
+  const run = async () => executeAtOnce(await plan(crew, [pay(1)]), opening);
   responses.txs = execute;
   assert.equal(await run(), undefined);
   responses[`committees/${crew}`] = { threshold: 1 };
   assert.equal((await run()).status, 'ok');
   responses.txs = null;
   assert.equal(await run(), undefined);
+});
+
+test('an execution whose fee exceeds five times the reviewed one is not signed', async (context) => {
+  const honest = responses['txs/simulate'];
+  context.after(() => Object.assign(responses, { 'txs/simulate': honest }));
+  responses[`committees/${crew}`] = { threshold: 1 };
+  const reviewed = await plan(crew, [pay(1)]);
+  const send = context.mock.fn(execute);
+  responses.txs = send;
+  function runAt(numerator) {
+    responses['txs/simulate'] = { ...honest, congestion: { numerator, denominator: 1000 } };
+    return executeAtOnce(reviewed, { receipt: { motion: 7, isTrusted: true } });
+  }
+  // The review shows 1.5 times the estimate, and the wallet outbids by an eighth.
+  assert.deepEqual([await runAt(7), send.mock.callCount()], [undefined, 0]);
+  assert.equal((await runAt(6)).status, 'ok');
+  const result = { ...opened, height: 1, fee: '1', receipt: { motion: 7 }, awaitsExecution: true };
+  assert.match(markup(receipt(result, {})), /Review and execute it.*motions\/7/s);
 });
 
 async function reviewedList() {

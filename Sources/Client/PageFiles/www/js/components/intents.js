@@ -1,7 +1,7 @@
 // What the actions of a transaction ask for, in words that come from its bytes alone.
 
-import { compacted, contentHash, fileText, isRanked, isSameSet, rankingProblem, toBase64, utf8 }
-  from '../client/index.js';
+import { FOLLOW_UP_FEE_MULTIPLE, compacted, contentHash, fileText, isRanked, isSameSet,
+  rankingProblem, toBase64, utf8 } from '../client/index.js';
 import { exactDuration, inUnits } from '../model/text/format.js';
 import { get, list } from '../model/node.js';
 import { accounts, book, chain, resembles } from '../model/session.js';
@@ -213,7 +213,8 @@ export function openingRows(motions) {
   const total = motions.reduce((all, { deposit }) => all + BigInt(deposit), 0n);
   return [
     ['Committee', inFull(committee), executesAtOnce
-      ? 'Your approval is enough. A second transaction, with its own fee, executes the motion.'
+      ? `Your approval is enough. A second transaction executes the motion, for at most
+        ${FOLLOW_UP_FEE_MULTIPLE} times this one’s maximum fee.`
       : threshold === 1 && delay ? 'Your approval is enough.'
         : `Needs ${threshold} approvals, including yours, within ${exactDuration(expires)}.`],
     delay > 0 && ['Wait', `${exactDuration(delay)} once approved`,

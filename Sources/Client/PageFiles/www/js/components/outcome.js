@@ -175,10 +175,13 @@ export function receipt(result, deed) {
         ', unless holders object.',
       ])
     : newMemberHint(events.find(({ type }) => type === 'motionOpened')?.committee);
+  const unexecuted =
+    result.awaitsExecution &&
+    paragraph('Its execution is not confirmed. Review and execute it on the motion’s page.');
   const next = nextLink(result, deed.next);
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
-      ? note('', 'check', html`<h2>${deed.done}</h2>${place}${hint}<p>${next}</p>`)
+      ? note('', 'check', html`<h2>${deed.done}</h2>${place}${hint}${unexecuted}<p>${next}</p>`)
       : note(
           'bad',
           'cross',

@@ -32,10 +32,17 @@ const TITLE_BYTES_MAX = 256;
 
 /** @typedef {{reason: string, title?: string}} Texts what the user types in the review itself */
 
+/**
+ * A deed with several ballots gives each the reason.
+ * @type {(deed: any, reason: string) => any[]}
+ */
+const actionsOf = (deed, reason) => (deed.actions && !deed.reason ? deed.actions
+  : (deed.actions ?? [deed.action]).map((action) => ({ ...action, reason })));
+
 /** @type {(deed: any, texts: Texts, options?: object) => [string, any[], object]} */
 function requestOf(deed, { reason, title }, options) {
-  const { sender = me.address, action, actions, memo, feePayer, rightsVersion } = deed;
-  return [sender, actions ?? [{ ...action, reason }],
+  const { sender = me.address, memo, feePayer, rightsVersion } = deed;
+  return [sender, actionsOf(deed, reason),
     { memo: title ?? memo, feePayer, rightsVersion, ...options }];
 }
 
@@ -48,7 +55,7 @@ const intentOf = ({ sender = me.address, action, typedAction = action, actions, 
 
 /** @param {Record<string, any>} page */
 function shownActions({ data: { deed, motion }, state }) {
-  const actions = deed.actions ?? [{ ...deed.action, reason: state.reason ?? '' }];
+  const actions = actionsOf(deed, state.reason ?? '');
   return motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions;
 }
 
@@ -125,7 +132,8 @@ async function signAndSend(page, texts, onRetry) {
   const { transaction, signatures, motion, result } = sent;
   if (!result) return location.replace(linkTo(wire.bytesOf(transaction), signatures));
   await recordResult(state.signed.attempt, result);
-  return await executeAtOnce(motion, result) ?? result;
+  return await executeAtOnce({ motion, transaction: data.transaction }, result)
+    ?? { ...result, awaitsExecution: motion?.executesAtOnce };
 }
 
 async function act(page, typed, isRetry = false) {
@@ -145,7 +153,7 @@ async function act(page, typed, isRetry = false) {
       if (result.status === 'ok' && documents?.length && !result.opensMotion) {
         uploadAttachments(page, documents);
       }
-      if (result.status === 'ok') page.data.deed.followUp?.(page, result);
+      if (result.status === 'ok') page.data.deed.followUp?.run(page, result);
     } else {
       await withStorageLock(() => signAndSend(page, texts));
     }
@@ -310,7 +318,7 @@ const showsDryRun = (page) => !page.data.deed.statesCharge && needsDryRun(shownA
 export function signingRows(page) {
   const { data, data: { deed, simulation, session, motion } } = page;
   return [...openingRows(motion ? [motion] : []), ...simulation ? costs(data, storageOf(data)) : [],
-    payer(page), earlyExpiry(data), ...(deed.after ?? []),
+    simulation && deed.followUp?.row(data), payer(page), earlyExpiry(data), ...(deed.after ?? []),
     showsDryRun(page) && dryRunRow(data),
     ['Signing account', signer(deed), session && 'With a session key.']];
 }

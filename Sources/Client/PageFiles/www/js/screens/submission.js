@@ -1,12 +1,15 @@
 // The review of a new proposal, a revision or an objection to a waiting motion.
 
 import {
+  followUpCeiling,
   isObjectionable,
   isRanked,
+  mainSuspension,
+  needsSuspension,
   optionsOf,
   sleep,
   suspensionDraft,
-  suspensionToJoin,
+  suspensionsToSupport,
 } from '../client/index.js';
 import { requireLoaded } from '../model/governance/attachments.js';
 import { proposalFile } from '../model/governance/draft.js';
@@ -17,7 +20,7 @@ import {
   isSuspension,
   mayGetSecondCall,
 } from '../model/governance/governance.js';
-import { provenProposal } from '../model/governance/proposals.js';
+import { provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { ballot } from '../model/governance/tally.js';
 import { learnCode, motionOf, unitOf, verified } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
@@ -30,7 +33,7 @@ import {
   ratioPercent,
   spanText,
 } from '../model/text/format.js';
-import { plan, submit } from '../model/transactions/transaction.js';
+import { plan, submitFollowUp } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
@@ -54,7 +57,7 @@ import {
   seatingNotices,
 } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
-import { effects, particulars, refund, totals, trackName } from '../components/say.js';
+import { effects, particulars, refund, series, totals, trackName } from '../components/say.js';
 import { sure } from '../components/verification.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -293,60 +296,106 @@ async function proposalReview(draft) {
 
 // MARK: Objections
 //
-// An objection is a Yes vote on a committee's suspension, which the objector proposes if needed.
+// An objection is a Yes vote on a committee's open suspensions. The objector proposes one if needed.
 
 /** A funded suspension opens in the next block. */
 const OPENING_POLL = { intervalMs: 500, countMax: 60 };
 
+/** @type {(motion: any, voter: string) => Promise<Fields[]>} */
+const openSuspensions = (motion, voter) =>
+  suspensionsToSupport(
+    motion,
+    (id) => /** @type {Promise<any>} */ (verified(provenProposal(id))),
+    (id) => provenWeight(id, voter, { awaitsVerdict: true }),
+  );
+
+/** @param {Fields} proposal */
+const yesBallot = ({ id, contentHash }) => ({
+  type: 'castBallot',
+  proposal: id,
+  contentHash,
+  weights: ballot('yes'),
+  reason: '',
+});
+
+/** @param {Fields[]} proposals */
+const proposalLinks = (proposals) => series(proposals.map(({ id }) => numbered('proposal', id)));
+
+/** @param {Fields} motion */
+const notVoting = ({ wait }) =>
+  pageProblem(
+    'not_voting',
+    `The vote on the suspension, proposal ${mainSuspension(wait)}, has ended.`,
+    'Open that proposal to see its result.',
+  );
+
+/** @type {(proposed: number, motion: number) => unknown} */
+const lateNotice = (proposed, motion) =>
+  caution(
+    'bad',
+    `Proposal ${proposed} did not open while motion ${motion} was waiting, so it cannot hold the
+    motion.`,
+    ['You have not voted. To suspend the committee, vote on ', numbered('proposal', proposed), '.'],
+  );
+
 /**
- * Another objector may have been first, and all must vote on the same suspension.
- * @type {(proposed: number, motion: number) => Promise<number>}
+ * Reads the motion again once the suspension is open, because another objector may have been first.
+ * @type {(proposed: number, id: number, reviewed: Fields) => Promise<unknown>}
+ * @returns the notice to show; false if the vote failed in its block
  */
-async function commonSuspension(proposed, motion) {
+async function voteOnceOpen(proposed, id, reviewed) {
   for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
     if ((await verified(provenProposal(proposed))).status !== 'deposit') break;
     await sleep(OPENING_POLL.intervalMs);
   }
-  return (await verified(motionOf(motion))).wait?.suspension ?? proposed;
-}
-
-/** @type {(id: number, deed: Fields) => Promise<boolean>} */
-async function voteYes(id, { sender, feePayer }) {
-  const { contentHash } = await verified(provenProposal(id));
-  const action = {
-    type: 'castBallot',
-    proposal: id,
-    contentHash,
-    weights: ballot('yes'),
-    reason: '',
-  };
-  const { result } = await submit(sender, [action], { feePayer, mayShare: false });
-  return result?.status === 'ok';
+  const motion = await verified(motionOf(id));
+  if (motion.wait?.suspension == null) return lateNotice(proposed, id);
+  const { sender, feePayer } = reviewed.deed;
+  const open = await openSuspensions(motion, sender);
+  if (!open.length) throw notVoting(motion);
+  const result = await submitFollowUp(reviewed, sender, open.map(yesBallot), { feePayer });
+  return (
+    result?.status === 'ok' &&
+    note('', 'check', bold(['Your Yes vote is recorded in ', proposalLinks(open), '.']))
+  );
 }
 
 /**
  * Never throws: the suspension exists, so a failure must not lead back to proposing it.
  * @type {(motion: number, page: Fields, result: Fields) => Promise<void>}
  */
-async function support(motion, { set, data: { deed } }, { receipt }) {
+async function support(motion, { set, data }, { receipt }) {
   set({ notice: note('care', 'clock', 'Casting your Yes vote. Keep this tab open.') });
-  let id = receipt?.isTrusted && receipt.proposal;
-  async function vote() {
-    id = await commonSuspension(id, motion);
-    return voteYes(id, deed);
-  }
-  const outcome = id && (await vote().catch((problem) => problem));
-  set({
-    notice:
-      outcome === true
-        ? note('', 'check', bold(['Your Yes vote is recorded in ', numbered('proposal', id), '.']))
-        : caution('bad', 'The suspension exists, but your Yes vote is not confirmed.', [
-            outcome?.message,
-            ' Do not propose it again. ',
-            link(id ? `proposals/${id}` : 'proposals', 'Vote on its page'),
-            '.',
-          ]),
-  });
+  /** @param {Error} [problem] */
+  const unconfirmed = (problem) =>
+    caution('bad', 'The suspension exists, but your Yes vote is not confirmed.', [
+      problem?.message,
+      ' Do not propose it again. Once it is open, ',
+      link(`do/object?id=${motion}`, 'review your vote'),
+      '.',
+    ]);
+  const id = receipt?.isTrusted && receipt.proposal;
+  const notice = id && (await voteOnceOpen(id, motion, data).catch(unconfirmed));
+  set({ notice: notice || unconfirmed() });
+}
+
+/**
+ * Only a browser that can sign alone sends the second transaction.
+ * @type {(others: Fields[], plan: Fields) => unknown[]}
+ */
+function followUpRow(others, { isWhole, transaction }) {
+  const targets = ['the new suspension', others.length > 0 && [', and on ', proposalLinks(others)]];
+  return isWhole
+    ? [
+        'Your vote',
+        ['A second transaction votes Yes on ', targets, '.'],
+        `If its fee exceeds ${chain.exact(followUpCeiling(transaction))}, you review it first.`,
+      ]
+    : [
+        'Your vote',
+        'This transaction does not vote, and others must sign it too.',
+        ['Once the suspension is open, choose “Object” again to vote Yes on ', targets, '.'],
+      ];
 }
 
 /** @param {Fields} motion */
@@ -364,18 +413,19 @@ const HOLD_ROW = [
   'Yes votes of 3% hold the committee’s waiting motions until the suspension has been decided.',
 ];
 
-/** @type {(id: number) => Promise<Fields>} */
-async function joining(id) {
-  if ((await verified(provenProposal(id))).status !== 'voting') {
-    throw pageProblem(
-      'not_voting',
-      `The vote on the suspension, proposal ${id}, has ended.`,
-      'Open that proposal to see its result.',
-    );
-  }
+/** @type {(motion: Fields) => Promise<Fields>} */
+async function joining(motion) {
+  const open = await openSuspensions(motion, me.address);
+  if (!open.length) throw notVoting(motion);
+  const [main, ...others] = open;
   const { vote } = await import('./deeds.js');
-  const review = await vote({ id: `${id}`, answer: 'yes', as: undefined });
-  return { ...review, lead: `You vote Yes on proposal ${id}, the committee’s suspension.` };
+  const { action, ...review } = await vote({ id: `${main.id}`, answer: 'yes', as: undefined });
+  const noun = others.length ? 'open suspensions' : 'suspension';
+  return {
+    ...review,
+    lead: ['You vote Yes on ', proposalLinks(open), `, the committee’s ${noun}.`],
+    actions: [{ ...action, reason: '' }, ...others.map(yesBallot)],
+  };
 }
 
 /** @type {(motion: any) => Promise<Fields>} */
@@ -389,15 +439,16 @@ async function proposing(motion) {
       'To open the vote for others, choose “Propose a suspension” on the committee’s page.',
     );
   }
+  const others = await openSuspensions(motion, me.address);
   /** @type {Fields} */
   const review = await proposalReview({ ...suspensionDraft(motion), sender: me.address });
   return {
     ...review,
-    lead: 'You propose to suspend its committee. A second transaction then votes Yes.',
+    lead: 'You propose to suspend its committee.',
     terms: [...review.terms].filter((row) => row?.[0] !== 'Description'),
     files: undefined,
     done: 'Suspension proposed',
-    followUp: support.bind(null, motion.id),
+    followUp: { row: followUpRow.bind(null, others), run: support.bind(null, motion.id) },
   };
 }
 
@@ -418,8 +469,7 @@ export async function object({ id = '' }) {
       motion.elected ? 'You can still propose to suspend its committee.' : '',
     );
   }
-  const suspension = suspensionToJoin(motion.wait);
-  const review = await (suspension == null ? proposing(motion) : joining(suspension));
+  const review = await (needsSuspension(motion.wait) ? proposing(motion) : joining(motion));
   return {
     ...review,
     title: `Object to motion ${motion.id}`,

@@ -152,5 +152,5 @@ export const sendBatch = (id, index, reviewed) =>
     if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
     await recordOutcome(run, batch, { paidBy: result.hash, motion: result.receipt?.motion });
     await proveBatch(run, batch, result.hash);
-    await executeAtOnce(reviewed?.motion, result);
+    await executeAtOnce(reviewed, result);
   });

@@ -1,9 +1,10 @@
 // Sends the web app's transactions: with this browser's keys, and for a committee as a motion.
 
-import { Problem, encoded, signWithKey, toHex, wire } from '../../client/index.js';
+import { Problem, encoded, followUpCeiling, signWithKey, toHex, wire }
+  from '../../client/index.js';
 import { learnKeys } from '../accounts/authority.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
-import { client, get, post } from '../node.js';
+import { client, get, pageProblem, post } from '../node.js';
 import { chain, keyring, membershipIn } from '../session.js';
 import { capital, duration } from '../text/format.js';
 
@@ -61,6 +62,19 @@ export async function submit(sender, actions, { confirm, journal, ...given } = {
     } });
   return { ...signed, ...reviewed,
     result: result && await shown(signed.transaction, result, startMs) };
+}
+
+/**
+ * Sends the second transaction of a reviewed plan. The user does not see its fee, so the reviewed
+ * one bounds it.
+ * @type {(reviewed: any, sender: string, actions: any[], options: object) => Promise<any>}
+ */
+export async function submitFollowUp(reviewed, sender, actions, options) {
+  function confirm({ transaction }) {
+    if (transaction.maxFee <= followUpCeiling(reviewed.transaction)) return;
+    throw pageProblem('fee_rose', 'The fee is higher than you approved, so nothing was signed.');
+  }
+  return (await submit(sender, actions, { ...options, confirm, mayShare: false })).result;
 }
 
 /**
@@ -126,16 +140,17 @@ export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
 /**
  * Executes a motion that needs only its author's approval. Never throws: the motion exists, so a
  * failure must not lead back to opening it. Its page shows why it is still open.
- * @param {Record<string, any> | undefined} motion of the plan
+ * @param {Record<string, any> | undefined} reviewed the plan that opened the motion
  * @param {import('../../client/index.js').Result} opening
  * @returns {Promise<Record<string, any> | undefined>} the result of a successful execution
  */
-export async function executeAtOnce(motion, { receipt }) {
+export async function executeAtOnce(reviewed, { receipt }) {
+  const motion = reviewed?.motion;
   const id = receipt?.isTrusted && receipt.motion;
   if (!motion?.executesAtOnce || !id) return undefined;
   const { member, title: memo, feePayer } = motion;
   const action = { type: 'executeMotion', motion: id, contentHash: await wire.motionHash(motion) };
-  const { result } = await submit(member, [action], { memo, feePayer, mayShare: false })
-    .catch(() => ({}));
+  const result = await submitFollowUp(reviewed, member, [action], { memo, feePayer })
+    .catch(() => null);
   return result?.status === 'ok' ? result : undefined;
 }
