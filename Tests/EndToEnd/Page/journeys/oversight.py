@@ -11,18 +11,31 @@ from harness.expect import equal, wait_for
 from harness.steps import play, step
 from story import sign, visit
 
+VOTE_HOURS = 30  # Over a day, so that objectors can have two suspensions to support.
 SETTINGS = (
     "gov.committeeDelay=2h",
     "gov.peoplePeriod=1h",
-    "gov.spendSmallPeriod=5h",
+    f"gov.spendSmallPeriod={VOTE_HOURS}h",
     *(f"gov.{track}Confirm=10m" for track in ("people", "spendSmall")),
-    "staking.unbonding=2d",
+    "staking.unbonding=7d",
 )
-ELECTION, RATIFICATION, SUSPENSION, GRANT, SECOND_SUSPENSION = range(1, 6)
-PAYROLL, RENT, MILESTONE = range(1, 4)
+ELECTION, RATIFICATION, SUSPENSION, OLDER, NEWER, LATE, GRANT, LAST_SUSPENSION = range(1, 9)
+PAYROLL, RENT, RAID, SECOND_RAID, TRIP, MILESTONE = range(1, 7)
 SWITCH = """
 const { accounts, actAs } = await import('./js/model/session.js');
 await actAs(accounts.find(({ name }) => name === arguments[0]).id);
+"""
+# Until the next reload, dry runs after the first submission report full blocks at a high price.
+INFLATE_FEE = """
+const honest = fetch;
+let isSent = false;
+window.fetch = async (url, options) => {
+  const response = await honest(url, options);
+  const { pathname } = new URL(url, location);
+  isSent ||= pathname === '/v1/txs';
+  if (!isSent || pathname !== '/v1/txs/simulate') return response;
+  return Response.json({ ...await response.json(), congestion: { numerator: 1, denominator: 1 } });
+};
 """
 BUTTONS = "return [...document.querySelectorAll('main button')].map((each) => each.innerText)"
 
@@ -79,6 +92,13 @@ class Harbour(Story):
         assert "Open motion" not in self.browser.run(BUTTONS)
         assert "paid in full" not in self.browser.text()
         equal(self.balances(), [0, 0, 0])
+
+    def approve_payment(self, motion: int) -> None:
+        self.cli(f"send carol 9alt --memo Trip{motion} --as {self.board} --from alice")
+        self.cli(f"committee approve {motion} --from bob")
+
+    def voters(self, proposal: int) -> set[str]:
+        return {each["voter"] for each in self.net.items(f"gov/proposals/{proposal}/votes")}
 
     def elect(self) -> None:
         power = int(self.get("staking")["bonded"])
@@ -148,6 +168,7 @@ class Harbour(Story):
         browser.press("Sign and object")
         browser.wait("Vote recorded")
         browser.go("#/", f"Held by proposal {SUSPENSION}")
+        assert "Object by" in browser.text()
         self.act_as("alice")
 
     def hold(self) -> None:
@@ -159,13 +180,13 @@ class Harbour(Story):
         assert "motion.held" not in self.browser.text()
         assert "Execute" not in self.browser.run(BUTTONS)
         self.cli(f"gov vote {SUSPENSION} no --from validator1")
-        self.skip(1, SUSPENSION, "rejected")
+        self.skip(VOTE_HOURS - 4, SUSPENSION, "rejected")
 
     def execute(self) -> None:
         """due motions are one task, and the list is paid once"""
         browser = self.browser
         self.open("", "2 motions to execute")
-        assert "Waiting motions" not in browser.text()
+        browser.wait("This node reports no waiting motions")
         browser.press("Review as alice: 2 motions to execute")
         self.audit.inspect("oversight-due", "Ready to execute")
         equal(browser.text("h1"), f"Motion {PAYROLL}")
@@ -180,13 +201,78 @@ class Harbour(Story):
         equal(self.balances(), [10_000_000] * 3)
         browser.check()
 
+    def object_as_multisig(self) -> None:
+        """a multisig is told to object again, and is promised no second transaction"""
+        browser = self.browser
+        self.cli("account create --keys dave,bob --threshold 2 --name crew --from bob")
+        self.cli("send crew 500alt --from bob")
+        self.cli("stake delegate validator1 100alt --from crew")
+        self.open(f"keys/use?account={self.net.address('crew')}", "Add an existing account")
+        self.put({"0.name": "crew"})
+        browser.press("Add account")
+        wait_for("the multisig", lambda: "Add an existing account" not in browser.text())
+        self.act_as("crew")
+        self.approve_payment(RAID)
+        self.open(f"do/object?id={RAID}", "Once the suspension is open, choose “Object” again")
+        assert "Sign and share" in browser.run(BUTTONS)
+        assert "second transaction" not in browser.text()
+
+    def refuse_inflated_fee(self) -> None:
+        """a Yes vote with an inflated fee needs its own review"""
+        browser = self.browser
+        self.act_as("dave")
+        self.open(f"do/object?id={RAID}", "If its fee exceeds")
+        browser.run(INFLATE_FEE)
+        browser.press("Sign and object")
+        browser.wait("The fee is higher than you approved")
+        equal(self.voters(OLDER), set())
+        browser.press("review your vote")
+        browser.wait(f"You vote Yes on proposal {OLDER},")
+
+    def unite_objectors(self) -> None:
+        """objectors to a replaced motion support both suspensions"""
+        browser = self.browser
+        self.skip(25)
+        self.cli(f"committee withdraw {RAID} --from alice")
+        self.approve_payment(SECOND_RAID)
+        self.open(f"do/object?id={SECOND_RAID}", f"the new suspension, and on proposal {OLDER}")
+        browser.press("Sign and object")
+        browser.wait(f"Your Yes vote is recorded in proposal {NEWER} and proposal {OLDER}")
+        self.act_as("erin")
+        self.open(f"do/object?id={SECOND_RAID}", f"Yes on proposal {NEWER} and proposal {OLDER}")
+        browser.press("Add a reason")
+        browser.fill("Reason", "Not in the budget")
+        browser.press("Sign and object")
+        browser.wait("Vote recorded")
+        for proposal in OLDER, NEWER:
+            ballots = self.net.items(f"gov/proposals/{proposal}/votes")
+            reasons = {each["voter"]: each["reason"] for each in ballots}
+            dave, erin = map(self.net.address, ("dave", "erin"))
+            equal(reasons, {dave: "", erin: "Not in the budget"})
+            self.cli(f"gov vote {proposal} no --from validator1")
+        self.cli(f"committee withdraw {SECOND_RAID} --from alice")
+        self.skip(VOTE_HOURS, NEWER, "rejected")
+
+    def object_too_late(self) -> None:
+        """a suspension that opens after the wait is not reported as an objection"""
+        browser = self.browser
+        self.approve_payment(TRIP)
+        self.open(f"do/object?id={TRIP}", "Sign and object")
+        self.net.skip(2.1 / 24)
+        browser.press("Sign and object")
+        browser.wait(f"Proposal {LATE} did not open while motion {TRIP} was waiting")
+        equal(self.voters(LATE), set())
+        self.act_as("alice")
+        self.cli(f"committee withdraw {TRIP} --from alice")
+        self.skip(VOTE_HOURS, LATE, "rejected")
+
     def pay_milestone(self) -> None:
         """a milestone survives a wait that lapses, and is paid once"""
         browser = self.browser
         plan = "dave --milestone design=20alt --reviewer board --expires 90d --title Website"
         self.cli(f"gov propose grant {plan} --from bob")
         self.cli(f"gov vote {GRANT} yes --from validator1")
-        self.skip(5, GRANT, "executed")
+        self.skip(VOTE_HOURS, GRANT, "executed")
         self.open("", "Milestone to approve")
         browser.press("Review as board: Milestone")
         browser.press("Approve milestone")
@@ -219,7 +305,7 @@ class Harbour(Story):
         self.open("", "2 routine motions")
         self.audit.inspect("oversight-routine", "Pays 4 ALT")
         self.cli(f"committee object {motion} --from validator1")
-        self.skip(5, SECOND_SUSPENSION, "executed")
+        self.skip(VOTE_HOURS, LAST_SUSPENSION, "executed")
         self.open(f"committees/{self.board}", "Holders have suspended this committee")
         self.audit.inspect("oversight-suspended", "No motions are open")
         self.open(self.list_path, "voided")
@@ -232,7 +318,13 @@ def main() -> None:
         story = Harbour(browser, net)
         long = story.pay_milestone, story.suspend
         quick = story.elect, story.ratify, story.approve, story.object, story.hold, story.execute
-        play((*quick, *long), long=long)
+        objections = (
+            story.object_as_multisig,
+            story.refuse_inflated_fee,
+            story.unite_objectors,
+            story.object_too_late,
+        )
+        play((*quick, *objections, *long), long=long)
         equal(story.audit.faults, [])
     step("done")
 

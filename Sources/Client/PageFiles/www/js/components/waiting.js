@@ -3,7 +3,7 @@
 import { hasOversight, isObjectionable } from '../client/index.js';
 import { needsWait } from '../model/governance/roles.js';
 import { list } from '../model/node.js';
-import { chain } from '../model/session.js';
+import { chain, electedNames } from '../model/session.js';
 import { date, exactDuration, inUnits, left } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
@@ -102,10 +102,10 @@ function paymentText(motions) {
 }
 
 /** @param {Fields} motion */
-const deadlineText = ({ wait: { heldBy, endMs } }) =>
-  heldBy == null
-    ? `Object by ${date(endMs)} (${left(endMs)})`
-    : ['Held by ', numbered('proposal', heldBy)];
+const deadlineText = ({ wait: { ended, heldBy, endMs } }) => [
+  !ended && `Object by ${date(endMs)} (${left(endMs)})`,
+  heldBy != null && [!ended && ' · ', 'Held by ', numbered('proposal', heldBy)],
+];
 
 /** @param {Fields} motion */
 const committeeName = ({ committee }) => whoAt(committee, `committees/${committee}`);
@@ -127,9 +127,8 @@ function motionRow(motion, isGrouped) {
 function groupRow(motions) {
   if (motions.length === 1) return motionRow(motions[0]);
   const [first] = motions.toSorted(
-    (one, other) =>
-      Number(one.wait.heldBy != null) - Number(other.wait.heldBy != null) ||
-      one.wait.endMs - other.wait.endMs,
+    ({ wait: one }, { wait: other }) =>
+      Number(one.ended) - Number(other.ended) || one.endMs - other.endMs,
   );
   const rows = listed('tasks', motions, (/** @type {Fields} */ each) => motionRow(each, true));
   return html`<div>${paragraph(bold(`${motions.length} routine motions`))}
@@ -141,6 +140,11 @@ function groupRow(motions) {
 /** @param {Fields[] | null} motions from `loadWaiting` */
 export function waitingSection(motions) {
   if (!motions) return soft('Could not check for waiting motions. Reload to retry.');
+  if (!motions.length) {
+    // A node could hide them all, so silence must not look like a proof.
+    const canWait = Number(chain.parameter('gov.committeeDelay')) > 0 && electedNames.size > 0;
+    return canWait && small(sure(null, 'This node reports no waiting motions.'));
+  }
   const routine = motions.filter(({ unusual }) => !unusual.length);
   const groups = [
     ...motions.filter(({ unusual }) => unusual.length).map((each) => [each]),
@@ -148,11 +152,8 @@ export function waitingSection(motions) {
       routine.filter(({ committee }) => committee === address),
     ),
   ];
-  return (
-    motions.length > 0 &&
-    section('waiting', 'Waiting motions', listed('tasks waiting', groups, groupRow), [
-      soft('Elected committees have approved these. 3% of the voting power can hold them.'),
-      small([sure(null, 'This list has no proof.'), ' Open a motion to verify it.']),
-    ])
-  );
+  return section('waiting', 'Waiting motions', listed('tasks waiting', groups, groupRow), [
+    soft('Elected committees have approved these. 3% of the voting power can hold them.'),
+    small([sure(null, 'This list has no proof.'), ' Open a motion to verify it.']),
+  ]);
 }
