@@ -399,7 +399,7 @@ def follows_waits_and_suspensions(f: Fixture) -> None:
     f.database.index(API)
     row = f"FROM motions WHERE id = {motion}"
     equal(
-        f.database.execute(f"SELECT (extract(epoch FROM expires_at) * 1000)::bigint {row}"),
+        int(f.database.execute(f"SELECT (extract(epoch FROM expires_at) * 1000)::bigint {row}")),
         net.get(f"motions/{motion}")["expiresMs"],
     )
     suspension = net.output("gov propose suspend board -q --from alice").strip()
