@@ -111,7 +111,9 @@ package struct CommitteeCommand: ParsableCommand {
                 header: ["motion", "title", "pays", "status", "approvals", "deadline", "author"]
             ) {
                 let facts = outlooks[$0.id]?.first
-                let deadline = WhenText.time(facts?.deadline?.time ?? $0.expires)
+                let limits = [facts?.deadline?.time ?? $0.expires, $0.value.wait?.lapse]
+                // The format sorts by time.
+                let deadline = limits.compactMap { $0.map(WhenText.time) }.min() ?? ""
                 let pays = (facts?.totals).map { chain.texts($0).joined(separator: ", ") }
                 return [
                     "\($0.id)", printable($0.title), pays ?? "-",

@@ -72,7 +72,7 @@ struct CommitteeText {
             "author": names.short(motion.author.text),
             "status": motion.statusText, "approvals": motion.approvalsText,
             "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
-            "awaiting": list(motion.awaiting),
+            motion.isApproved ? "not voted" : "awaiting": list(motion.awaiting),
             "run by": motion.wait?.lapseMs.map { WhenText.print(at: $0) } ?? "",
             "expires": motion.status == .open ? WhenText.print(at: motion.expiresMs) : "",
             "ended": motion.endedHeight.map {
@@ -142,7 +142,12 @@ extension MotionJSON {
 
     var statusText: String {
         if isReady { return "ready to execute" }
-        if let hold = wait?.heldBy { return "held by proposal \(hold)" }
+        if let wait, let hold = wait.heldBy {
+            // An older suspension may end before this motion's wait does.
+            let isCovered = wait.ended || wait.suspension == hold
+            return "held by proposal \(hold)"
+                + (isCovered ? "" : "; object by \(WhenText.print(at: wait.endMs))")
+        }
         if let wait, !wait.ended { return "waiting until \(WhenText.print(at: wait.endMs))" }
         return needsWait ? "in need of a new wait; approve it again" : printable(status.text)
     }

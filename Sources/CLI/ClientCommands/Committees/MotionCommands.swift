@@ -98,7 +98,12 @@ extension CommitteeCommand {
                 Console.note("warning: motion \(motion.id) is \(motion.statusText)")
             }
             let due = motions.filter(\.isReady).map(\.id)
-            if due.isEmpty { Console.note("no motion is ready to execute") }
+            if due.isEmpty {
+                let waiting = motions.filter { $0.wait != nil }.map {
+                    "motion \($0.id) is \($0.statusText)"
+                }
+                Console.note((["no motion is ready to execute"] + waiting).joined(separator: "; "))
+            }
             var failed: [MotionID] = []
             for id in due {
                 do {

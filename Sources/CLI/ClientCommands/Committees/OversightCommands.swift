@@ -87,17 +87,22 @@ extension CommitteeCommand {
             let deposit = RequiredDeposit.of(
                 decisions, parameters: chain.parameters, treasury: .zero)
             let draft = ProposalDraft(
-                title: "Suspend the committee \(name)",
+                title: "Suspend the committee \(name) (motion \(id))",
                 body: "An objection to motion \(id)." + (reason.isEmpty ? "" : "\n\n" + reason),
                 decisions: decisions, deposit: deposit)
+            let older = (motion.wait?.suspensions ?? []).map { "\($0)" }.joined(separator: ", ")
             let results = try await builder.send(
                 [.submitProposal(draft)],
-                summary: "propose to suspend \(printable(name)), deposit \(chain.text(deposit))",
+                summary: "propose to suspend \(printable(name)) for 60 days, deposit "
+                    + chain.text(deposit),
                 effects: [
                     "objects to   motion \(id) “\(printable(motion.title))”",
-                    "deposit      you lose a fifth without a quorum, and all if a third of the "
-                        + "voting power firmly rejects it",
-                    "then         a second transaction votes Yes",
+                    "deposit      you cannot withdraw it; you lose a fifth without a quorum, and "
+                        + "all if a third of the voting power is against",
+                    "then         a second transaction votes Yes on it"
+                        + (older.isEmpty
+                            ? ""
+                            : ", and on the older suspensions (\(older)), which may end sooner"),
                 ])
             for case .proposalSubmitted(let proposal, _) in results.flatMap(\.events) {
                 builder.isReviewed = true
@@ -242,7 +247,7 @@ extension ProposalJSON {
     func holdText(_ chain: ChainInfo) -> String? {
         guard let suspension, !isOver else { return nil }
         guard !suspension.holding else {
-            return "the committee's waiting motions are held until this proposal ends"
+            return "the committee's waiting motions are held until proposal \(id) ends"
         }
         let missing = suspension.needed.lowered(by: tally.yes.value)
         return missing == .zero

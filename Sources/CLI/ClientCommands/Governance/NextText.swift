@@ -145,7 +145,7 @@ struct NextText {
         }
         return voters == []
             ? "none of your keys has voting power in this vote"
-            : "to vote (yes, no, abstain or veto): "
+            : "to vote (\(proposal.vetoCountsAsNo == true ? "yes, no or abstain" : "yes, no, abstain or veto")): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
 

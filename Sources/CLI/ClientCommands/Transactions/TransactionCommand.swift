@@ -36,6 +36,11 @@ package struct TransactionCommand: Decodable {
             let hash = try TransactionCommand.digest(hash)
             let client = try options.client()
             let transaction = try await client.unverified(Routes.transaction, hash).marked
+            if client.isChecked {
+                Console.note(
+                    "this result is not verified; to prove it: "
+                        + NextCommand.text(["tx", "status", hash.hex, "--verify"]))
+            }
             let chain = try await ChainInfo(client)
             let interfaces = await client.interfaces(for: transaction.actions)
             let view = TransactionView(

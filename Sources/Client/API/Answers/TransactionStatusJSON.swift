@@ -46,8 +46,8 @@ extension TransactionStatusJSON.Status: SelfDescribing {
         case .failed: "It was included in a block and paid its fee, but its actions failed."
         case .expired: "It was not executed and is no longer valid."
         case .replaced:
-            "Another transaction used its sequence. Check that one first: it may have made the "
-                + "same payment."
+            "Another transaction used its sequence. Unless that was your cancellation, check it "
+                + "first: it may have made the same payment."
         case .unknown:
             "It may have been executed. Before you repeat it, ask an archive node for its "
                 + "status, by its file if you have one."

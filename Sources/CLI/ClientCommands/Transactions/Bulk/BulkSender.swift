@@ -106,7 +106,9 @@ struct BulkSender {
             throw CommandError(
                 "bank.insufficient_funds",
                 "the list needs \(book.text(total.amount, of: total.asset)), but only "
-                    + "\(book.text(funds, of: total.asset)) is available", hint: "nothing was sent")
+                    + "\(book.text(funds, of: total.asset)) is available",
+                hint: "nothing was sent; the funds must be available now, even if the payment waits"
+            )
         }
         var (fees, balance) = (Amount.zero, Amount.zero)
         for batch in batches {

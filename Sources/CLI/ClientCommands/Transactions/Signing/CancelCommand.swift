@@ -65,7 +65,7 @@ extension TransactionCommand {
             guard let signed = try await kept.signed(on: client) else {
                 throw CommandError(
                     "tx.not_found", "this home directory has no unconfirmed transaction \(hash)",
-                    hint: "cancel it where it was signed, or check it with "
+                    hint: "it has ended, or was signed elsewhere; check it with "
                         + NextCommand.text(["tx", "status", hash.hex]), exit: .notFound)
             }
             return signed.transaction
@@ -79,7 +79,12 @@ extension TransactionCommand {
             let filler = try await TransactionBuilder(options)
             let next = try await filler.planner.sequence(of: target.sender, lane: 0, proven: nil)
             let height = try await filler.client.reachedHeight()
-            let others = UnconfirmedTransaction.all(of: target.sender, builder).map(\.transaction)
+            let kept = UnconfirmedTransaction.all(of: target.sender, builder)
+            func command(_ verb: String, _ transaction: Transaction) -> String {
+                let hash = kept.first { $0.transaction == transaction }?.id.hex
+                return NextCommand.text(["tx", verb, hash ?? "HASH"])
+            }
+            let others = kept.map(\.transaction)
                 .filter { $0.lane == 0 && $0.sequence >= next && $0.sequence != target.sequence }
                 .filter { $0.actions != [.cancellation(by: target.sender)] }
                 .filter { $0.validUntil >= height }
@@ -90,18 +95,23 @@ extension TransactionCommand {
                 }
                 return builder.warn([
                     "this lets the unconfirmed transaction with sequence \(following.sequence) "
-                        + "execute; check it with `tx status` before you pay again"
+                        + "execute; check it before you pay again: \(command("status", following))"
                 ])
             }
             guard target.sequence - next < Self.gapMax, others.isEmpty, options.file == nil else {
                 let end = (others + [target]).map(\.validUntil).max() ?? target.validUntil
+                let first = others.first { $0.sequence == next }.map {
+                    ". Or risk that a node submits this one in between, and first run: "
+                        + command("cancel", $0)
+                }
                 throw CommandError(
                     "tx.queued",
                     options.file == nil
                         ? "using up the sequences from \(next) could execute an unconfirmed "
                             + "transaction"
                         : "one saved file cannot use up the sequences from \(next)",
-                    hint: "send nothing from this account until block \(end), when it has expired",
+                    hint: "send nothing from this account until block \(end), when it has expired"
+                        + (first ?? ""),
                     exit: .refused)
             }
             builder.warn([

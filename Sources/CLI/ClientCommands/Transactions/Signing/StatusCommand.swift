@@ -43,10 +43,12 @@ extension TransactionCommand {
                 answer = try await client.checked(claimed, of: hash, nil, chain)
             }
             let value = answer.value
-            let open = value.unused && !isFile ? signed?.transaction : nil
+            let isOpen = value.unused || value.status == .pending
+            let open = isOpen && !isFile ? signed?.transaction : nil
+            let note = isFile ? " (not submitted)" : " (not in this node's mempool)"
             options.output.show(answer, id: value.status.rawValue) {
                 [
-                    "status  \(value.status.rawValue)" + (value.unused ? " (not submitted)" : ""),
+                    "status  \(value.status.rawValue)" + (value.unused ? note : ""),
                     value.hash.map {
                         (value.status == .replaced ? "by      " : "hash    ") + $0.hex
                     },
@@ -128,7 +130,7 @@ extension Client {
             switch found.status {
             case .succeeded: "this file or a copy of it was sent, and succeeded"
             case .failed: "this file or a copy of it was sent, and failed"
-            case .replaced: "the file was cancelled or replaced"
+            case .replaced: "the transaction was cancelled or replaced"
             case .expired, .pending, .unknown:
                 source
                     + (code == "tx.expired"
