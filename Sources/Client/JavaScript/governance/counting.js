@@ -173,7 +173,7 @@ export async function suspensionsToSupport({ committee, wait }, readProposal, re
  * @param {{id: number, committeeName: string}} motion
  */
 export const suspensionDraft = ({ id, committeeName: name }, reason = '') => ({
-  title: `Suspend the committee ${name}`,
+  title: `Suspend the committee ${name} (motion ${id})`,
   body: `An objection to motion ${id}.${reason && `\n\n${reason}`}`,
   actions: [{ type: /** @type {const} */ ('suspendCommittee'), name }],
   conditions: [],

@@ -236,8 +236,11 @@ class Harbour(Story):
         self.cli(f"committee withdraw {RAID} --from alice")
         self.approve_payment(SECOND_RAID)
         self.open(f"do/object?id={SECOND_RAID}", f"the new suspension, and on proposal {OLDER}")
+        browser.wait(f"already open in proposal {OLDER}, but that older vote may end before")
         browser.press("Sign and object")
         browser.wait(f"Your Yes vote is recorded in proposal {NEWER} and proposal {OLDER}")
+        title = self.get(f"gov/proposals/{NEWER}")["title"]
+        equal(title, f"Suspend the committee board (motion {SECOND_RAID})")
         self.act_as("erin")
         self.open(f"do/object?id={SECOND_RAID}", f"Yes on proposal {NEWER} and proposal {OLDER}")
         browser.press("Add a reason")

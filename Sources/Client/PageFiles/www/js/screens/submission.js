@@ -413,6 +413,21 @@ const HOLD_ROW = [
   'Yes votes of 3% hold the committee’s waiting motions until the suspension has been decided.',
 ];
 
+/** @type {(motion: Fields, others: Fields[]) => unknown} */
+function newVoteRow({ wait: { heldBy } }, others) {
+  const older = heldBy ?? others[0]?.id;
+  return (
+    older != null && [
+      'Why a new vote',
+      [
+        heldBy == null ? 'A suspension is already open in ' : 'This motion is already held by ',
+        numbered('proposal', older),
+        ', but that older vote may end before the motion’s wait does.',
+      ],
+    ]
+  );
+}
+
 /** @type {(motion: Fields) => Promise<Fields>} */
 async function joining(motion) {
   const open = await openSuspensions(motion, me.address);
@@ -445,7 +460,9 @@ async function proposing(motion) {
   return {
     ...review,
     lead: 'You propose to suspend its committee.',
-    terms: [...review.terms].filter((row) => row?.[0] !== 'Description'),
+    terms: [newVoteRow(motion, others), ...review.terms].filter(
+      (row) => row?.[0] !== 'Description',
+    ),
     files: undefined,
     done: 'Suspension proposed',
     followUp: { row: followUpRow.bind(null, others), run: support.bind(null, motion.id) },
