@@ -55,6 +55,22 @@ test('Home shows the deadline of a held motion until its wait has ended', () => 
   assert.match(text(held(1, true), held(2, false)), /2 routine motions.*Object by/);
 });
 
+test('a group offers an objection until each of its motions has one', () => {
+  const motion = (id, isObjected) => ({
+    id,
+    committee,
+    title: 'Rent',
+    totals: [],
+    payees: [],
+    unusual: [],
+    wait: { ended: false, suspension: id, endMs: Date.now() + id * 1e7 },
+    isObjected,
+  });
+  const action = (...motions) => markup(waitingSection(motions)).split('</details>').at(-1);
+  assert.match(action(motion(1, true), motion(2, false)), /do\/object\?id=2/);
+  assert.match(action(motion(1, true), motion(2, true)), /You objected/);
+});
+
 test('Home marks an empty list as unverified wherever a motion could wait', async () => {
   async function shown(delay, items) {
     chain.parameters = [{ name: 'gov.committeeDelay', value: delay }];

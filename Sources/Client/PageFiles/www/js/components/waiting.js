@@ -1,9 +1,11 @@
 // Elected committees' motions that wait for objections: their status, and the list on Home.
 
 import { hasOversight, isObjectionable } from '../client/index.js';
+import { provenWeight } from '../model/governance/proposals.js';
 import { needsWait } from '../model/governance/roles.js';
+import { ballot } from '../model/governance/tally.js';
 import { list } from '../model/node.js';
-import { chain, electedNames } from '../model/session.js';
+import { chain, electedNames, me } from '../model/session.js';
 import { date, exactDuration, inUnits, left } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
@@ -69,9 +71,22 @@ export function waitText(motion) {
   ];
 }
 
-/** @param {Fields} motion */
-export const objectionLink = (motion) =>
-  isObjectionable(motion) && act('Object', `do/object?id=${motion.id}`, `to motion ${motion.id}`);
+/**
+ * Whether the account has voted Yes on a motion's own suspension. A ballot on an older one does not
+ * count, because a motion that was approved again needs a new objection.
+ * @param {number | null} suspension of the motion's wait
+ */
+export async function hasObjected(suspension) {
+  if (!me || suspension == null) return false;
+  const weight = await provenWeight(suspension, me.address).catch(() => null);
+  return weight?.ballot?.weights.yes === ballot('yes').yes;
+}
+
+/** @type {(motion: Fields, isObjected: boolean) => unknown} */
+export const objectionLink = ({ id, wait }, isObjected) =>
+  isObjected
+    ? link(`proposals/${wait.suspension}`, 'You objected')
+    : act('Object', `do/object?id=${id}`, `to motion ${id}`);
 
 // MARK: Home
 
@@ -82,7 +97,14 @@ export const objectionLink = (motion) =>
 export async function loadWaiting() {
   if (!hasOversight(chain)) return [];
   const motions = await list('motions', {}, MOTIONS_MAX).catch(() => null);
-  return motions?.filter(isObjectionable).reverse() ?? null;
+  if (!motions) return null;
+  const waiting = motions.filter(isObjectionable).reverse();
+  const suspensions = [...new Set(waiting.map(({ wait }) => wait.suspension))];
+  const objections = await Promise.all(suspensions.map(hasObjected));
+  return waiting.map((each) => ({
+    ...each,
+    isObjected: objections[suspensions.indexOf(each.wait.suspension)],
+  }));
 }
 
 /** @param {Fields[]} motions */
@@ -117,7 +139,7 @@ function motionRow(motion, isGrouped) {
     ${paragraph(paymentText([motion]), 'small')}
     ${unusual.length > 0 && paragraph([icon('alert'), ' ', unusual.join(' ')], 'small care')}
     ${small([!isGrouped && [committeeName(motion), ' · '], deadlineText(motion)])}</div>
-    ${objectionLink(motion)}`;
+    ${objectionLink(motion, motion.isObjected)}`;
 }
 
 /**
@@ -126,15 +148,17 @@ function motionRow(motion, isGrouped) {
  */
 function groupRow(motions) {
   if (motions.length === 1) return motionRow(motions[0]);
-  const [first] = motions.toSorted(
+  const byUrgency = motions.toSorted(
     ({ wait: one }, { wait: other }) =>
       Number(one.ended) - Number(other.ended) || one.endMs - other.endMs,
   );
+  const [first] = byUrgency;
+  const target = byUrgency.find(({ isObjected }) => !isObjected) ?? first;
   const rows = listed('tasks', motions, (/** @type {Fields} */ each) => motionRow(each, true));
   return html`<div>${paragraph(bold(`${motions.length} routine motions`))}
     ${paragraph(paymentText(motions), 'small')}
     ${small([committeeName(first), ' · ', deadlineText(first)])}
-    ${folded('Show each motion', rows)}</div> ${objectionLink(first)}`;
+    ${folded('Show each motion', rows)}</div> ${objectionLink(target, target.isObjected)}`;
 }
 
 /** @param {Fields[] | null} motions from `loadWaiting` */

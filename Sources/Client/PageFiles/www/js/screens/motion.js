@@ -38,7 +38,7 @@ import {
   userText,
   who,
 } from '../components/parts.js';
-import { objectionLink, waitText } from '../components/waiting.js';
+import { hasObjected, objectionLink, waitText } from '../components/waiting.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -171,9 +171,13 @@ export async function load(page) {
     delay,
     wait,
   ]);
-  const fresh = !state.step && (await recall(version, () => inspect(record, query)));
+  const [fresh, isObjected] = await Promise.all([
+    !state.step && recall(version, () => inspect(record, query)),
+    isObjectionable(record) &&
+      recall(`objection ${version}`, () => hasObjected(wait.suspension), 'gov'),
+  ]);
   // The user may have signed while this was loading.
-  if (!state.step) return fresh;
+  if (!state.step) return Object.assign(fresh, { isObjected });
   const hasRun = status === 'executed' && record.elected && hasOversight(chain);
   const next =
     hasRun && (await recall('next', () => nextDueMotion(record), 'gov').catch(() => null));
@@ -249,10 +253,10 @@ function otherSteps({ data: { record, steps, deed, next }, state, query }) {
   ];
 }
 
-/** @param {Fields} motion */
-const objection = (motion) =>
-  isObjectionable(motion) && [
-    paragraph(objectionLink(motion)),
+/** @param {Fields} data */
+const objection = ({ record, isObjected }) =>
+  isObjectionable(record) && [
+    paragraph(objectionLink(record, isObjected)),
     small(`Objecting is a Yes vote on suspending the committee. 3% of the voting power holds its
       waiting motions until that vote has ended.`),
   ];
@@ -271,7 +275,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    !page.state.step && !page.query.has('do') && objection(record),
+    !page.state.step && !page.query.has('do') && objection(page.data),
     paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
     deed && [terms(signingRows(page)), signingControls(page)],
     otherSteps(page),

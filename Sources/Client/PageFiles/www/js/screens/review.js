@@ -318,7 +318,7 @@ const showsDryRun = (page) => !page.data.deed.statesCharge && needsDryRun(shownA
 export function signingRows(page) {
   const { data, data: { deed, simulation, session, motion } } = page;
   return [...openingRows(motion ? [motion] : []), ...simulation ? costs(data, storageOf(data)) : [],
-    simulation && deed.followUp?.row(data), payer(page), earlyExpiry(data), ...(deed.after ?? []),
+    simulation && deed.followUp?.row?.(data), payer(page), earlyExpiry(data), ...(deed.after ?? []),
     showsDryRun(page) && dryRunRow(data),
     ['Signing account', signer(deed), session && 'With a session key.']];
 }

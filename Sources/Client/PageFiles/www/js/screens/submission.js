@@ -339,6 +339,37 @@ const lateNotice = (proposed, motion) =>
   );
 
 /**
+ * Whether a motion is held now, and how many Yes votes its own suspension lacks for a hold.
+ * @param {number} id
+ */
+async function holdText(id) {
+  const { wait } = await verified(motionOf(id));
+  const main = wait && mainSuspension(wait);
+  if (main == null) return null;
+  const { suspension, tally } = await verified(provenProposal(main));
+  const missing = suspension.holding ? 0n : BigInt(suspension.needed) - BigInt(tally.yes);
+  const isHeld = wait.heldBy != null;
+  return [
+    'The committee’s waiting motions are ',
+    isHeld ? ['held until ', numbered('proposal', wait.heldBy), ' has ended.'] : 'not held yet.',
+    missing > 0n && [
+      ` ${chain.lacks(missing)} more in Yes votes on `,
+      numbered('proposal', main),
+      isHeld ? ' will hold them until that vote has ended too.' : ' will hold them.',
+    ],
+  ];
+}
+
+/**
+ * Never throws, because the vote is already recorded.
+ * @type {(id: number, headline?: unknown) => Promise<unknown>}
+ */
+async function holdNotice(id, headline) {
+  const text = await holdText(id).catch(() => null);
+  return (headline || text) && note('', 'check', paragraphs([headline, text].filter(Boolean)));
+}
+
+/**
  * Reads the motion again once the suspension is open, because another objector may have been first.
  * @type {(proposed: number, id: number, reviewed: Fields) => Promise<unknown>}
  * @returns the notice to show; false if the vote failed in its block
@@ -356,7 +387,7 @@ async function voteOnceOpen(proposed, id, reviewed) {
   const result = await submitFollowUp(reviewed, sender, open.map(yesBallot), { feePayer });
   return (
     result?.status === 'ok' &&
-    note('', 'check', bold(['Your Yes vote is recorded in ', proposalLinks(open), '.']))
+    holdNotice(id, bold(['Your Yes vote is recorded in ', proposalLinks(open), '.']))
   );
 }
 
@@ -440,6 +471,9 @@ async function joining(motion) {
     ...review,
     lead: ['You vote Yes on ', proposalLinks(open), `, the committee’s ${noun}.`],
     actions: [{ ...action, reason: '' }, ...others.map(yesBallot)],
+    followUp: {
+      run: async (/** @type {Fields} */ { set }) => set({ notice: await holdNotice(motion.id) }),
+    },
   };
 }
 
