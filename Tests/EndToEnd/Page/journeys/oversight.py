@@ -9,7 +9,7 @@ from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
 from harness.steps import play, step
-from story import sign, visit
+from story import short, sign, visit
 
 VOTE_HOURS = 30  # Over a day, so that objectors can have two suspensions to support.
 SETTINGS = (
@@ -157,6 +157,10 @@ class Harbour(Story):
         assert "Motion to" not in browser.text()
         browser.press(f"Object to motion {PAYROLL}")
         self.audit.inspect("oversight-objection", "You propose to suspend its committee")
+        browser.wait("It pays 3 new payees")
+        browser.wait("It pays 30 ALT to")
+        assert all(short(each) in browser.text() for each in self.payees)
+        assert "Why a new vote" not in browser.text()
         browser.press("Sign and object")
         browser.wait("Your Yes vote is recorded")
         self.audit.inspect("oversight-result", "waiting motions are not held yet")
@@ -170,6 +174,7 @@ class Harbour(Story):
         self.audit.inspect("oversight-suspension")
         self.restore_another("erin")
         browser.go(f"#/motions/{RENT}", "Waiting until")
+        self.audit.inspect("oversight-motion", "It pays a new payee")
         browser.press("Object")
         browser.wait(f"You vote Yes on proposal {SUSPENSION}")
         browser.press("Sign and object")

@@ -4,7 +4,7 @@ import { hasOversight, isObjectionable } from '../client/index.js';
 import { provenWeight } from '../model/governance/proposals.js';
 import { needsWait } from '../model/governance/roles.js';
 import { ballot } from '../model/governance/tally.js';
-import { list } from '../model/node.js';
+import { get, list } from '../model/node.js';
 import { chain, electedNames, me } from '../model/session.js';
 import { date, exactDuration, inUnits, left } from '../model/text/format.js';
 import { html } from './dom.js';
@@ -88,6 +88,24 @@ export const objectionLink = ({ id, wait }, isObjected) =>
     ? link(`proposals/${wait.suspension}`, 'You objected')
     : act('Object', `do/object?id=${id}`, `to motion ${id}`);
 
+/**
+ * The node's warnings about a waiting motion, which only the list reports. No proof covers them.
+ * @type {(motion: Fields) => Promise<string[]>}
+ */
+export async function loadUnusual({ id }) {
+  // The cursor is an exclusive motion number.
+  const page = await get('motions', { cursor: `${id + 1}`, limit: 1 }).catch(() => null);
+  return page?.items[0]?.id === id ? page.items[0].unusual : [];
+}
+
+/** @param {string[]} addresses the most important first; they may repeat */
+export function payeeNames(addresses) {
+  const payees = [...new Set(addresses)];
+  const rest = payees.length - PAYEES_NAMED_MAX;
+  const names = [...payees.slice(0, PAYEES_NAMED_MAX).map(who), rest > 0 && `${rest} more`];
+  return series(names.filter(Boolean));
+}
+
 // MARK: Home
 
 /**
@@ -110,17 +128,13 @@ export async function loadWaiting() {
 /** @param {Fields[]} motions */
 function paymentText(motions) {
   const totals = motions.flatMap((each) => each.totals);
-  const payees = [...new Set(motions.flatMap((each) => each.payees))];
+  const payees = motions.flatMap((each) => each.payees);
   const amounts = [...new Set(totals.map(({ asset }) => asset))].map((asset) => {
     const own = totals.filter((each) => each.asset === asset);
     const sum = own.reduce((all, { amount }) => all + BigInt(amount), 0n);
     return Number(asset) ? inUnits(sum, own[0]) : chain.exact(sum);
   });
-  const rest = payees.length - PAYEES_NAMED_MAX;
-  const names = [...payees.slice(0, PAYEES_NAMED_MAX).map(who), rest > 0 && `${rest} more`];
-  return (
-    amounts.length > 0 && ['Pays ', bold(series(amounts)), ' to ', series(names.filter(Boolean))]
-  );
+  return amounts.length > 0 && ['Pays ', bold(series(amounts)), ' to ', payeeNames(payees)];
 }
 
 /** @param {Fields} motion */

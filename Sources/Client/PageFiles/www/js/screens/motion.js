@@ -28,6 +28,7 @@ import {
   heading,
   inFull,
   link,
+  nodeWarnings,
   numbered,
   paragraph,
   paragraphs,
@@ -38,7 +39,7 @@ import {
   userText,
   who,
 } from '../components/parts.js';
-import { hasObjected, objectionLink, waitText } from '../components/waiting.js';
+import { hasObjected, loadUnusual, objectionLink, waitText } from '../components/waiting.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -99,10 +100,11 @@ function deedOf(step, { id, title, committee }, contentHash) {
 /** @type {(motion: any, query: URLSearchParams) => Promise<Fields>} */
 async function inspect(motion, query) {
   const account = personalAddress();
-  const [review] = await Promise.all([
+  const [review, unusual] = await Promise.all([
     motion.endedHeight === null
       ? reviewMotion(motion, canVote(motion, account) ? account : undefined)
       : motion.actions && describeEnded(motion),
+    isObjectionable(motion) ? loadUnusual(motion) : [],
     refreshParameters(),
   ]);
   const steps = stepsFor(motion, account, review?.succeeds);
@@ -113,7 +115,8 @@ async function inspect(motion, query) {
   const planned = step ? await prepare(step) : {};
   // A member who cannot pay for the execution can still approve.
   const isTooCostly = step === 'complete' && planned.problem;
-  return { ...(isTooCostly ? await prepare('approve') : planned), record: motion, review, steps };
+  const chosen = isTooCostly ? await prepare('approve') : planned;
+  return { ...chosen, record: motion, review, unusual, steps };
 }
 
 /**
@@ -263,7 +266,7 @@ const objection = ({ record, isObjected }) =>
 
 /** @param {Fields} page */
 export function view(page) {
-  const { record, review, deed, isUnproven } = page.data;
+  const { record, review, unusual, deed, isUnproven } = page.data;
   if (!record) return column(heading('Motion'), trouble(unverifiedProblem()));
   const { id, title, committee, author } = record;
   return column(
@@ -271,6 +274,7 @@ export function view(page) {
     isUnproven &&
       caution('care', 'Unverified.', 'This record comes from the node’s archive, without a proof.'),
     paragraph(statusText(record)),
+    nodeWarnings({ warnings: unusual }),
     review?.warning,
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),

@@ -59,6 +59,7 @@ import {
 import { contractWarning } from '../components/recipients.js';
 import { effects, particulars, refund, series, totals, trackName } from '../components/say.js';
 import { sure } from '../components/verification.js';
+import { loadUnusual, payeeNames } from '../components/waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -431,11 +432,12 @@ function followUpRow(others, { isWhole, transaction }) {
 
 /** @param {Fields} motion */
 function motionRow({ id, title, committee, actions }) {
-  const payments = paymentsIn(actions);
+  const payments = paymentsIn(actions).sort((one, other) => Number(other.amount) - Number(one.amount));
+  const payees = payments.map(({ recipient }) => recipient);
   return [
     `Motion ${id}`,
     [userText(title), ' in ', who(committee)],
-    payments.length > 0 && ['It pays ', totals(payments), '.'],
+    payments.length > 0 && ['It pays ', totals(payments), ' to ', payeeNames(payees), '.'],
   ];
 }
 
@@ -520,11 +522,15 @@ export async function object({ id = '' }) {
       motion.elected ? 'You can still propose to suspend its committee.' : '',
     );
   }
-  const review = await (needsSuspension(motion.wait) ? proposing(motion) : joining(motion));
+  const [review, unusual] = await Promise.all([
+    needsSuspension(motion.wait) ? proposing(motion) : joining(motion),
+    loadUnusual(motion),
+  ]);
   return {
     ...review,
     title: `Object to motion ${motion.id}`,
     back: [`motions/${motion.id}`, 'Back to the motion'],
+    warning: [nodeWarnings({ warnings: unusual }), review.warning],
     terms: [motionRow(motion), HOLD_ROW, ...review.terms],
     label: 'Sign and object',
     command: `committee object ${motion.id}`,
