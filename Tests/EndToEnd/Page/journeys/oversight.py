@@ -115,6 +115,7 @@ class Harbour(Story):
     def ratify(self) -> None:
         """holders see a small winner, and demand a ratification"""
         browser = self.browser
+        self.open("", "unless holders demand a ratification")
         self.open(f"proposals/{ELECTION}", "A seat was won with only 3.8%")
         self.audit.inspect("oversight-winners", "can demand a Yes/No vote on these winners")
         browser.press("Demand a ratification")

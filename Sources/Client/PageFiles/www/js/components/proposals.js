@@ -326,7 +326,8 @@ export function remark(proposal) {
   if (status === 'queued') return failure ? 'Retrying execution'
     : seatingWait(proposal) || ['Executes in ',
       sure(null, duration(Math.max(0, etaMs - chainNow()))),
-      tally.secondCall?.started && ', after a second call'];
+      tally.secondCall?.started && ', after a second call',
+      election?.ratification && ', unless holders demand a ratification'];
   if (status !== 'deposit') return result && ['Ended ', time(result.timeMs)];
   return deposit.missing === '0' ? 'The deposit is complete'
     : `${chain.lacks(deposit.missing)} more deposit needed`;
