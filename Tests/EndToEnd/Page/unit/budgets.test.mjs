@@ -122,7 +122,7 @@ test('a sentence calls a stream by its kind, if that is known', async () => {
   const { fill } = await module('components/say');
   const { loadLabels } = await module('model/text/labels');
   await loadLabels([4]);
-  assert.match(mainText(fill('{stream}', { stream: 4 })), /^budget 4 .*Payroll/);
+  assert.match(mainText(fill('{stream}', { stream: 4 })), /^budget 4 \(\W*Payroll/);
   assert.equal(mainText(fill('{stream}', { stream: 5 })), 'stream 5');
 });
 

@@ -159,8 +159,9 @@ const writers = {
 const streamLink = (id) => live(() => {
   lookUp(`streams${id}`, () => loadLabels([Number(id)]));
   const { kind, name } = labelOf(Number(id)) ?? {};
-  return [link(`streams/${id}`, `${['budget', 'grant'].includes(kind) ? kind : 'stream'} ${id}`),
-    name?.includes(': ') ? [' (', userText(name), ')'] : ''];
+  const noun = ['budget', 'grant'].includes(kind) ? kind : 'stream';
+  const title = name?.includes(': ') && (noun === kind ? name.replace(/^\w+: /, '') : name);
+  return [link(`streams/${id}`, `${noun} ${id}`), title ? [' (', userText(title), ')'] : ''];
 });
 
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
