@@ -210,6 +210,16 @@ const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(am
 export const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))]
   .map((asset) => amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
 
+const PAYEES_NAMED_MAX = 3;
+
+/** @param {string[]} addresses the most important first; they may repeat */
+export function payeeNames(addresses) {
+  const payees = [...new Set(addresses)];
+  const rest = payees.length - PAYEES_NAMED_MAX;
+  const names = [...payees.slice(0, PAYEES_NAMED_MAX).map(who), rest > 0 && `${rest} more`];
+  return series(names.filter(Boolean));
+}
+
 /** @param {{payments: Payment[]}} spend */
 function spendText({ payments }) {
   return payments.length > INLINE_PAYMENTS_MAX

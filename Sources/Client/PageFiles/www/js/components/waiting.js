@@ -1,11 +1,9 @@
 // Elected committees' motions that wait for objections: their status, and the list on Home.
 
 import { hasOversight, isObjectionable } from '../client/index.js';
-import { provenWeight } from '../model/governance/proposals.js';
 import { needsWait } from '../model/governance/roles.js';
-import { ballot } from '../model/governance/tally.js';
-import { get, list } from '../model/node.js';
-import { chain, electedNames, me } from '../model/session.js';
+import { list } from '../model/node.js';
+import { chain, electedNames } from '../model/session.js';
 import { date, exactDuration, inUnits, left } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
@@ -21,17 +19,15 @@ import {
   small,
   soft,
   userText,
-  who,
   whoAt,
 } from './parts.js';
-import { series } from './say.js';
+import { payeeNames, series } from './say.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 
 /** Far more than elected committees can queue, so that decoys cannot hide a motion. */
 const MOTIONS_MAX = 100_000;
-const PAYEES_NAMED_MAX = 3;
 
 // MARK: One motion
 
@@ -71,40 +67,11 @@ export function waitText(motion) {
   ];
 }
 
-/**
- * Whether the account has voted Yes on a motion's own suspension. A ballot on an older one does not
- * count, because a motion that was approved again needs a new objection.
- * @param {number | null} suspension of the motion's wait
- */
-export async function hasObjected(suspension) {
-  if (!me || suspension == null) return false;
-  const weight = await provenWeight(suspension, me.address).catch(() => null);
-  return weight?.ballot?.weights.yes === ballot('yes').yes;
-}
-
 /** @type {(motion: Fields, isObjected: boolean) => unknown} */
 export const objectionLink = ({ id, wait }, isObjected) =>
   isObjected
     ? link(`proposals/${wait.suspension}`, 'You objected')
     : act('Object', `do/object?id=${id}`, `to motion ${id}`);
-
-/**
- * The node's warnings about a waiting motion, which only the list reports. No proof covers them.
- * @type {(motion: Fields) => Promise<string[]>}
- */
-export async function loadUnusual({ id }) {
-  // The cursor is an exclusive motion number.
-  const page = await get('motions', { cursor: `${id + 1}`, limit: 1 }).catch(() => null);
-  return page?.items[0]?.id === id ? page.items[0].unusual : [];
-}
-
-/** @param {string[]} addresses the most important first; they may repeat */
-export function payeeNames(addresses) {
-  const payees = [...new Set(addresses)];
-  const rest = payees.length - PAYEES_NAMED_MAX;
-  const names = [...payees.slice(0, PAYEES_NAMED_MAX).map(who), rest > 0 && `${rest} more`];
-  return series(names.filter(Boolean));
-}
 
 // MARK: Home
 
@@ -115,14 +82,7 @@ export function payeeNames(addresses) {
 export async function loadWaiting() {
   if (!hasOversight(chain)) return [];
   const motions = await list('motions', {}, MOTIONS_MAX).catch(() => null);
-  if (!motions) return null;
-  const waiting = motions.filter(isObjectionable).reverse();
-  const suspensions = [...new Set(waiting.map(({ wait }) => wait.suspension))];
-  const objections = await Promise.all(suspensions.map(hasObjected));
-  return waiting.map((each) => ({
-    ...each,
-    isObjected: objections[suspensions.indexOf(each.wait.suspension)],
-  }));
+  return motions?.filter(isObjectionable).reverse() ?? null;
 }
 
 /** @param {Fields[]} motions */
@@ -175,7 +135,7 @@ function groupRow(motions) {
     ${folded('Show each motion', rows)}</div> ${objectionLink(target, target.isObjected)}`;
 }
 
-/** @param {Fields[] | null} motions from `loadWaiting` */
+/** @param {Fields[] | null} motions from `loadWaiting` and `withObjections` */
 export function waitingSection(motions) {
   if (!motions) return soft('Could not check for waiting motions. Reload to retry.');
   if (!motions.length) {

@@ -4,7 +4,7 @@ import { check, hasCommunity, pace } from '../client/index.js';
 import { duration, percent } from '../model/text/format.js';
 import { profileOf, proven } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
-import { listProposals } from '../model/governance/proposals.js';
+import { listProposals, withObjections } from '../model/governance/proposals.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
   from '../model/session.js';
 import { draw, html } from '../components/dom.js';
@@ -38,7 +38,8 @@ export function load({ recall, state }) {
     status: get('status'), latest: get('blocks/latest').catch(() => null),
     blocks: recall('blocks', () => list('blocks', {}, 20)),
     validators: recall('validators', learnValidators),
-    waiting: recall('waiting', loadWaiting, 'gov'),
+    waiting: recall('waiting', () =>
+      loadWaiting().then((motions) => motions && withObjections(motions)), 'gov'),
     voting, queued: proposals('queued', 20), newest,
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
     staking: recall('staking', () => proven('staking', {}, check.staking)),

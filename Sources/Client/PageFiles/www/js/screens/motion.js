@@ -11,6 +11,7 @@ import {
   toHex,
   traitsOf,
 } from '../client/index.js';
+import { hasObjected, loadUnusual } from '../model/governance/proposals.js';
 import { needsWait, nextDueMotion } from '../model/governance/roles.js';
 import { isProven, motionOf } from '../model/light/seal.js';
 import { get } from '../model/node.js';
@@ -39,7 +40,7 @@ import {
   userText,
   who,
 } from '../components/parts.js';
-import { hasObjected, loadUnusual, objectionLink, waitText } from '../components/waiting.js';
+import { objectionLink, waitText } from '../components/waiting.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /** @typedef {Record<string, any>} Fields */

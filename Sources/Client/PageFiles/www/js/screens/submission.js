@@ -20,7 +20,7 @@ import {
   isSuspension,
   mayGetSecondCall,
 } from '../model/governance/governance.js';
-import { provenProposal, provenWeight } from '../model/governance/proposals.js';
+import { loadUnusual, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { ballot } from '../model/governance/tally.js';
 import { learnCode, motionOf, unitOf, verified } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
@@ -57,9 +57,16 @@ import {
   seatingNotices,
 } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
-import { effects, particulars, refund, series, totals, trackName } from '../components/say.js';
+import {
+  effects,
+  particulars,
+  payeeNames,
+  refund,
+  series,
+  totals,
+  trackName,
+} from '../components/say.js';
 import { sure } from '../components/verification.js';
-import { loadUnusual, payeeNames } from '../components/waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -432,7 +439,9 @@ function followUpRow(others, { isWhole, transaction }) {
 
 /** @param {Fields} motion */
 function motionRow({ id, title, committee, actions }) {
-  const payments = paymentsIn(actions).sort((one, other) => Number(other.amount) - Number(one.amount));
+  const payments = paymentsIn(actions).sort(
+    (one, other) => Number(other.amount) - Number(one.amount),
+  );
   const payees = payments.map(({ recipient }) => recipient);
   return [
     `Motion ${id}`,

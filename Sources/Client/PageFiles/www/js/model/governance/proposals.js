@@ -11,6 +11,7 @@ import { proven } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
+import { ballot } from './tally.js';
 
 /** @import {Read} from '../../client/index.js' */
 /** @typedef {Record<string, any>} Proposal */
@@ -91,4 +92,40 @@ export async function searchProposals(text, { status, cursor }) {
     items: pages.flatMap(({ items }) => items),
     next: ids.length > PAGE_SIZE ? `${ids[PAGE_SIZE - 1]}` : next,
   };
+}
+
+// MARK: Objections to waiting motions
+
+/**
+ * Whether the account has voted Yes on a motion's own suspension. A ballot on an older one does not
+ * count, because a motion that was approved again needs a new objection.
+ * @param {number | null} suspension of the motion's wait
+ */
+export async function hasObjected(suspension) {
+  if (!me || suspension == null) return false;
+  const weight = await provenWeight(suspension, me.address).catch(() => null);
+  return weight?.ballot?.weights.yes === ballot('yes').yes;
+}
+
+/**
+ * Adds `isObjected` to waiting motions, with one request for each suspension.
+ * @param {Record<string, any>[]} motions
+ */
+export async function withObjections(motions) {
+  const suspensions = [...new Set(motions.map(({ wait }) => wait.suspension))];
+  const objections = await Promise.all(suspensions.map(hasObjected));
+  return motions.map((each) => ({
+    ...each,
+    isObjected: objections[suspensions.indexOf(each.wait.suspension)],
+  }));
+}
+
+/**
+ * The node's warnings about a waiting motion, which only the list reports. No proof covers them.
+ * @type {(motion: Record<string, any>) => Promise<string[]>}
+ */
+export async function loadUnusual({ id }) {
+  // The cursor is an exclusive motion number.
+  const page = await get('motions', { cursor: `${id + 1}`, limit: 1 }).catch(() => null);
+  return page?.items[0]?.id === id ? page.items[0].unusual : [];
 }
