@@ -1,15 +1,20 @@
-"""An elected board runs a payroll through a lost phone and a second election."""
+"""An elected board runs twelve payrolls through a lost phone, an objection, an election and a raid.
+
+Each of its motions waits for three days.
+"""
 
 import hashlib
 import json
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+import operations
 import phones
 import web
 from community import Community
 from harness.api import Json
-from harness.dao import ALT, PRUNED, in_parallel
+from harness.dao import ALT, ARCHIVE, PRUNED, in_parallel
+from harness.devnet import DAY_MS
 from harness.expect import equal
 
 CANDIDATES = "ada bjorn cleo dagny emil freya gunnar hilda ingrid".split()
@@ -21,9 +26,10 @@ THRESHOLD = 4  # Opening a motion is the treasurer's approval, so it needs three
 DEPOSIT = 100
 BUDGET = 800  # On the spend-S track.
 STAFF = 40
-WAGES = {"April": 4, "May": 5, "June": 6}
-INVOICES = 12  # As many executed motions as the state remembers.
-UNSPENT = BUDGET - STAFF * sum(WAGES.values()) - INVOICES
+WAGE = 1
+PAYROLLS = 12
+INVOICES = 3
+UNSPENT = BUDGET - PAYROLLS * STAFF * WAGE - INVOICES
 
 
 def seed(name: str) -> str:
@@ -34,18 +40,18 @@ def statement(name: str) -> str:
     return f"{name.title()} keeps open books."
 
 
-def nominate(net: Community, election: str, candidates: list[str]) -> None:
-    plan = f"--seats 5 --threshold {THRESHOLD} --term 365d --nominations 1d"
+def nominate(net: Community, election: str, candidates: list[str], term: str) -> None:
+    plan = f"--seats 5 --threshold {THRESHOLD} --term {term} --nominations 1d"
     net.propose(election, f"election board {plan}")
     for name in candidates:
         profile = f"--name {name.title()} --statement '{statement(name)}'"
         net.run(f"gov stand {net.proposals[election]} {profile} --from {name}")
 
 
-def execute(net: Community, proposal: str) -> None:
+def execute(net: Community, proposal: str, sender: str = "dave") -> None:
     net.run("devnet warp 9d8h")  # Seven days of voting, two of timelock, and a margin.
     equal(net.proposal(proposal)["status"], "executed")
-    net.run(f"gov claim {net.proposals[proposal]} --from dave")
+    net.run(f"gov claim {net.proposals[proposal]} --from {sender}")
 
 
 def hold_election(
@@ -53,8 +59,9 @@ def hold_election(
     election: str,
     winners: list[str],
     runner_up: str,
-    meanwhile: Callable[[], None] = lambda: None,
+    conclude: Callable[[int], object],
 ) -> None:
+    """`conclude` takes the election from its ballots to the seating."""
     net.run("devnet warp 25h")
     net.wait_for_vote(election)
     number = net.proposals[election]
@@ -74,9 +81,10 @@ def hold_election(
     shares = net.get(f"gov/proposals/{number}/votes/{net.web_member}")["ballot"]["allocation"]
     equal({each["candidate"]: each["weight"] for each in shares}, dict.fromkeys(addresses, 2_000))
 
-    equal(net.get(f"gov/proposals/{number}")["election"]["restructures"], False)
-    meanwhile()
-    execute(net, election)
+    equal(net.get(f"gov/proposals/{number}")["election"]["ratification"]["required"], False)
+    conclude(number)
+    equal(net.proposal(election)["status"], "executed")
+    net.run(f"gov claim {number} --from dave")
     seated = net.get(f"committees/{net.address('board')}")["members"]
     equal({member["account"] for member in seated}, addresses)
     web.read(net, number, "The winners were seated", "Candidates: 9")
@@ -87,34 +95,81 @@ def hold_election(
 
 
 def open_motion(net: Community, command: str) -> int:
-    net.run(f"{command} --as board --from {TREASURER}")
-    (motion,) = net.get(f"committees/{net.address('board')}")["queue"]
-    return motion
+    return int(net.output(f"{command} --as board --from {TREASURER} -q"))
+
+
+def approve(net: Community, motion: int, approvers: str) -> None:
+    for name in approvers.split():
+        net.run(f"committee approve {motion} --from {name}")
+
+
+def execute_due(net: Community) -> list[Json]:
+    """As the treasurer's cron job would. Returns the events."""
+    lines = net.output(f"committee execute-due board --from {TREASURER}").splitlines()
+    return [event for line in lines for event in json.loads(line)["events"]]
+
+
+def await_objections(net: Community, motion: int) -> None:
+    wait = net.get(f"motions/{motion}")["wait"]
+    equal((wait["endMs"] - wait["startMs"], execute_due(net)), (3 * DAY_MS, []))
+    net.run("devnet warp 3d1h")
+    assert net.get(f"motions/{motion}")["due"]
+
+
+def payroll_command(net: Community) -> str:
+    return f"stream pay {net.stream('board budget')} --csv board.csv --memo '{memo(net)}'"
+
+
+def memo(net: Community) -> str:
+    return f"Payroll {net.board_payrolls}"
+
+
+def rerun_payroll(net: Community) -> None:
+    """After a long wait, only the archive node still has the transaction that opened the motion."""
+    flags = f"--as board --from {TREASURER} --node {net.apis[ARCHIVE]}"
+    net.expect_error(f"{payroll_command(net)} {flags}", "bulk.already_paid")
 
 
 @contextmanager
-def payroll(net: Community, month: str) -> Iterator[int]:
-    """Opens the month's motion, and requires the body to get it paid exactly once."""
-    staff, wage = net.member_addresses()[:STAFF], WAGES[month]
-    (net.directory / "board.csv").write_text("".join(f"{address},{wage}\n" for address in staff))
-    before, budget = net.balances(staff), net.stream("board budget")
-    motion = open_motion(net, f"stream pay {budget} --csv board.csv --memo {month}")
+def payroll(net: Community) -> Iterator[int]:
+    """Opens the next payroll's motion, and requires the body to get it paid exactly once."""
+    staff = net.member_addresses()[:STAFF]
+    (net.directory / "board.csv").write_text("".join(f"{address},{WAGE}\n" for address in staff))
+    before = net.balances(staff)
+    net.board_payrolls += 1
+    motion = open_motion(net, payroll_command(net))
     yield motion
     equal(net.get(f"motions/{motion}")["status"], "executed")
-    equal(net.balances(staff), [balance + wage * ALT for balance in before])
+    rerun_payroll(net)
+    equal(net.balances(staff), [balance + WAGE * ALT for balance in before])
 
 
-def pay_invoices(net: Community, count: int, approvers: str) -> None:
+def run_payrolls(net: Community, count: int, approvers: str) -> None:
     for _ in range(count):
-        motion = open_motion(net, f"stream pay {net.stream('board budget')} emil 1alt")
-        for name in approvers.split():
-            net.run(f"committee approve {motion} --from {name}")
-        equal(net.get(f"motions/{motion}")["status"], "executed")
+        with payroll(net) as motion:
+            approve(net, motion, approvers)
+            equal(net.run("committee waiting")["unusual"], [])
+            await_objections(net, motion)
+            execute_due(net)
 
 
-def approve_by_phone(net: Community, name: str, month: str, result: str = "approved") -> None:
-    review = [month, f"{STAFF * WAGES[month]} ALT", *net.member_addresses()[:STAFF]]
-    phones.approve(net, net.phones[name], review, f"Motion {result}")
+def payroll_review(net: Community) -> list[str]:
+    return [memo(net), f"{STAFF * WAGE} ALT", *net.member_addresses()[:STAFF]]
+
+
+def approve_by_phone(net: Community, name: str, is_last: bool = False) -> None:
+    result = "A member can execute it from" if is_last else "Motion approved"
+    phones.approve(net, net.phones[name], payroll_review(net), result)
+
+
+def execute_by_phone(net: Community, name: str, motion: int) -> None:
+    await_objections(net, motion)
+    phones.execute(net, net.phones[name], payroll_review(net))
+
+
+def suspension_of(net: Community, motion: int, name: str) -> int:
+    net.proposals[name] = net.get(f"motions/{motion}")["wait"]["suspension"]
+    return net.proposals[name]
 
 
 def submit_directly(net: Community, name: str) -> Json:
@@ -133,9 +188,10 @@ def elect_five_of_nine(net: Community) -> None:
         net.run(f"send {name} 200alt --from judy")
     net.run("account guardians bob,carol --delay 1d --from ada")
     net.phones = {name: phones.set_up(net, seed(name)) for name in PHONE_OWNERS}
-    nominate(net, "first board", CANDIDATES[1:])
+    nominate(net, "first board", CANDIDATES[1:], term="120d")
     phones.stand(net, net.phones["ada"], {"Display name": "Ada", "Statement": statement("ada")})
-    hold_election(net, "first board", FIRST_BOARD, runner_up="freya")
+    # An election's timelock is as long as a motion's wait.
+    hold_election(net, "first board", FIRST_BOARD, "freya", lambda _: net.run("devnet warp 10d8h"))
 
 
 def fund_the_board(net: Community) -> None:
@@ -144,16 +200,17 @@ def fund_the_board(net: Community) -> None:
 
 
 def approve_a_payroll_by_phone(net: Community) -> None:
-    with payroll(net, "April"):
-        approve_by_phone(net, "ada", "April")
-        approve_by_phone(net, "bjorn", "April")
-        approve_by_phone(net, "cleo", "April", "executed")
+    with payroll(net) as motion:
+        approve_by_phone(net, "ada")
+        approve_by_phone(net, "bjorn")
+        approve_by_phone(net, "cleo", is_last=True)
+        execute_by_phone(net, "bjorn", motion)
 
 
 def recover_from_a_lost_phone(net: Community) -> None:
-    with payroll(net, "May") as motion:
+    with payroll(net) as motion:
         net.run(f"committee approve {motion} --from ada --save old-key.json")
-        approve_by_phone(net, "ada", "May")  # By whoever found the phone.
+        approve_by_phone(net, "ada")  # By whoever found the phone.
         lost, net.phones["ada"] = net.phones["ada"], phones.set_up(net, seed("replacement"))
         net.run(f"keys import replacement --unencrypted --seed {seed('replacement')}")
         for guardian in ("bob", "carol"):
@@ -164,37 +221,112 @@ def recover_from_a_lost_phone(net: Community) -> None:
         equal(net.get(f"motions/{motion}")["approvals"], [net.address(TREASURER)])
 
         phones.add_account(net, net.phones["ada"], "ada")
-        approve_by_phone(net, "bjorn", "May")
-        approve_by_phone(net, "cleo", "May")
-        approve_by_phone(net, "ada", "May", "executed")
+        approve_by_phone(net, "bjorn")
+        approve_by_phone(net, "cleo")
+        approve_by_phone(net, "ada", is_last=True)
+        execute_by_phone(net, "ada", motion)
+
+
+def outlast_an_objection(net: Community) -> None:
+    """The member in the browser objects, a large holder joins, and the others vote No."""
+    with payroll(net) as motion:
+        approve(net, motion, "bjorn cleo emil")
+        texts = [memo(net), f"Pays {STAFF * WAGE} ALT", "Object by"]
+        web.object_to(net, motion, texts, "You propose to suspend", "Your Yes vote is recorded")
+        number = suspension_of(net, motion, "objection")
+        equal(net.get(f"motions/{motion}")["wait"]["heldBy"], None)
+        net.run(f"committee object {motion} --from validator4")
+        net.run(f"gov vote {number} no --from validator1,validator2,validator3")
+        net.run("devnet warp 4d")
+        operations.restart(net)
+        net.expect_error(f"committee execute {motion} --from {TREASURER}", "motion.held")
+        rerun_payroll(net)
+        equal(execute_due(net), [])
+        web.read(net, number, "waiting motions are held")
+        net.run("devnet warp 3d8h")
+        equal(net.proposal("objection")["status"], "rejected")
+        execute_due(net)
+    web.claim_deposit(net, number)
+
+
+def run_routine_payrolls(net: Community) -> None:
+    run_payrolls(net, 5, "bjorn cleo emil")
 
 
 def replace_two_members(net: Community) -> None:
-    leftovers = []
+    """The election is regular, but holders demand a ratification. The old board keeps paying."""
+    invoice = f"stream pay {net.stream('board budget')} emil"
 
-    def keep_paying() -> None:
-        pay_invoices(net, INVOICES // 2, "bjorn cleo emil")
-        leftovers.append(open_motion(net, f"stream pay {net.stream('board budget')} emil 50alt"))
+    def conclude(election: int) -> None:
+        invoices = [open_motion(net, f"{invoice} 1alt") for _ in range(INVOICES)]
+        for motion in invoices:
+            approve(net, motion, "bjorn cleo emil")
+        await_objections(net, invoices[-1])
+        equal([e["motion"] for e in execute_due(net) if e["type"] == "motionEnded"], invoices)
+        net.run("devnet warp 4d8h")
+        web.demand_ratification(net, election)
+        net.run(f"gov petition reopen {election} --from validator4")
+        net.run("devnet warp 3d")
+        number = net.get(f"gov/proposals/{election}")["election"]["ratification"]["proposal"]
+        web.vote_yes(net, number)
+        net.run(f"gov vote {number} yes --from validator1,validator2")
+        net.run(f"gov vote {number} no --from validator4")
+        net.run("devnet warp 7d")
+        equal(net.proposal("second board")["status"], "queued")
+        leftover = open_motion(net, f"{invoice} 50alt")
+        approve(net, leftover, "bjorn cleo emil")
+        net.run("devnet warp 2d8h")
+        equal(net.get(f"motions/{leftover}")["status"], "voided")
 
-    nominate(net, "second board", CANDIDATES[1:])
+    nominate(net, "second board", CANDIDATES[1:], term="365d")
     phones.stand(net, net.phones["ada"], {})
-    hold_election(net, "second board", SECOND_BOARD, runner_up="cleo", meanwhile=keep_paying)
-    equal([net.get(f"motions/{motion}")["status"] for motion in leftovers], ["voided"])
-    pay_invoices(net, INVOICES // 2, "bjorn freya gunnar")
+    hold_election(net, "second board", SECOND_BOARD, "cleo", conclude)
 
 
 def continue_the_budget(net: Community) -> None:
-    with payroll(net, "June") as motion:
+    with payroll(net) as motion:
         for name in ("cleo", "emil"):
             net.expect_error(f"committee approve {motion} --from {name}", "committee.not_member")
-        for name in ("freya", "gunnar"):
-            net.run(f"committee approve {motion} --from {name}")
-        approve_by_phone(net, "ada", "June", "executed")
+        approve(net, motion, "freya gunnar")
+        approve_by_phone(net, "ada", is_last=True)
+        execute_by_phone(net, "ada", motion)
     net.devices.close()
+    run_payrolls(net, 2, "bjorn freya gunnar")
 
+
+def stop_a_raid(net: Community) -> None:
+    """Four members pay the rest of the budget to an accomplice, until holders suspend the board."""
+    budget, before = net.stream("board budget"), net.balance("ingrid")
+    loot = UNSPENT + STAFF * WAGE
+    motion = open_motion(net, f"stream pay {budget} ingrid {loot}alt --memo Consulting")
+    approve(net, motion, "bjorn freya gunnar")
+    net.run("devnet warp 2d")
+    warnings = ["a quarter or more", "a new payee"]
+    shown = net.attempt("committee waiting -o table", check=True).stderr
+    assert all(warning in shown for warning in warnings), shown
+    net.run(f"committee object {motion} --from validator1")
+    number = suspension_of(net, motion, "suspension")
+    texts = [f"Pays {loot} ALT", *warnings]
+    web.object_to(net, motion, texts, f"You vote Yes on proposal {number}", "Vote recorded")
+    net.run(f"committee object {motion} --from validator2")
+    net.run(f"gov vote {number} veto --from validator4")
+    net.run("devnet warp 2d")
+    net.expect_error(f"committee execute {motion} --from {TREASURER}", "motion.held")
+    execute(net, "suspension", sender="validator1")
+    equal((net.get(f"motions/{motion}")["status"], net.balance("ingrid")), ("voided", before))
+    again = f"stream pay {budget} ingrid 1alt --as board --from {TREASURER}"
+    net.expect_error(again, "committee.suspended")
+
+
+def resume_after_the_suspension(net: Community) -> None:
+    for days in (30, 29):  # On a busy machine, one warp would approach the command timeout.
+        net.run(f"devnet warp {days}d")
+    run_payrolls(net, 1, "bjorn freya gunnar")
+    equal(net.board_payrolls, PAYROLLS)
     motion = open_motion(net, f"stream close {net.stream('board budget')}")
-    for name in ("bjorn", "freya", "gunnar"):
-        events = net.run(f"committee approve {motion} --from {name}")["events"]
+    approve(net, motion, "bjorn freya gunnar")
+    await_objections(net, motion)
+    events = execute_due(net)
     equal([int(e["returned"]) for e in events if e["type"] == "streamClosed"], [UNSPENT * ALT])
 
 
@@ -205,7 +337,7 @@ def read_the_first_payroll(net: Community) -> None:
     assert first["id"] not in [motion["id"] for motion in net.items(motions, PRUNED)], first
     assert first["endedHeight"] < net.get("status", PRUNED)["oldestHeight"], first
     motion = net.run(f"committee motion {first['id']} --verify --node {net.apis[PRUNED]}")
-    equal((motion["title"], len(motion["actions"])), ("April", STAFF))
+    equal((motion["title"], len(motion["actions"])), ("Payroll 1", STAFF))
     equal(set(motion["approvals"]), {net.address(name) for name in (TREASURER, *PHONE_OWNERS)})
 
 
@@ -214,6 +346,10 @@ CHAPTERS = (
     fund_the_board,
     approve_a_payroll_by_phone,
     recover_from_a_lost_phone,
+    outlast_an_objection,
+    run_routine_payrolls,
     replace_two_members,
     continue_the_budget,
+    stop_a_raid,
+    resume_after_the_suspension,
 )

@@ -26,7 +26,7 @@ class Community(DAO):
     def __init__(self, days: int, browser: Browser) -> None:
         super().__init__("year")
         self.days, self.browser = days, browser
-        self.initial_supply = self.payrolls = 0
+        self.initial_supply = self.payrolls = self.board_payrolls = 0
         self.streams: dict[str, int] = {}
         self.members: list[Member] = []
         self.web_member = ""  # The address of the member whose key is in the browser.

@@ -55,7 +55,7 @@ def hold_the_ceremony(net: Community) -> None:
     # Only a dev chain can warp. Its blocks and epochs are as short as mainnet bounds allow.
     net.output(
         f"genesis new --chain-id harbour --kind dev --rules mainnet --treasury 1000000alt "
-        f"--set community.name={COMMUNITY} "
+        f"--set community.name={COMMUNITY} --set gov.committeeDelay=3d "
         "--set consensus.blockInterval=20ms --set consensus.epochLength=16"
     )
     (net.directory / "entries").mkdir()

@@ -47,14 +47,24 @@ def claim_deposit(net: Community, phone: Browser) -> None:
 
 
 def approve(net: Community, phone: Browser, review: list[str], result: str) -> None:
+    finish_task(net, phone, "Motion to approve", review, "Approve", result)
+
+
+def execute(net: Community, phone: Browser, review: list[str]) -> None:
+    finish_task(net, phone, "Motion to execute", review, "Execute", "Motion executed")
+
+
+def finish_task(
+    net: Community, phone: Browser, task: str, review: list[str], button: str, result: str
+) -> None:
     """Starts at Home, without a link or the motion's number. The page counts the taps."""
     with visit(net, "", device=phone):
         phone.run(RECORD_INPUT)
-        see(phone, "Motion to approve")
+        see(phone, task)
         phone.tap("Review")
         see(phone, *review)
         phone.wait("Verified against block", "footer")
-        phone.tap("Approve")
+        phone.tap(button)
         see(phone, result)
         inputs = phone.run("return inputs")
         assert set(inputs) == {"touch"} and len(inputs) <= TAPS_MAX, inputs

@@ -106,6 +106,29 @@ def vote_yes(net: Community, proposal: int) -> None:
         sign(browser, "Yes", "Vote recorded")
 
 
+def object_to(net: Community, motion: int, texts: list[str], review: str, result: str) -> None:
+    """Starts at Home, where every holder sees the waiting motions."""
+    with visit(net, "") as browser:
+        see(browser, "Waiting motions", *texts)
+        browser.press(f"Object to motion {motion}")
+        see(browser, review)
+        browser.press("Sign and object")
+        see(browser, result)
+
+
+def claim_deposit(net: Community, proposal: int) -> None:
+    """Home no longer offers this once the node has pruned the submission's block."""
+    with visit(net, f"proposals/{proposal}") as browser:
+        browser.press("Claim deposit refund")
+        sign(browser, f"proposal {proposal}", "Claimed")
+
+
+def demand_ratification(net: Community, election: int) -> None:
+    with visit(net, f"proposals/{election}") as browser:
+        browser.press("Demand a ratification")
+        sign(browser, "only if a Yes/No vote on them passes", "Petition signed")
+
+
 def elect(net: Community, proposal: int, names: list[str], *texts: str) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         see(browser, "Projected winner", *texts)

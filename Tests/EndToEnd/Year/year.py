@@ -23,7 +23,7 @@ from harness.dao import NODES
 from harness.expect import equal
 from harness.steps import play
 
-DAYS_MIN = 125  # The board's chapters start on day 91 and take 32 days.
+DAYS_MIN = 255  # The board's chapters start on day 91 and take about 160 days.
 
 
 def finish_the_year(net: Community) -> None:
