@@ -41,10 +41,9 @@ extension GenesisCommand {
             }
             Console.write("accounts    \(genesis.accounts.count)")
             let advice = GenesisAdvice(genesis)
-            let failures = advice.toleratedFailures
-            Console.write(
-                "validators  \(genesis.validators.count), of which "
-                    + (failures == 0 ? "none may fail" : "any \(failures) may fail"))
+            let tolerance = FaultTolerance(powers: (genesis.bonds ?? []).map(\.value))
+            Console.write("validators  \(genesis.validators.count), of which \(tolerance)")
+            for line in advice.validatorLines { show("            \(line)") }
             if let supply = genesis.supply {
                 Console.write("supply      \(genesis.print(supply))")
                 for part in advice.supplyParts { show("            \(part)") }

@@ -5,6 +5,9 @@ import Texts
 /// What a sound genesis means for the people who found it: how many validators may fail, and what
 /// it costs to stop the chain.
 struct GenesisAdvice {
+    /// In basis points.
+    private static let usualCommissionMax: UInt16 = 2_000
+
     private let genesis: Genesis
     private let bonds: [UInt64]
 
@@ -15,18 +18,7 @@ struct GenesisAdvice {
 
     private var staked: UInt64 { bonds.reduce(0, +) }
 
-    /// How many validators may be down at once, whichever they are: the others still have more than
-    /// two thirds of the power.
-    var toleratedFailures: Int {
-        var rest = staked
-        var count = 0
-        for bond in bonds.sorted(by: >) {
-            rest -= bond
-            guard UInt128(rest) * 3 > UInt128(staked) * 2 else { break }
-            count += 1
-        }
-        return count
-    }
+    var toleratedFailures: Int { FaultTolerance(powers: bonds).count }
 
     /// Where the tokens are; what is at stake is no part of the accounts' balances.
     var supplyParts: [String] {
@@ -75,7 +67,8 @@ struct GenesisAdvice {
     var warnings: [String] {
         [
             treasuryWarnings, accountWarnings, endpointWarnings, reachabilityWarnings,
-            powerWarnings, feeWarnings, periodWarnings, safeguardWarnings, delayWarnings,
+            powerWarnings, commissionWarnings, feeWarnings, periodWarnings, safeguardWarnings,
+            delayWarnings,
             genesis.committeeSummaries.flatMap(\.warnings), Electorate(genesis).warnings,
         ].flatMap(\.self)
     }
@@ -86,6 +79,23 @@ struct GenesisAdvice {
             "the treasury is empty, so proposals can spend only its later share of inflation and "
                 + "fees; fund it with `genesis create --treasury` or `genesis set treasury=AMOUNT`"
         ]
+    }
+
+    /// What each validator has chosen, and the stake that others get with it.
+    var validatorLines: [String] {
+        zip(genesis.validators, bonds).sorted { $0.0.moniker < $1.0.moniker }.map { entry, bond in
+            "\(printable(entry.moniker)): \(entry.commissionText) commission "
+                + "on \(genesis.print(Amount(bond).lowered(by: entry.selfBond.value))) delegated, "
+                + "\(genesis.print(entry.selfBond)) self-bond"
+        }
+    }
+
+    var commissionWarnings: [String] {
+        genesis.validators.filter { $0.commission > Self.usualCommissionMax }.map {
+            "\(printable($0.moniker)) keeps \($0.commissionText) of its "
+                + "delegators' rewards as commission; ask its operator for a new entry with a lower "
+                + "--commission"
+        }
     }
 
     private var delayWarnings: [String] {
@@ -257,27 +267,37 @@ struct GenesisAdvice {
 extension Genesis {
     /// The smallest stake that can spend from the treasury (<doc:AttackCosts#Votes>).
     func treasuryRisk(stake: Amount, _ when: String) -> String {
+        let (least, all) = (powerToSpend(of: stake), powerToPass(.constitution, of: stake))
+        return "If nobody else votes, \(PercentText.print(least, of: stake.value)) of the stake "
+            + "(\(print(Amount(least))) \(when)) can spend from the treasury, and "
+            + "\(PercentText.print(all, of: stake.value)) can empty it over time."
+    }
+
+    func powerToSpend(of stake: Amount) -> UInt64 {
+        let tracks: [Track] = [.spendSmall, .spendMedium, .spendLarge, .constitution]
+        return tracks.map { powerToPass($0, of: stake) }.min() ?? 0
+    }
+
+    /// If nobody else votes.
+    private func powerToPass(_ track: Track, of stake: Amount) -> UInt64 {
         func power(_ ratio: Ratio, dividedBy divisor: UInt64 = 1) -> UInt64 {
             let denominator = divisor * UInt64(ratio.denominator)
             return multiplyDividingUp(stake.value, UInt64(ratio.numerator), by: denominator) ?? 0
         }
-        func needed(_ track: Track) -> UInt64 {
-            let row = parameters.row(track)
-            let hasSecondCall =
-                revision.hasSecondCall && parameters.allowsSecondCall
-                && (track < .spendLarge || !revision.restrictsSecondCalls)
-            return hasSecondCall
-                ? power(row.quorum, dividedBy: 3) : power(row.quorum.maximum(row.minYes))
-        }
-        let tracks: [Track] = [.spendSmall, .spendMedium, .spendLarge, .constitution]
-        let least = tracks.map(needed).min() ?? 0
-        return "If nobody else votes, \(PercentText.print(least, of: stake.value)) of the stake "
-            + "(\(print(Amount(least))) \(when)) can spend from the treasury, and "
-            + "\(PercentText.print(needed(.constitution), of: stake.value)) can empty it over time."
+        let row = parameters.row(track)
+        let hasSecondCall =
+            revision.hasSecondCall && parameters.allowsSecondCall
+            && (track < .spendLarge || !revision.restrictsSecondCalls)
+        return hasSecondCall
+            ? power(row.quorum, dividedBy: 3) : power(row.quorum.maximum(row.minYes))
     }
 
     var hasMainnetRules: Bool { kind != .development || parameters.isRehearsal }
 
     /// The minimum balance once the chain runs.
     var leastBalance: Amount { revision >= .two ? parameters.minBalance : .zero }
+}
+
+extension GenesisEntry {
+    var commissionText: String { PercentText.print(UInt64(commission), of: 10_000) }
 }

@@ -139,7 +139,7 @@ extension Genesis {
             text, name, symbol: nativeAsset.symbol, decimals: nativeAsset.decimals)
     }
 
-    func print(_ amount: Amount) -> String {
+    package func print(_ amount: Amount) -> String {
         AmountText.print(
             amount, symbol: nativeAsset.symbol.uppercased(), decimals: nativeAsset.decimals)
     }

@@ -77,8 +77,9 @@ extension GenesisCommand {
             try options.write(genesis, lines.joined(separator: "\n"))
         }
 
-        func readList() throws -> AccountList {
-            let list = try AccountList(file: file, listOptions, extras: MemberAllocation.columns)
+        func readList(required: [ListColumn] = [.address, .amount]) throws -> AccountList {
+            let list = try AccountList(
+                file: file, listOptions, extras: MemberAllocation.columns, required: required)
             if skipMissing, inviter == nil {
                 list.skip(because: "no address") { list.cell(.address, of: $0).isEmpty }
             }

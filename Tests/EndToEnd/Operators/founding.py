@@ -6,11 +6,17 @@ import pty
 import re
 import select
 import socket
+import ssl
 import subprocess
 import time
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from http.client import HTTPSConnection
+from urllib.parse import urlsplit
 
+from harness.binary import REPOSITORY
 from harness.expect import equal
+from harness.nginx import serve
 from harness.node import Node
 from signer_harness import Signer, assert_refused, wait_active, wait_standby
 from trials import trial
@@ -184,6 +190,80 @@ def changed_lists(cluster):
     result = cluster.attempt(f"{CREATE} --members members.csv", check=True)
     assert "1 by invitation" in result.stdout and "most of the votes" not in result.stderr
     assert "address-column" not in read(cluster, "founding.json")
+
+
+@trial(gate=True)
+def nothing_unsaid(cluster):
+    members = cluster.directory / "members.csv"
+
+    def register(count):
+        rows = (f"{n},Member {n},m{n}@example.org" for n in range(1, count + 1))
+        members.write_text("\n".join(["Member no.,Name,Email", *rows]))
+
+    def create(flags=""):
+        result = cluster.attempt(f"{CREATE} {flags}", check=True)
+        return " ".join((result.stdout + result.stderr).split())
+
+    register(13)
+    first = f"{CREATE} {ANSWERS} --address-column none"
+    cluster.expect_error(f"{first} --equal-amount 1000", "for equal shares, pass")
+    first += " --amount-column none"
+    cluster.expect_error(first, "--equal-amount is missing")
+    cluster.expect_error(f"{first} --equal-amount 1000 --treasury 50.000", "ambiguous")
+    told = create(f"{first.removeprefix(CREATE)} --equal-amount 1000 --web-host Wendy")
+    for text in ["hold 13000 ALT", "20 times its self-bond", "Wendy must serve the web app"]:
+        assert text in told, told
+    create("--set treasury=7000alt")
+    assert "treasury 9000 ALT" in create("--treasury 9000")
+
+    nodes = prepare(cluster, "v1", "v2", "v3")
+    issued = read(cluster, "operators.txt")
+    register(14)
+    assert "self-bond of" not in create() and read(cluster, "operators.txt") == issued
+    register(40)
+    told = create()
+    assert "no longer fits" in told and "0 of 4" in told, told
+    for node in nodes:
+        cluster.output(instructions(node)[0].replace("--new-key", ""))
+    cluster.output(f"{instructions(Node(cluster, 'v4'))[0]} --commission 100%")
+    told = create()
+    assert "v4 keeps 100 % of its delegators' rewards" in told and "v1: 5 % commission" in told, told
+    equal(read(cluster, LINKS).count("https://dao.example.org"), 40)
+
+
+@trial
+def web_host(cluster):
+    """Follows web-host.txt, and opens an invitation link through the generated configuration."""
+
+    def rules(configuration):
+        lines = configuration[configuration.index("ssl_protocols") :].splitlines()
+        return [line for line in lines if not line.strip().startswith("#")]
+
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS}")
+    nodes = prepare(cluster, "v1", "v2", "v3", "v4")
+    launch(nodes, cluster.output(CREATE))
+    web, digest = Node(cluster, "web"), cluster.output("genesis hash")
+    cluster.nodes.append(web)
+    steps = read(cluster, "web-host.txt").replace("HASH", digest)
+    *setup, _ = re.findall(r"^ +althing (.*)", steps, re.MULTILINE)
+    for command in setup:
+        cluster.output(command)
+    web.start(f"--set api.listen={web.host} --set p2p.listen={web.peer}", False)
+    web.wait_height(1)
+
+    site = read(cluster, "web-nginx.conf")
+    equal(rules(site), rules((REPOSITORY / "Tools/packaging/nginx.conf").read_text()))
+    secure, plain = serve(cluster, site.replace("127.0.0.1:7070", web.host), "dao.example.org")
+    link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
+    tls = ssl.create_default_context(cafile=cluster.directory / "tls.pem")
+    for path, status in {urlsplit(link).path or "/": 200, "/v1/status": 200, "/metrics": 404}.items():
+        with closing(HTTPSConnection("127.0.0.1", secure, context=tls, timeout=60)) as connection:
+            connection.request("GET", path, headers={"Host": "dao.example.org"})
+            equal((path, connection.getresponse().status), (path, status))
+    (cluster.directory / "link").write_text(link)
+    accept = "invite accept --link-file link --validator v1 --from alice --yes"
+    cluster.output(f"{accept} --node http://127.0.0.1:{plain}")
 
 
 @trial

@@ -29,22 +29,38 @@ def self_sign(directory: Path, ip: str = "127.0.0.1") -> None:
     subprocess.run(command.split(), cwd=directory, check=True, capture_output=True)
 
 
+def replacing(site: str, replacements: dict[str, str]) -> str:
+    for example, local in replacements.items():
+        equal((example, site.count(example)), (example, 1))
+        site = site.replace(example, local)
+    return site
+
+
 def start_nginx(sandbox: Sandbox, name: str, *upstreams: str) -> tuple[int, int]:
+    site = replacing(
+        (REPOSITORY / "Tools/packaging/nginx.conf").read_text(),
+        {
+            "server 10.0.0.11:7070;": "".join(f"server {host};" for host in upstreams),
+            "server 10.0.0.12:7070;": "",
+            "server_name api.example.org": f"server_name {name}",
+        },
+    )
+    return serve(sandbox, site, "api.example.org")
+
+
+def serve(sandbox: Sandbox, site: str, certificate: str) -> tuple[int, int]:
     """Returns the HTTPS port, and a port on which the same site has no TLS."""
     require("nginx-light", "openssl")
     directory, secure, plain = sandbox.directory, new_port(), new_port()
     self_sign(directory)
-    site = (REPOSITORY / "Tools/packaging/nginx.conf").read_text()
-    for example, local in {
-        "server 10.0.0.11:7070;": "".join(f"server {host};" for host in upstreams),
-        "server 10.0.0.12:7070;": "",
-        "listen 443 ssl;": f"listen 127.0.0.1:{secure} ssl; listen 127.0.0.1:{plain};",
-        "server_name api.example.org": f"server_name {name}",
-        "/etc/ssl/certs/api.example.org.pem": "tls.pem",
-        "/etc/ssl/private/api.example.org.key": "tls.key",
-    }.items():
-        equal((example, site.count(example)), (example, 1))
-        site = site.replace(example, local)
+    site = replacing(
+        site,
+        {
+            "listen 443 ssl;": f"listen 127.0.0.1:{secure} ssl; listen 127.0.0.1:{plain};",
+            f"/etc/ssl/certs/{certificate}.pem": "tls.pem",
+            f"/etc/ssl/private/{certificate}.key": "tls.key",
+        },
+    )
     (directory / "site.conf").write_text(site)
     (directory / "nginx.conf").write_text(MAIN_CONFIG)
     sandbox.spawn("nginx", ["/usr/sbin/nginx", "-p", directory, "-c", "nginx.conf", "-e", "stderr"])

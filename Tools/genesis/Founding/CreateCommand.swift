@@ -38,22 +38,37 @@ extension GenesisCommand {
         @OptionGroup var flags: FoundingAnswers
 
         func run() throws {
-            let saved = try FoundingAnswers.saved()
-            let outputs = [Self.genesis, Self.links, Self.draft, Self.instructions]
+            var saved = try FoundingAnswers.saved()
+            // A newer binary must not change the rules of a founding that is under way.
+            if let old = try? GenesisFile.read(Self.draft), old.revision != .newest {
+                let version = saved?.protocolVersion ?? "\(old.revision.rawValue)"
+                saved?.protocolVersion = version
+            }
+            let outputs = [
+                Self.genesis, Self.links, Self.draft, Self.instructions, WebHost.instructionsFile,
+                WebHost.proxyFile,
+            ]
             if saved == nil, let file = outputs.first(where: exists) {
                 throw CommandError(
                     "file.exists", "\(file) already exists; nothing was changed",
                     hint: "run this command in a new directory", exit: .refused)
             }
             var interview = try FoundingInterview(flags: flags, saved: saved)
-            let plan = try interview.plan()
+            let plan = try interview.plan(issuedBond: issuedBond)
             var genesis = plan.draft
             let names = (try? FileManager.default.contentsOfDirectory(atPath: Self.entries)) ?? []
             let files = Collect.files(of: names)
-            if !files.entries.isEmpty {
+            if let old = plan.replacedBond {
+                Console.note(
+                    "warning: the self-bond of \(genesis.print(old)) no longer fits the list and the "
+                        + "parameters, and is now \(genesis.print(plan.selfBond)); send the operators "
+                        + "the new \(Self.instructions), and ask for new entries")
+            }
+            let usable = files.entries.filter { hasEnoughBond($0, for: genesis) }
+            if !usable.isEmpty {
                 var collect = try Collect.parse([Self.entries])
                 collect.balance = genesis.print(plan.operatorBalance)
-                genesis = try collect.adding(files.entries, to: genesis)
+                genesis = try collect.adding(usable, to: genesis)
             }
             for name in files.others { Console.note("skipped \(Self.entries)/\(name): not .json") }
             if genesis.validators.count < plan.validators {
@@ -61,6 +76,24 @@ extension GenesisCommand {
             } else {
                 try finish(genesis, plan, interview.answers)
             }
+        }
+
+        /// The instructions are the record of what the operators were told to sign.
+        private var issuedBond: String? {
+            let text = try? GivenText.read(file: Self.instructions)
+            return text?.firstMatch(of: /--self-bond (\S+)/).map { String($0.1) }
+        }
+
+        private func hasEnoughBond(_ name: String, for genesis: Genesis) -> Bool {
+            let (path, minimum) = ("\(Self.entries)/\(name)", genesis.parameters.minSelfBond)
+            // Collecting reports an unreadable entry.
+            guard let entry = try? GenesisFile.readEntry(path), entry.selfBond < minimum else {
+                return true
+            }
+            Console.note(
+                "skipped \(printable(path)): its self-bond is below the \(genesis.print(minimum)) "
+                    + "that this list needs; ask for a new entry from \(Self.instructions)")
+            return false
         }
 
         private func exists(_ path: String) -> Bool { FileManager.default.fileExists(atPath: path) }
@@ -73,13 +106,17 @@ extension GenesisCommand {
             show(plan.explanation)
             review(genesis, plan)
             plan.majorityWarning.map(Console.note)
-            GenesisAdvice(genesis).treasuryWarnings.forEach { Console.note("warning: " + $0) }
+            let advice = GenesisAdvice(genesis)
+            for text in advice.treasuryWarnings + advice.commissionWarnings {
+                Console.note("warning: " + text)
+            }
             if exists(Self.genesis) { Console.note("warning: \(Self.genesis) was not updated") }
-            show([
-                "", "Next: send \(Self.draft) and \(Self.instructions) to the operators.",
-                "Put their entries in \(Self.entries)/, then run: "
-                    + Shell.command(["genesis", "create"]),
-            ])
+            show(
+                [
+                    "", "Next: send \(Self.draft) and \(Self.instructions) to the operators.",
+                    "Put their entries in \(Self.entries)/, then run: "
+                        + Shell.command(["genesis", "create"]),
+                ] + hosting(answers))
         }
 
         private func finish(_ collected: Genesis, _ plan: FoundingPlan, _ answers: FoundingAnswers)
@@ -121,7 +158,9 @@ extension GenesisCommand {
             review(genesis, plan)
             try Check.parse([]).run()
             links?.warnings(for: genesis).forEach(Console.note)
-            show(["", "Next: send \(Self.genesis) to the operators, and tell them its hash."])
+            show(
+                ["", "Next: send \(Self.genesis) to the operators, and tell them its hash."]
+                    + hosting(answers))
             guard !genesis.invitations.isEmpty else { return }
             show(["At launch, send each invited member their link from \(Self.links)."])
         }
@@ -131,10 +170,29 @@ extension GenesisCommand {
             try GenesisFile.write(plan.draft, to: Self.draft)
             try GenesisFile.write(plan.instructions, to: Self.instructions)
             try? DurableFile.createDirectory(Self.entries, access: .shared)
+            guard let host = answers.page.flatMap(WebHost.init) else { return }
+            try GenesisFile.write(host.instructions, to: WebHost.instructionsFile)
+            try GenesisFile.write(host.proxyConfiguration, to: WebHost.proxyFile)
+        }
+
+        private func hosting(_ answers: FoundingAnswers) -> [String] {
+            guard let page = answers.page.map(printable) else {
+                return ["For instructions on serving the web app, add --page URL."]
+            }
+            let who = answers.webHost.map(printable) ?? "You"
+            let task = "\(who) must serve the web app at \(page)"
+            guard WebHost(page: page) != nil else {
+                return ["\(task); see \"Serve a public API\" in the manual."]
+            }
+            return [
+                "\(task); the steps are in \(WebHost.instructionsFile) and \(WebHost.proxyFile)."
+            ]
         }
 
         private func review(_ genesis: Genesis, _ plan: FoundingPlan) {
-            let names = genesis.validators.map { ", " + printable($0.moniker) }.sorted()
+            let names = genesis.validators.map {
+                ", \(printable($0.moniker)) (\($0.commissionText) commission)"
+            }.sorted()
             show(["entries     \(names.count) of \(plan.validators)" + names.joined()])
             // A self-bond is new tokens, and its operator chooses the amount.
             for entry in genesis.validators where entry.selfBond != plan.selfBond {

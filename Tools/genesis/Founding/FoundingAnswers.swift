@@ -15,6 +15,9 @@ struct FoundingAnswers: ParsableArguments {
     @Option(help: "The member list: a CSV file with addresses and amounts.")
     var members: String?
 
+    @Option(help: "Each member's tokens, if the list has no amounts.")
+    var equalAmount: String?
+
     @Option(help: "The treasury's tokens, in addition to the members'.")
     var treasury: String?
 
@@ -29,6 +32,9 @@ struct FoundingAnswers: ParsableArguments {
 
     @Option(help: "The web app's public https URL, for invitation links.")
     var page: String?
+
+    @Option(help: "Who serves the web app at that URL (default: you).")
+    var webHost: String?
 
     @Option(help: "The chain ID (default: from the name).")
     var chainID: String?
@@ -54,6 +60,7 @@ struct FoundingAnswers: ParsableArguments {
             "name": name, "symbol": symbol, "members": members, "treasury": treasury,
             "turnout": turnout, "time": time, "validators": validators, "page": page,
             "chain-id": chainID, "kind": kind, "protocol-version": protocolVersion, "stake": stake,
+            "equal-amount": equalAmount, "web-host": webHost,
             "address-column": list.addressColumn, "amount-column": list.amountColumn,
             "name-column": list.nameColumn, "decimal-mark": list.decimalMark?.rawValue,
         ]
@@ -63,6 +70,20 @@ struct FoundingAnswers: ParsableArguments {
         if list.round { all.append("--round") }
         if list.sumDuplicates { all.append("--sum-duplicates") }
         return all.indices.filter { all.lastIndex(of: all[$0]) == $0 }.map { all[$0] }
+    }
+
+    /// Turns each `--set` that has its own flag into that flag, so that the newest answer wins.
+    func withoutAliases() -> Self {
+        var answers = self
+        let aliases: [(String, WritableKeyPath<Self, String?>)] = [
+            ("treasury=", \.treasury), ("time=", \.time), ("community.name=", \.name),
+        ]
+        for (prefix, field) in aliases {
+            guard let last = set.last(where: { $0.hasPrefix(prefix) }) else { continue }
+            answers[keyPath: field] = String(last.dropFirst(prefix.count))
+            answers.set.removeAll { $0.hasPrefix(prefix) }
+        }
+        return answers
     }
 
     /// Nil before the first run.

@@ -14,23 +14,19 @@ struct FoundingInterview {
     private let assumesNoAddresses: Bool
 
     init(flags: FoundingAnswers, saved: FoundingAnswers?) throws {
-        accepted = try saved ?? .parse([])
+        accepted = try (saved ?? .parse([])).withoutAliases()
         if let members = flags.members, members != accepted.members {
-            accepted.list = try ListOptions.parse([])
+            (accepted.list, accepted.equalAmount) = (try ListOptions.parse([]), nil)
         }
         let columns = (saved: accepted.list.addressColumn, given: flags.list.addressColumn)
         assumesNoAddresses = columns.saved == "none" && columns.given == nil
-        answers = try .parse(accepted.arguments + flags.arguments)
+        answers = try .parse(accepted.arguments + flags.withoutAliases().arguments)
     }
 
-    mutating func plan() throws -> FoundingPlan {
+    /// - Parameter issuedBond: the self-bond in the operators' present instructions.
+    mutating func plan(issuedBond: String?) throws -> FoundingPlan {
         var draft = try identity()
-        let (list, amounts) = try ask(\.members, "--members", "Member list (a CSV file)") {
-            [answers] path in
-            let importer = try GenesisCommand.AddAccounts(founding: answers, list: path)
-            let list = try importer.readList()
-            return (list, try importer.amounts(in: list, FoundingPlan.permissive(draft)))
-        }
+        let (list, amounts) = try members(of: FoundingPlan.permissive(draft))
         if assumesNoAddresses, list.containsAddresses {
             throw CommandError(
                 "list.invalid", "the list has addresses, but you earlier chose no address column",
@@ -41,6 +37,7 @@ struct FoundingInterview {
         (answers.list, accepted.list) = (list.options, list.options)
         let total = draft.print(amounts.clampedSum)
         try ask(\.treasury, "--treasury", "Treasury, in addition to the members' \(total)") {
+            try Self.checkIsUnambiguous($0)
             try draft.set("treasury", to: $0)
         }
         let turnout = try ask(
@@ -68,12 +65,58 @@ struct FoundingInterview {
         }
         if list.rows.contains(where: { list.cell(.address, of: $0).isEmpty }) {
             list.hasLinksFile = true
+        }
+        if list.hasLinksFile || answers.page != nil || answers.webHost != nil {
             try ask(\.page, "--page", "Web app URL for invitations, like https://dao.example.org") {
                 try InvitationLink.check(page: $0)
             }
         }
         return try FoundingPlan(
-            draft, list: list, amounts: amounts, turnout: turnout, validators: count, answers)
+            draft, list: list, amounts: amounts, turnout: turnout, validators: count,
+            issuedBond: issuedBond.flatMap { try? draft.amount($0, "the self-bond") }, answers)
+    }
+
+    private mutating func members(of draft: Genesis) throws -> (AccountList, [Amount]) {
+        let importer = try GenesisCommand.AddAccounts(founding: answers)
+        let (list, listed) = try ask(\.members, "--members", "Member list (a CSV file)") {
+            [answers] path -> (AccountList, [Amount]?) in
+            var reader = try GenesisCommand.AddAccounts(founding: answers, list: path)
+            let list = try reader.readList()
+            reader.listOptions = list.options
+            if list.lacksAmounts { return (try reader.readList(required: [.address]), nil) }
+            do {
+                return (list, try importer.amounts(in: list, draft))
+            } catch let error as CommandError where list.isUndecided(.amount) {
+                throw CommandError(
+                    error.code, error.message, hint: "for equal shares, pass --amount-column none",
+                    exit: error.exit)
+            }
+        }
+        guard let listed else {
+            let question = "The list has no amounts. Equal amount for each member"
+            return try ask(\.equalAmount, "--equal-amount", question) { text in
+                try Self.checkIsUnambiguous(text)
+                let amount = try draft.amount(text, "--equal-amount")
+                try list.give(each: amount, of: draft.nativeAsset)
+                return (list, try importer.amounts(in: list, draft))
+            }
+        }
+        guard answers.equalAmount == nil else {
+            throw CommandError(
+                "list.invalid", "the list has amounts, but you also chose --equal-amount",
+                hint: "pass --amount-column none to ignore the list's amounts, or remove "
+                    + "--equal-amount from the command and from \(FoundingAnswers.path)",
+                exit: .usage)
+        }
+        return (list, listed)
+    }
+
+    /// Many languages write fifty thousand as 50.000.
+    private static func checkIsUnambiguous(_ text: String) throws {
+        guard let match = text.prefixMatch(of: /([1-9]\d{0,2})\.(\d{3})(?!\d)/) else { return }
+        throw CommandError(
+            "amount.invalid", "`\(printable(text))` is ambiguous",
+            hint: "write \(match.1)\(match.2), or \(match.0)0 for a fraction", exit: .usage)
     }
 
     /// An empty genesis with the community's name, chain ID and token.

@@ -9,6 +9,8 @@ struct FoundingPlan {
     let list: AccountList
     let validators: Int
     let selfBond: Amount
+    /// The self-bond of earlier instructions, if it no longer fits.
+    let replacedBond: Amount?
     /// The members with an address come first, then the invited members.
     private let amounts: [Amount]
     /// In basis points.
@@ -45,7 +47,7 @@ struct FoundingPlan {
 
     init(
         _ empty: Genesis, list: AccountList, amounts: [Amount], turnout: UInt32, validators: Int,
-        _ answers: FoundingAnswers
+        issuedBond: Amount?, _ answers: FoundingAnswers
     ) throws {
         (draft, self.list, self.amounts, self.validators) = (empty, list, amounts, validators)
         let (total, treasury) = (amounts.clampedSum, empty.treasury.map(\.amount).clampedSum.value)
@@ -53,7 +55,11 @@ struct FoundingPlan {
         try empty.checkSupply(supply <= Limits.supplyMax)
         // A tenth in all leaves capacity for nearly twice the members' tokens.
         let share = max(total.value / UInt64(10 * validators), 1)
-        let bond = share - share % Self.powerOfTen(atMost: share / 10)
+        // Operators may have signed the issued one, so it stays while it roughly fits.
+        let fitting = share - share / 3...share + share / 2
+        let bond =
+            issuedBond.flatMap { fitting.contains($0.value) ? $0.value : nil }
+            ?? share - share % Self.powerOfTen(atMost: share / 10)
         let sorted = amounts.map(\.value).sorted()
         let unstaked = UInt64(10_000 - (try PercentText.basisPoints(answers.stakeShare, "--stake")))
         stakeShare = 10_000 - unstaked
@@ -77,6 +83,7 @@ struct FoundingPlan {
         try Self.capQuorums(of: &draft.parameters, for: turnout)
         for change in answers.set { try draft.set(change) }
         selfBond = max(Amount(bond), draft.parameters.minSelfBond)
+        replacedBond = issuedBond == selfBond ? nil : issuedBond
         let problems = draft.parameters.validate(
             supply: bonds.advanced(by: supply), draft.revision,
             decimals: draft.nativeAsset.decimals)
@@ -136,7 +143,7 @@ struct FoundingPlan {
             "treasury    \(draft.print(draft.treasury.map(\.amount).clampedSum))",
             "self-bonds  Each operator gets \(draft.print(selfBond)) of new stake. Together they "
                 + "have \(PercentText.print(bonds.value, of: held.value)) of the votes if members "
-                + "stake everything, and more until then.",
+                + "stake everything, and more until then." + bondRisk(of: held),
             "deposits    Proposing locks \(deposit(.text)) for a poll, and "
                 + "\(deposit(.constitution)) for a change to the voting rules.",
             "quorums     \(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
@@ -144,6 +151,13 @@ struct FoundingPlan {
                 + "emergency action needs \(needed(.fast)).",
             "risk        " + draft.treasuryRisk(stake: held, "if members stake everything"),
         ] + delayExplanation
+    }
+
+    private func bondRisk(of stake: Amount) -> String {
+        guard bonds.value >= draft.powerToSpend(of: stake) else { return "" }
+        return " That is enough to spend from the treasury if nobody else votes. It cannot be much "
+            + "less, because a validator's stake is limited to \(GenesisEntry.backingMax) times its "
+            + "self-bond."
     }
 
     private var delayExplanation: [String] {

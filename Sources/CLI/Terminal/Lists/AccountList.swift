@@ -37,6 +37,8 @@ public final class AccountList {
     /// From a title such as `All amounts in GOLD`.
     private var statedUnits: Set<String> = []
     private let name: String
+    /// Stands in for the amount column.
+    private var equalAmount: String?
     let headings: [ListTitle]
 
     var layout: ListLayout { table.layout }
@@ -92,6 +94,10 @@ public final class AccountList {
             throw CommandError(list: name, [ListProblem("the list has no rows")])
         }
         for (role, likely) in table.undecided {
+            guard role != .amount || !likely.isEmpty || !required.contains(role) else {
+                problems.append(ListProblem("the list has no amounts; add a column for them"))
+                continue
+            }
             let menu = table.menu(of: likely.isEmpty ? Array(table.titles.indices) : likely)
             let none = role == .address ? likely.isEmpty : !required.contains(role)
             problems.append(
@@ -106,7 +112,9 @@ public final class AccountList {
         return options.decimalMark ?? (marks.count == 1 ? marks.first : nil)
     }
 
-    func isUndecided(_ role: ListColumn) -> Bool { table.undecided.contains { $0.role == role } }
+    package func isUndecided(_ role: ListColumn) -> Bool {
+        table.undecided.contains { $0.role == role }
+    }
 
     /// Nothing is asked once the list is certain to be refused.
     func agrees(_ question: String) -> Bool {
@@ -115,12 +123,31 @@ public final class AccountList {
 
     // MARK: Cells
 
-    public func has(_ column: ListColumn) -> Bool { layout[column] != nil }
+    public func has(_ column: ListColumn) -> Bool {
+        layout[column] != nil || column == .amount && equalAmount != nil
+    }
+
+    /// Whether no column could hold amounts, or the user has said so.
+    package var lacksAmounts: Bool {
+        table.undecided.map(\.role) == [.amount]
+            && (options.amountColumn == "none" || table.undecided[0].candidates.isEmpty)
+    }
+
+    /// Gives every row of a list without amounts the same one.
+    package func give(each amount: Amount, of asset: Asset) throws {
+        guard amount > .zero else {
+            throw CommandError("amount.invalid", "the amount must be above 0", exit: .usage)
+        }
+        // An exponent needs no decimal mark, which the list's options might contradict.
+        equalAmount = "\(amount.value)e-\(asset.decimals)"
+    }
 
     /// Whether any column has an address, including the ignored columns.
     package var containsAddresses: Bool { rows.contains { $0.cells.contains(where: \.isAddress) } }
 
-    public func cell(_ column: ListColumn, of row: Row) -> String { row[layout[column]] }
+    public func cell(_ column: ListColumn, of row: Row) -> String {
+        (column == .amount ? equalAmount : nil) ?? row[layout[column]]
+    }
 
     /// The unit in a column's title, such as the `days` of `Cliff (days)`.
     public func unit(of column: ListColumn) -> String {
