@@ -2,15 +2,18 @@ import Chain
 import Cryptography
 import StateTree
 
-/// The edits of a format 2 restart, made once before its block's steps
+/// The edits of a restart of format 2 or 3, made once before its block's steps
 /// (<doc:StateAndEncoding#Restarts>).
 enum Amendments {
     static func apply(
-        _ amendments: [Amendment], excluding absent: [Address], at block: BlockContext,
+        _ terms: Continuation.Terms, excluding absent: [Address], at block: BlockContext,
         rules: Rules, in state: inout State
     ) throws(ContinuationProblem) {
+        if terms.deactivatesMovedStake {
+            MovedStake.deactivate(from: absent + terms.retired, in: &state)
+        }
         for account in absent { exclude(account, at: block, rules, in: &state) }
-        for (index, amendment) in amendments.enumerated() {
+        for (index, amendment) in terms.amendments.enumerated() {
             do throws(Rejection) {
                 try apply(amendment, at: block, rules, in: &state)
             } catch {
@@ -81,9 +84,11 @@ enum Amendments {
 
 extension Continuation {
     /// The operators whose validators the restart retires.
-    public var retired: [Address] {
-        (terms?.amendments ?? []).compactMap {
-            if case .retire(let account) = $0 { account } else { nil }
-        }
+    public var retired: [Address] { terms?.retired ?? [] }
+}
+
+extension Continuation.Terms {
+    var retired: [Address] {
+        amendments.compactMap { if case .retire(let account) = $0 { account } else { nil } }
     }
 }

@@ -19,7 +19,8 @@ extension Ledger {
     /// - Parameters:
     ///   - header: of the block that the state is after.
     ///   - terms: the amendments and ancestors; the lost seats are derived. Nil for format 1.
-    /// - Precondition: the state has its frame (`hasFrame`); nothing else of it is read.
+    ///     The result has format 3 only if they ask for it and counted stake has moved.
+    /// - Precondition: the state has its frame (`hasFrame`). Only format 3 reads more of it.
     public static func genesis(
         after header: Header, without absent: [Address], terms: Continuation.Terms? = nil,
         at time: Timestamp, over reader: some StateReader
@@ -27,6 +28,9 @@ extension Ledger {
         let facts = Queries.chainFacts(over: reader)
         let first = Queries.epoch(over: reader).advanced(by: 1)
         let amendments = (terms?.amendments ?? []).sorted { $0.precedes($1) }
+        let excluded = terms?.deactivatesMovedStake == true ? absent + (terms?.retired ?? []) : []
+        let (limits, hasMoved) = MovedStake.powerLimits(from: excluded, in: State(over: reader))
+        var deactivated: UInt64 = 0
         var (seats, lost) = ([Continuation.Seat](), [Continuation.Seat]())
         for seat in Queries.validatorSet(of: first, over: reader)?.validators ?? [] {
             guard var record = Queries.validator(key: seat.key, over: reader) else { continue }
@@ -37,10 +41,12 @@ extension Ledger {
                 guard let new = signed.transaction.replacement else { continue }
                 (key, record.profile) = (new.key.key, new.profile ?? record.profile)
             }
+            let isLost = absent.contains(account) || amendments.contains(.retire(account))
+            let power = isLost ? seat.power : min(seat.power, limits[account] ?? .max)
+            deactivated += seat.power - power
             let entry = Continuation.Seat(
                 moniker: record.moniker, endpoint: record.endpoint,
-                validator: Validator(key: key, power: seat.power))
-            let isLost = absent.contains(account) || amendments.contains(.retire(account))
+                validator: Validator(key: key, power: power))
             if isLost { lost.append(entry) } else { seats.append(entry) }
         }
         guard let asset = Queries.asset(.native, over: reader) else {
@@ -55,6 +61,9 @@ extension Ledger {
         genesis.continuation?.terms = terms.map {
             Continuation.Terms(lostSeats: lost, amendments: amendments, ancestors: $0.ancestors)
         }
+        // Release 0.5 and its clients can follow only format 2.
+        genesis.continuation?.terms?.deactivatesMovedStake = hasMoved || deactivated > 0
+        genesis.continuation?.terms?.deactivatedPower = deactivated
         return genesis
     }
 
@@ -95,8 +104,7 @@ extension Ledger {
                 return jail(continuation.absent, at: block, in: &state)
             }
             try Amendments.apply(
-                terms.amendments, excluding: continuation.absent, at: block, rules: rules,
-                in: &state)
+                terms, excluding: continuation.absent, at: block, rules: rules, in: &state)
         }
         do {
             try run.begin()

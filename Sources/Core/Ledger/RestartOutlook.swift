@@ -7,8 +7,10 @@ public struct RestartOutlook: Sendable {
     /// The daily allowance raises the power by half in ln 1.5 / 0.1 days at the earliest.
     private static let halfMoreMilliseconds = 4 * Milliseconds.day
 
-    /// The earliest that the excluded validators could hold a third of the power again, in
-    /// milliseconds after the restart. Nil if their stake is too small.
+    /// The stake that has just left the excluded and retired validators, by destination.
+    public let movedStake: [(validator: Address, amount: Amount)]
+    /// The earliest that the stake which backed those validators could hold a third of the power
+    /// again, in milliseconds after the restart. Nil if it is too small without retired self-bonds.
     public let canHaltAfter: UInt64?
     /// The tracks that cannot pass without the votes of the excluded and retired operators.
     public let blockedTracks: [Track]
@@ -23,12 +25,24 @@ public struct RestartOutlook: Sendable {
             accounts.reduce(0) { $0 + Staking.selfBond(of: $1, in: state).value }
         }
         let returning = restart.absent.filter { !restart.retired.contains($0) }
-        let excluded = returning.reduce(0) { $0 + Staking.bonded(with: $1, in: state).value }
+        let removed = returning + restart.retired
+        let lots = MovedStake.lots(from: removed, in: state)
+        movedStake = Set(lots.map(\.validator)).sorted().compactMap { validator in
+            let values = lots.filter { $0.validator == validator }
+                .map { MovedStake.value(of: $0, in: state) }
+            let amount = Amount(values.reduce(0, +))
+            return amount > .zero ? (validator, amount) : nil
+        }
+        let bonded = removed.reduce(0) { $0 + Staking.bonded(with: $1, in: state).value }
+        let excluded = movedStake.reduce(bonded - selfBonds(restart.retired)) {
+            $0 + $1.amount.value
+        }
         let power = restart.seats.reduce(0) { $0 + $1.validator.power }
         let isGradual = CountedStake.isKept(rules.revision, parameters.rulesKind)
-        canHaltAfter =
-            2 * UInt128(excluded) < UInt128(power)
-            ? nil : isGradual ? Self.halfMoreMilliseconds : parameters.unbonding
+        let keepsPower =
+            !movedStake.isEmpty && !(isGradual && rules.revision.countsStakePerPosition)
+        let delay = keepsPower ? 0 : isGradual ? Self.halfMoreMilliseconds : parameters.unbonding
+        canHaltAfter = 2 * UInt128(excluded) < UInt128(power) ? nil : delay
 
         let total = Queries.bondedTotal(over: reader)
         let later = total.lowered(by: selfBonds(restart.retired))

@@ -83,6 +83,83 @@ import Testing
         #expect(CountedStake.counted(of: target, in: State(over: net.chain.state)) == before)
     }
 
+    /// Alice has half of the stake behind the first validator, and moves it just before the halt.
+    /// After one epoch's end, the destination has that power in the restart's own seats.
+    @Test(arguments: [0, 1], [false, true])
+    func `a restart removes the power that has just moved`(epochEnds: UInt64, isFormatThree: Bool)
+        throws
+    {
+        let (hostile, target) = (Community.operators[0], Community.operators[1])
+        let net = try Mainnet(age: 1) { genesis in
+            genesis.delegations = [
+                GenesisDelegation(
+                    delegator: Mainnet.alice, validator: hostile, amount: .whole(600_000))
+            ]
+        }
+        func epoch() -> Epoch { Queries.epoch(over: net.chain.state) }
+        func isNeeded() -> Bool {
+            let seats = Queries.seats(of: epoch(), over: net.chain.state)
+            let power = seats.first { $0.record.operatorAddress == target }?.power ?? 0
+            return 3 * power >= net.chain.instance.validators.totalPower
+        }
+        let start = epoch()
+        while epoch() == start { try net.append([]) }
+        try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
+        while epoch() < start.advanced(by: 1 + epochEnds) { try net.append([]) }
+
+        let old = net.chain.state
+        var terms = Continuation.Terms(amendments: [.retire(hostile)])
+        terms.deactivatesMovedStake = isFormatThree
+        try net.chain.restart(without: [], terms)
+        let genesis = net.chain.genesis
+        #expect(try Genesis(decoding: genesis.encoded()) == genesis)
+        #expect(genesis.continuation?.terms?.format == (isFormatThree ? 3 : 2))
+        let outlook = RestartOutlook(try #require(genesis.continuation), over: old)
+        #expect(outlook.movedStake.map(\.validator) == [target] && outlook.canHaltAfter != nil)
+        #expect(isNeeded() == (!isFormatThree && epochEnds == 1))
+        try net.wait(days: 1)
+        #expect(isNeeded() == !isFormatThree)
+        try net.wait(days: 9)
+        #expect(isNeeded())
+    }
+
+    @Test func `a seat keeps no power from stake that has moved on`() throws {
+        let (hostile, target) = (Community.operators[0], Community.operators[1])
+        let net = try Mainnet(age: 1) { genesis in
+            genesis.delegations = [
+                GenesisDelegation(
+                    delegator: Mainnet.alice, validator: hostile, amount: .whole(600_000))
+            ]
+        }
+        try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
+        let start = Queries.epoch(over: net.chain.state)
+        while Queries.epoch(over: net.chain.state) == start { try net.append([]) }
+        let lot = try #require(
+            MovedStake.lots(from: [hostile], in: State(over: net.chain.state)).first)
+        try net.send(.staking(.redelegate(from: .lot(lot), to: hostile, amount: .all)))
+
+        var terms = Continuation.Terms(amendments: [.retire(hostile)])
+        terms.deactivatesMovedStake = true
+        try net.chain.restart(without: [], terms)
+        let set = net.chain.instance.validators
+        #expect(set.validators.allSatisfy { 3 * $0.power < set.totalPower })
+        let deactivated = try #require(net.chain.genesis.continuation?.terms?.deactivatedPower)
+        #expect(Amount(deactivated) > .whole(599_000))
+    }
+
+    @Test func `a restart keeps format 2 unless counted stake has just moved`() throws {
+        let net = try Mainnet(age: 1)
+        let (hostile, target) = (Community.operators[0], Community.operators[1])
+        try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
+        try net.wait(days: 6)  // The first exit period lasts five days.
+        let before = CountedStake.counted(of: target, in: State(over: net.chain.state))
+        var terms = Continuation.Terms()
+        terms.deactivatesMovedStake = true
+        try net.chain.restart(without: [hostile], terms)
+        #expect(net.chain.genesis.continuation?.terms?.format == 2)
+        #expect(CountedStake.counted(of: target, in: State(over: net.chain.state)) >= before)
+    }
+
     @Test func `without an allowance, the exclusion lasts an unbonding period`() throws {
         let net = try Mainnet(.one, age: 1)
         try restart(net, without: Self.lost)
@@ -100,7 +177,7 @@ import Testing
         try net.chain.restart(without: [], Continuation.Terms(amendments: retired))
         let outlook = RestartOutlook(try #require(net.chain.genesis.continuation), over: old)
         #expect(outlook.blockedTracks.contains(.fast) && outlook.blockedTracksLater.isEmpty)
-        #expect(outlook.canHaltAfter == nil)
+        #expect(outlook.canHaltAfter == 4 * Milliseconds.day, "their delegators can move")
         #expect(net.chain.genesis.continuation?.terms?.lostSeats.count == 5)
         #expect(try unjailLostValidators(net).allSatisfy { $0 == "staking.not_jailed" })
         try net.wait(days: 28)
@@ -188,8 +265,9 @@ import Testing
             GovernanceQueries.unfinished(over: state).map { Amendment.cancel($0.id) }
             + gone.prefix(2).map(Amendment.retire)
             + [.pause(ModulePause(module: .contracts, duration: Milliseconds.hour))]
-        try history.chain.restart(
-            without: Array(gone.dropFirst(2).prefix(1)), Continuation.Terms(amendments: amendments))
+        var terms = Continuation.Terms(amendments: amendments)
+        terms.deactivatesMovedStake = true
+        try history.chain.restart(without: Array(gone.dropFirst(2).prefix(1)), terms)
         try history.chain.audit()
         #expect(GovernanceQueries.unfinished(over: history.chain.state).isEmpty)
         try history.run(RandomHistory.program(seed: 100 + seed, steps: 100))

@@ -19,9 +19,12 @@ extension Continuation {
             "blockHash": .string(blockHash.hex), "stateRoot": .string(stateRoot.hex),
             "firstEpoch": .number(firstEpoch.value), "seats": .array(seats.map(\.json)),
             "absent": .array(absent.map { .string($0.text(prefix: prefix)) }),
-            "format": terms == nil ? nil : .number(Terms.format),
+            "format": terms.map { .number($0.format) },
             "lostSeats": lost.map(JSON.array), "amendments": amendments.map(JSON.array),
             "ancestors": ancestors.map(JSON.array),
+            "deactivatedPower": terms.flatMap {
+                $0.deactivatesMovedStake ? .string(String($0.deactivatedPower)) : nil
+            },
         ])
     }
 }
@@ -50,11 +53,13 @@ extension Amendment {
 extension StrictReader {
     mutating func continuation(_ json: JSON, prefix: String?) -> Continuation? {
         let hasTerms = json["format"] != nil
+        let isNewest = json["format"]?.integer == UInt64(Continuation.Terms.newestFormat)
         let fields = fields(
             of: json, at: "continues",
             required: [
                 "genesisHash", "blockHash", "stateRoot", "height", "firstEpoch", "seats", "absent",
-            ] + (hasTerms ? ["format", "lostSeats", "amendments", "ancestors"] : []))
+            ] + (hasTerms ? ["format", "lostSeats", "amendments", "ancestors"] : [])
+                + (isNewest ? ["deactivatedPower"] : []))
         let old = ancestor(fields, at: "continues")
         let block = digest(fields["blockHash"], at: "continues.blockHash")
         let epoch = number(fields["firstEpoch"], at: "continues.firstEpoch", in: 0...UInt64.max)
@@ -73,8 +78,8 @@ extension StrictReader {
 
     private mutating func terms(_ members: [String: JSON], prefix: String?) -> Continuation.Terms {
         typealias Terms = Continuation.Terms
-        let format = UInt64(Terms.format)
-        _ = number(members["format"], at: "continues.format", in: format...format)
+        let formats = UInt64(Terms.format)...UInt64(Terms.newestFormat)
+        let format = number(members["format"], at: "continues.format", in: formats)
         let amendments = items(
             of: members["amendments"], at: "continues.amendments", limit: Terms.amendmentsMax
         ).compactMap { amendment($0.value, at: $0.path, prefix: prefix) }
@@ -85,9 +90,13 @@ extension StrictReader {
             let found = fields(of: item.value, at: item.path, required: names)
             return ancestor(found, at: item.path)
         }
-        return Terms(
+        var terms = Terms(
             lostSeats: seats(members["lostSeats"], at: "continues.lostSeats"),
             amendments: amendments, ancestors: ancestors)
+        terms.deactivatesMovedStake = format == formats.upperBound
+        terms.deactivatedPower =
+            amount(members["deactivatedPower"], at: "continues.deactivatedPower")?.value ?? 0
+        return terms
     }
 
     private mutating func amendment(_ json: JSON, at path: String, prefix: String?) -> Amendment? {

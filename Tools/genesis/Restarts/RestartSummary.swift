@@ -17,14 +17,20 @@ extension Genesis {
                 "\(printable($0.moniker)) \(PercentText.print($0.validator.power, of: total))"
             }.joined(separator: ", ")
         }
-        var lines = ["validators  " + names(old.seats, of: power(old.seats))]
-        if old.terms != nil {
-            let total = power(old.seats + lost)
+        let tolerance = FaultTolerance(powers: old.seats.map(\.validator.power))
+        var lines = ["validators  \(names(old.seats, of: power(old.seats))); \(tolerance)"]
+        if let terms = old.terms {
+            let total = Amount(power(old.seats + lost)).advanced(by: terms.deactivatedPower).value
             lines.append(
                 "power kept  \(PercentText.print(power(old.seats), of: total))"
                     + (lost.isEmpty ? "" : ", without " + names(lost, of: total)))
         }
         lines += old.absent.map { "excludes    \($0.text(prefix: prefix))" }
+        if old.terms?.deactivatesMovedStake == true {
+            lines.append(
+                "deactivates stake that has just left the removed validators or the remaining seats"
+            )
+        }
         return lines + (old.terms?.amendments ?? []).map(summary)
     }
 

@@ -77,8 +77,9 @@ struct ContinueCommand: ParsableCommand {
             let amendments =
                 try fixed + retired.map(Amendment.retire)
                 + replaceKey.map { try replacement(in: $0, old) }
-            let terms = Continuation.Terms(
+            var terms = Continuation.Terms(
                 amendments: Array(Set(amendments)), ancestors: old.genesis.lineage)
+            terms.deactivatesMovedStake = true
             guard absent.count <= Continuation.absentMax,
                 terms.amendments.count <= Continuation.Terms.amendmentsMax,
                 terms.ancestors.count <= Continuation.Terms.ancestorsMax
@@ -93,9 +94,9 @@ struct ContinueCommand: ParsableCommand {
                     hint: "keep at least one; `genesis replace-key` replaces a lost consensus key",
                     exit: .usage)
             }
-            try check(new, old)
+            let execution = try check(new, old)
             try GenesisFile.write(new, to: writeTo)
-            report(new, restart, RestartOutlook(restart, over: old.state))
+            report(new, restart, RestartReview(new, restart, execution, old: old))
         }
     }
 
@@ -147,7 +148,7 @@ struct ContinueCommand: ParsableCommand {
     }
 
     /// Executes the restart, as every node will.
-    private func check(_ new: Genesis, _ old: RestartState) throws {
+    private func check(_ new: Genesis, _ old: RestartState) throws -> BlockExecution {
         let amendments = new.continuation?.terms?.amendments ?? []
         func refuse(_ path: String, _ reason: String) -> CommandError {
             let index = amendments.indices.first { path == "continues.amendments[\($0)]" }
@@ -160,7 +161,7 @@ struct ContinueCommand: ParsableCommand {
         }
         if let problem = new.check().first { throw refuse(problem.path, problem.message) }
         do {
-            _ = try Ledger.found(new, after: old.header, over: old.state)
+            return try Ledger.found(new, after: old.header, over: old.state)
         } catch {
             let reason = error.rejection.map {
                 ReasonJSON($0.reason, ChainDescription(old.genesis), DeadlineDates(stood: 0))
@@ -170,9 +171,8 @@ struct ContinueCommand: ParsableCommand {
         }
     }
 
-    private func report(_ new: Genesis, _ restart: Continuation, _ outlook: RestartOutlook) {
-        let warnings = Self.warnings(outlook, warmUp: new.parameters.warmUp)
-        let tracks = outlook.blockedTracks.isEmpty ? ["tracks      all can still pass"] : []
+    private func report(_ new: Genesis, _ restart: Continuation, _ review: RestartReview) {
+        let warnings = review.warnings
         let json = JSON.object([
             "hash": .string(new.hash.hex), "height": .string("\(restart.height)"),
             "blockHash": .string(restart.blockHash.hex),
@@ -182,7 +182,7 @@ struct ContinueCommand: ParsableCommand {
         ])
         output.show(json, id: new.hash.hex) {
             ["after       block \(restart.height)", "block       \(restart.blockHash)"]
-                + new.restartSummary + tracks + ["hash        \(new.hash)"]
+                + new.restartSummary + review.lines + ["hash        \(new.hash)"]
         }
         let restore = ["snapshot", "restore", snapshot, "--genesis", writeTo, "--home", "HOME"]
         output.note(
@@ -193,31 +193,5 @@ struct ContinueCommand: ParsableCommand {
                     + "and runs:",
                 "  " + Shell.command(restore),
             ])
-    }
-
-    private static func warnings(_ outlook: RestartOutlook, warmUp: UInt64) -> [String] {
-        func names(_ tracks: [Track]) -> String { tracks.map(\.name).joined(separator: ", ") }
-        var lines: [String] = []
-        if let delay = outlook.canHaltAfter {
-            lines.append(
-                "the excluded validators can unjail, and could halt the chain again "
-                    + "\(DurationText.print(delay)) after the restart; --retire removes them "
-                    + "permanently")
-        }
-        let later = outlook.blockedTracksLater
-        if !outlook.blockedTracks.isEmpty {
-            let open = Track.allCases.filter { !outlook.blockedTracks.contains($0) }
-            lines.append(
-                "without the removed operators' votes, the remaining stake cannot pass "
-                    + "\(names(outlook.blockedTracks))"
-                    + (open.isEmpty ? "" : "; it can pass \(names(open))"))
-        }
-        if later != outlook.blockedTracks {
-            lines.append(
-                "retired self-bonds count in the total for another \(DurationText.print(warmUp)); "
-                    + (later.isEmpty
-                        ? "then every track can pass" : "then only \(names(later)) cannot pass"))
-        }
-        return lines
     }
 }

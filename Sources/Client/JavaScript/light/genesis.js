@@ -88,11 +88,12 @@ const secondFormat = struct({ lostSeats: seatList, amendments: list(amendment),
 /** @param {Reader} reader */
 function readContinuation(reader) {
   const { genesisHash, height, stateRoot, ...first } = firstFormat.read(reader);
-  const isTagged = reader.rest > 0;
-  if (isTagged && reader.u8() !== 2) throw new RangeError('The restart has an unsupported format.');
-  const { ancestors = [], lostSeats, amendments = [] } = isTagged ? secondFormat.read(reader) : {};
+  const format = reader.rest > 0 ? reader.u8() : null;
+  if (![null, 2, 3].includes(format)) throw new RangeError('The restart has an unsupported format.');
+  const { ancestors = [], lostSeats, amendments = [] } = format ? secondFormat.read(reader) : {};
+  const deactivatedPower = format === 3 ? BigInt(u64.read(reader)) : 0n;
   const lineage = [...ancestors, { genesisHash, height, stateRoot }];
-  return { ...first, height, lostSeats, amendments, lineage };
+  return { ...first, height, lostSeats, amendments, lineage, deactivatedPower };
 }
 
 function read(reader) {
@@ -139,14 +140,14 @@ export function describeRestart(bytes, trusted) {
   const { time, continuation } = decode(bytes, read);
   const at = continuation?.lineage.findIndex((each) => each.genesisHash === trusted.genesisHash);
   if (!(at >= 0)) return null;
-  const { height, lineage, seats, lostSeats, absent, amendments } = continuation;
+  const { height, lineage, seats, lostSeats, absent, amendments, deactivatedPower } = continuation;
   return {
     height, timeMs: time, count: lineage.length - at,
     droppedBlocksMin: Math.max(0, (trusted.height ?? 0) - lineage[at].height),
     excluded: absent,
     lostSeats: lostSeats?.map(({ moniker, power }) => ({ moniker, power: BigInt(power) })) ?? null,
     retainedPower: powerOf(seats),
-    totalPower: lostSeats ? powerOf([...seats, ...lostSeats]) : null,
+    totalPower: lostSeats ? powerOf([...seats, ...lostSeats]) + deactivatedPower : null,
     amendments,
   };
 }

@@ -54,6 +54,7 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
     /// The fields that format 2 adds.
     public struct Terms: CanonicalCodable, Hashable, Sendable {
         public static let format: UInt8 = 2
+        public static let newestFormat: UInt8 = 3
         public static let amendmentsMax = 1_024
         public static let ancestorsMax = 256
 
@@ -63,6 +64,12 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
         public var amendments: [Amendment]
         /// The old chain's `lineage`.
         public var ancestors: [Ancestor]
+        /// Whether stake that has just left an excluded validator loses its power too (format 3).
+        public var deactivatesMovedStake = false
+        /// What the remaining seats lose by that.
+        public var deactivatedPower: UInt64 = 0
+
+        public var format: UInt8 { deactivatesMovedStake ? Self.newestFormat : Self.format }
 
         public init(
             lostSeats: [Seat] = [], amendments: [Amendment] = [], ancestors: [Ancestor] = []
@@ -72,19 +79,22 @@ public struct Continuation: CanonicalCodable, Hashable, Sendable {
 
         public init(from reader: inout ByteReader) throws(DecodeError) {
             let format = try reader.readUInt8()
-            guard format == Self.format else {
+            guard (Self.format...Self.newestFormat).contains(format) else {
                 throw .unknownTag(type: "Continuation.format", tag: UInt64(format))
             }
+            deactivatesMovedStake = format == Self.newestFormat
             lostSeats = try reader.readList(limit: Limits.validatorsMax, minimumElementSize: 42)
             amendments = try reader.readList(limit: Self.amendmentsMax, minimumElementSize: 9)
             ancestors = try reader.readList(limit: Self.ancestorsMax, minimumElementSize: 72)
+            if deactivatesMovedStake { deactivatedPower = try reader.read() }
         }
 
         public func encode(into writer: inout ByteWriter) {
-            writer.write(Self.format)
+            writer.write(format)
             writer.writeList(lostSeats)
             writer.writeList(amendments)
             writer.writeList(ancestors)
+            if deactivatesMovedStake { writer.write(deactivatedPower) }
         }
     }
 

@@ -24,16 +24,19 @@ struct CountedPosition {
     /// Keeps as much counted stake as the position is now worth. Deposits therefore wait, and
     /// withdrawals take the position's waiting stake first.
     ///
-    /// - Parameter arriving: counted stake that has left another position of the account.
+    /// - Parameters:
+    ///   - arriving: counted stake that has left another position of the account.
+    ///   - limit: the most counted stake that the position keeps.
     /// - Returns: the counted stake that has left this position.
     @discardableResult
-    func update(adding arriving: UInt64 = 0, in state: inout State) -> UInt64 {
+    func update(adding arriving: UInt64 = 0, limit: UInt64 = .max, in state: inout State) -> UInt64
+    {
         let pool = Staking.poolOfKnown(place.validator, in: state)
         let shares = Staking.poolShares(of: account, in: place, state)
         let total = CountedStake.counted(of: place.validator, in: state)
         // Rounding must never take more from the validator than it has.
         let before = min(counted, total)
-        let after = min(before + arriving, UInt64(clamping: pool.stake.value(of: shares)))
+        let after = min(before + arriving, limit, UInt64(clamping: pool.stake.value(of: shares)))
         if shares > 0 {
             state.write(
                 .staking(.positionActivation(account, place)),
