@@ -143,7 +143,12 @@ package struct DatabaseCommand: ParsableCommand {
                 try confirmLoss(
                     "Delete blocks that the disk.keep setting would retain?", isConfirmed: yes)
             }
-            try home.files.whileStopped { DiskReserve(in: home.folder.data).release() }
+            try home.files.whileStopped {
+                DiskReserve(in: home.folder.data).release()
+                // The older snapshots of the default retention would keep their blocks.
+                guard retention == .small else { return }
+                try home.mapped { try home.folder.snapshots.tidy(for: home.genesis.hash) }
+            }
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
             let (first, lowest) = try home.change { blocks, _ in

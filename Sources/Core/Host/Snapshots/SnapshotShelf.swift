@@ -171,9 +171,17 @@ public struct SnapshotShelf<Disk: Files> {
     }
 
     /// Removes what was left half made, what is of another chain, and all but the newest ones.
-    public func tidy(for genesisHash: Digest) throws(StorageError) {
-        let kept = all().filter { $0.manifest.header.genesisHash == genesisHash }
-            .prefix(SnapshotManifest.keptCount).map(\.folder.path)
+    ///
+    /// - Parameter window: if given, the snapshots from which it can be replayed stay too.
+    public func tidy(for genesisHash: Digest, covering window: ReplayWindow? = nil)
+        throws(StorageError)
+    {
+        let own = all().filter { $0.manifest.header.genesisHash == genesisHash }
+        let bases = window?.bases(among: own.reversed().map(\.manifest.header.summary)) ?? []
+        let kept =
+            (own.prefix(SnapshotManifest.keptCount)
+            + own.filter { bases.contains($0.manifest.height) })
+            .map(\.folder.path)
         for folder in folders where !kept.contains(folder.path) {
             // Another thread may be fetching into it, and clears it itself.
             guard folder.path != fetched.path || !folder.isAtWork else { continue }

@@ -134,7 +134,8 @@ actor Housekeeper {
 
     private func tidy() {
         do {
-            try home.snapshots.tidy(for: parts.genesis.hash)
+            let window = settings.retention == .standard ? ReplayWindow(parts.blocks) : nil
+            try home.snapshots.tidy(for: parts.genesis.hash, covering: window)
         } catch {
             logger.warning("Cannot remove old snapshots.", metadata: ["cause": "\(error)"])
         }
