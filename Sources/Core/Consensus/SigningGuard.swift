@@ -91,9 +91,9 @@ public struct SigningGuard: Sendable {
 ///
 /// The key cannot have voted beyond the view after the one in which the other validators stand,
 /// since it takes their votes to leave a view. In these views it leaves out what could differ from
-/// an earlier vote: it finalizes nothing, and proposes nothing (`Engine`). Notarizing what the
-/// leader signed, and giving up a view that was not notarized, contradicts nothing that it can have
-/// signed; and without them a chain that needs this key would never leave the view.
+/// an earlier vote: it finalizes nothing, and proposes nothing (`Engine`). It still notarizes and
+/// nullifies, or a chain that needs this key would never leave the view. Those votes can contradict
+/// an earlier one that reached only Byzantine validators.
 public struct Resumption: Hashable, Sendable {
     public let epoch: Epoch
     /// Where the others stood: nothing is signed below, and nobody needs it.

@@ -32,6 +32,12 @@ final class TwinEndpoint {
     var floor: FinalizedHead?
     private(set) var stored: [Header] = []
 
+    /// While its machine is lost.
+    var isDown = false
+    /// What is left of the signer after its record was lost.
+    var resumedGuard: SigningGuard?
+    var forgotten = View.zero
+
     // What a process holds in memory.
     private(set) var blocks: [Digest: Header] = [:]
     private var executed: Set<Digest> = []
@@ -61,6 +67,7 @@ final class TwinEndpoint {
         signedVotes = other.signedVotes
         floor = other.floor
         stored = other.stored
+        (isDown, resumedGuard, forgotten) = (other.isDown, other.resumedGuard, other.forgotten)
         blocks = other.blocks
         executed = other.executed
         timers = other.timers
@@ -93,8 +100,12 @@ final class TwinEndpoint {
         return Recovery(
             floor: floor, records: log,
             signedVotes: signedVotes.filter { $0.view > view }.map { .restored($0) },
-            headers: stored.filter { $0.height > height }, lastSequence: lastSequence)
+            forgotten: forgotten, headers: stored.filter { $0.height > height },
+            lastSequence: lastSequence)
     }
+
+    /// Keeps only the blocks, as a current backup does.
+    func loseRecord() { (isDown, log, signedVotes) = (true, [], []) }
 
     func append(_ records: [SafetyRecord], sequence: UInt64) {
         log += records

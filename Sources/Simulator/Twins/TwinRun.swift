@@ -164,6 +164,18 @@ struct TwinRun {
         }
     }
 
+    /// Starts an endpoint that has lost its record. It listens until its `watch` timer fires.
+    mutating func resume(_ endpoint: TwinEndpoint, from resumption: Resumption) {
+        var signer = SigningGuard()
+        signer.resume(resumption)
+        (endpoint.isDown, endpoint.resumedGuard) = (false, signer)
+        endpoint.forgotten = resumption.last
+        let recovery = endpoint.restart()
+        checker.restarted(endpoint.index, at: recovery.floor?.header.height ?? .genesis)
+        give(.watch(until: endpoint.clock.advanced(byMilliseconds: 1_000)), to: endpoint)
+        give(.start(recovery), to: endpoint)
+    }
+
     // MARK: Delivering
 
     /// Until nobody has anything to say: messages, blocks to build, questions to ask again.
@@ -251,6 +263,7 @@ struct TwinRun {
 
     /// Hands an input to an engine, does what it asks for, and hands it the answers.
     private mutating func give(_ input: Input, to endpoint: TwinEndpoint) {
+        guard !endpoint.isDown else { return }
         endpoint.answers.append(input)
         var next = 0
         while next < endpoint.answers.count {
@@ -267,6 +280,7 @@ struct TwinRun {
     private mutating func arrived(
         _ packet: TwinPacket, from peer: TwinEndpoint, at endpoint: TwinEndpoint
     ) {
+        guard !endpoint.isDown else { return }
         let sender = peer.signer
         switch packet {
         case .vote(let vote):
@@ -404,6 +418,10 @@ struct TwinRun {
         let vote = Vote(
             epoch: intent.epoch, view: intent.view, signer: signer, statement: intent.statement,
             signature: Signature([UInt8](repeating: UInt8(signer), count: 64)))
+        if endpoint.resumedGuard?.judge(intent) == .refused {
+            return endpoint.answers.append(
+                .refused(instance: intent.instance, kind: intent.statement.kind, view: intent.view))
+        }
         if scenario.sharesGuard {
             switch guards[Int(signer)].judge(intent) {
             case .sign: guards[Int(signer)].record(vote, instance: intent.instance)
