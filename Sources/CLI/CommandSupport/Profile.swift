@@ -109,9 +109,9 @@ package struct Profile: Equatable {
         guard let text = try? GivenText.read(file: file),
             let settings = try? SettingsFile.entries(of: text)
         else { return nil }
-        guard let listen = settings.first(where: { $0.0 == "api.listen" })?.1 else {
-            return defaultNode
-        }
+        let stored = settings.first { $0.0 == "api.listen" }?.1
+        guard let listen = ProcessInfo.processInfo.environment["ALTHING_API_LISTEN"] ?? stored
+        else { return defaultNode }
         let endpoint = SettingsFile.bracketed(listen.trimmingCharacters(in: .newlines))
         guard let colon = endpoint.lastIndex(of: ":") else { return nil }
         let isEverywhere = ["0.0.0.0", "[::]"].contains(endpoint[..<colon])

@@ -376,7 +376,7 @@ enum BallotText {
         var points: [String: UInt16] = [:]
         let parts = text.split(separator: ",", omittingEmptySubsequences: false)
         // A comma parts the answers, so that it cannot stand within a number.
-        guard !parts.contains(where: { $0.first?.isNumber == true }) else {
+        guard !parts.dropFirst().contains(where: { $0.first?.isNumber == true }) else {
             throw invalid(
                 "`\(printable(text))` contains a decimal comma",
                 hint: "use a decimal point, as in yes=60.5%,no=39.5%")

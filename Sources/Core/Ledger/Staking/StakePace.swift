@@ -18,7 +18,12 @@ struct StakePace {
         now = point.time.lowered(by: ChainTime.stood(in: state))
         epoch = Epochs.current(in: state)
         parameters = Rules(over: state.base).parameters
-        pace = point.pace ?? StakePace.average(point, epoch, parameters, in: state)
+        let measured = point.pace ?? StakePace.average(point, epoch, parameters, in: state)
+        // Only an outage is this slow, or a development chain whose clock was advanced.
+        let slowest = 10 * max(parameters.blockInterval, parameters.idleInterval, 1)
+        let isOutage =
+            parameters.kind != .development && measured.milliseconds / measured.blocks > slowest
+        pace = isOutage ? BlockPace(blocks: 10, milliseconds: slowest) : measured
     }
 
     /// What the state alone tells: the average since the beginning of the epoch before.
