@@ -19,6 +19,8 @@ metadata:
 spec:
   serviceName: althing
   replicas: 1
+  # The default policy never replaces a failing pod, so a corrected image or setting would not apply.
+  podManagementPolicy: Parallel
   selector:
     matchLabels: { app: althing }
   template:
@@ -56,6 +58,9 @@ spec:
           env:
             - { name: ALTHING_P2P_ADDRESS, value: "203.0.113.7:26656" }
             - { name: ALTHING_METRICS_LISTEN, value: "0.0.0.0:9464" }
+          # Without requests, the pod is the first to be evicted and the last to get CPU time.
+          resources:
+            requests: { cpu: "1", memory: 2Gi }
           ports:
             - { name: p2p, containerPort: 26656, protocol: TCP }
             - { name: discovery, containerPort: 26656, protocol: UDP }
@@ -78,7 +83,7 @@ spec:
             - { name: backups, mountPath: /backups }
       volumes:
         - name: genesis
-          configMap: { name: althing-genesis }
+          configMap: { name: althing-genesis, optional: true }
   volumeClaimTemplates:
     - metadata: { name: home }
       spec:
