@@ -108,10 +108,35 @@ import Testing
             ])
         history.resumed = ResumeMark(epoch: .zero, first: View(2), last: View(9))
         #expect([seen(1, view: 9), seen(1, view: 10)].map(history.lacks) == [false, true])
-        #expect(!history.endsWithNullify)
+        #expect(!history.endsWithNullify())
         _ = try send(vote(.nullify, epoch: 1))
         history = try open(first)
         #expect(!history.lacks(seen(1, view: 1)), "its epoch has been pruned")
-        #expect(history.endsWithNullify)
+        #expect(history.endsWithNullify())
+    }
+
+    @Test func `a dropped chain's votes neither pass for current ones nor lose their protection`()
+        throws
+    {
+        let dropped = try vote(.nullify, epoch: 1)
+        _ = try send(dropped)
+        let current = genesis.instance(of: 0).id
+        var history = try open(first)
+        #expect(!history.endsWithNullify(in: current) && !history.reaches(View(1), in: current))
+        _ = try send(vote(.notarize(block(1))))
+        history = try open(first)
+        #expect(history.lastVote?.epoch == .zero && !history.endsWithNullify())
+        #expect(history.reaches(View(1), in: current))
+
+        // A node that switches between instances cannot make the signer forget either.
+        let conflicting = try vote(.finalize(block(1)), epoch: 1)
+        #expect(try send(conflicting) == .refused)
+        var forged = dropped.request
+        forged.base = Digest(.message, [1])
+        var signer = try restarted()
+        let signature = Signature([UInt8](repeating: 0, count: 64))
+        #expect(signer.sign(forged, in: first) { _ in signature } == .signed(signature))
+        #expect(try send(conflicting) == .refused)
+        #expect(try send(vote(.notarize(block(2)))) == .refused)
     }
 }

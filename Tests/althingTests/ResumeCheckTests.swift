@@ -5,11 +5,12 @@ import Testing
 @testable import OperatorCommands
 
 @Suite struct ResumeCheckTests {
-    private static let check = ResumeCheck(stoppedBy: Timestamp(100_000), seat: 2)
+    private static let check = ResumeCheck(
+        stoppedBy: Timestamp(100_000), height: Height(7), seat: 2)
 
     /// A node's status with the time of its newest block and the seats that it misses.
     private static func judge(
-        _ check: ResumeCheck = check, time: UInt64, missing: [Int]?
+        _ check: ResumeCheck = check, height: UInt64 = 8, time: UInt64, missing: [Int]?
     ) throws -> ResumeCheck.Verdict {
         let standstill = try missing.map { seats in
             let items = seats.map { #"{"index":\#($0),"moniker":"v\#($0)"}"# }
@@ -18,7 +19,9 @@ import Testing
             return try Sample.text(StatusJSON.Standing.self, "{\"missing\":\(list)}")
         }
         return check.judge(
-            try Sample.value(#"{"timeMs":\#(time),"standstill":\#(standstill ?? "null")}"#))
+            try Sample.value(
+                #"{"height":"\#(height)","timeMs":\#(time),"standstill":\#(standstill ?? "null")}"#)
+        )
     }
 
     @Test func `only a block that was made after the key had stopped says where the chain is`()
@@ -28,11 +31,16 @@ import Testing
         #expect(try Self.judge(time: 101_999, missing: nil) == .waiting)
     }
 
+    @Test func `a slow clock does not hide a stall`() throws {
+        #expect(try Self.judge(height: 7, time: 700_000, missing: nil) == .waiting)
+        #expect(try Self.judge(height: 7, time: 700_000, missing: [0, 2]) == .missing(["v0"]))
+    }
+
     @Test func `where no block comes all the others must be there`() throws {
         #expect(try Self.judge(time: 5, missing: [2]) == .standing)
         #expect(try Self.judge(time: 5, missing: [0, 2, 3]) == .missing(["v0", "v3"]))
         #expect(try Self.judge(time: 5, missing: []) == .inUse, "somebody votes with the key")
-        let seatless = ResumeCheck(stoppedBy: Timestamp(100_000), seat: nil)
+        let seatless = ResumeCheck(stoppedBy: Timestamp(100_000), height: Height(7), seat: nil)
         #expect(try Self.judge(seatless, time: 5, missing: []) == .standing)
         #expect(try Self.judge(seatless, time: 5, missing: [2]) == .missing(["v2"]))
     }

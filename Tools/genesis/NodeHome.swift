@@ -113,7 +113,7 @@ public struct NodeHome: Sendable {
         var kept = file
         if exists(file) {
             // A copy, so that the home has a consensus key wherever this is interrupted.
-            kept = retiredFile(of: try readKey(.consensus).publicKey)
+            kept = archivedFile(of: try readKey(.consensus).publicKey)
             let bytes = Array(try GivenText.read(file: file).utf8)
             try writing(kept) {
                 try DurableFile.replace(kept, with: bytes, temporary: kept + ".part")
@@ -126,12 +126,33 @@ public struct NodeHome: Sendable {
 
     /// Keeps the file of a key that is replaced under the key's own name.
     func setAside(_ file: String, of key: PublicKey) throws {
-        let kept = retiredFile(of: key)
+        let kept = archivedFile(of: key)
         try writing(kept) { try DurableFile.move(file, to: kept) }
     }
 
-    private func retiredFile(of key: PublicKey) -> String {
+    public func archivedFile(of key: PublicKey) -> String {
         "\(HomeEntry.signer.path(in: path))/old-\(key.hex.prefix(16)).json"
+    }
+
+    /// The consensus keys that were taken out of use.
+    public var archivedKeys: [PublicKey] {
+        let folder = HomeEntry.signer.path(in: path)
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
+        return names.sorted().filter { $0.hasPrefix("old-") }.compactMap { name in
+            let file = "\(folder)/\(name)"
+            let key = (try? readSeed(at: file)).map { SigningKey(seed: $0).publicKey }
+            return key.flatMap { archivedFile(of: $0) == file ? $0 : nil }
+        }
+    }
+
+    /// Makes these present or archived keys the consensus key and the next one, and archives any
+    /// other. After an interruption, the same call completes the change.
+    public func useKeys(_ keys: [PublicKey]) throws {
+        for key in consensusKeys { try archive(key) }
+        for (slot, key) in zip([Key.consensus, .nextConsensus], keys) {
+            let file = file(of: slot)
+            try writing(file) { try DurableFile.move(archivedFile(of: key), to: file) }
+        }
     }
 
     func writing(_ file: String, _ write: () throws -> Void) throws {
@@ -167,8 +188,9 @@ public struct NodeHome: Sendable {
         SigningKey(seed: try readSeed(key))
     }
 
-    func readSeed(_ key: Key) throws -> [UInt8] {
-        let file = file(of: key)
+    func readSeed(_ key: Key) throws -> [UInt8] { try readSeed(at: file(of: key)) }
+
+    private func readSeed(at file: String) throws -> [UInt8] {
         guard exists(file) else {
             throw CommandError(
                 "home.key_missing", "\(file) is missing",

@@ -24,13 +24,9 @@ struct LinkKey: ParsableCommand {
     func run() throws {
         let store = try keystore.keystore()
         try store.checkIsFree(name)
-        let socket = URL(fileURLWithPath: Home.expanded(agent))
-        let agent = SSHAgent(socket: socket.path)
-        let key = try choose(from: agent)
-        if let login = ProcessInfo.processInfo.environment["SSH_AUTH_SOCK"],
-            URL(fileURLWithPath: login).resolvingSymlinksInPath()
-                == socket.resolvingSymlinksInPath()
-        {
+        let agent = SSHAgent(socket: URL(fileURLWithPath: Home.expanded(agent)).path)
+        let key = try agent.choose(fingerprint: fingerprint)
+        if agent.isLoginAgent {
             Console.note(
                 "warning: this agent is your $SSH_AUTH_SOCK, so any server to which you forward "
                     + "it can sign your transactions")
@@ -43,21 +39,5 @@ struct LinkKey: ParsableCommand {
             "add it to an account with `account authority`, together with a backup key: a "
                 + "device has no recovery phrase"
         ])
-    }
-
-    private func choose(from agent: SSHAgent) throws -> AccountKey {
-        let all = try agent.identities()
-        let matches = all.filter { fingerprint == nil || $0.fingerprint == fingerprint }
-        if matches.count == 1 { return matches[0].key }
-        let choices = all.map { "\n  \($0.fingerprint)  \($0.comment)" }.joined()
-        let hint =
-            all.isEmpty
-            ? "add one with `\(agent.addCommand)`" : "pass --fingerprint with one of:" + choices
-        throw matches.isEmpty
-            ? CommandError(
-                "agent.key_missing", "the agent has no matching Ed25519 or P-256 key", hint: hint,
-                exit: .refused)
-            : CommandError(
-                "agent.several_keys", "the agent has several keys", hint: hint, exit: .usage)
     }
 }

@@ -10,7 +10,7 @@ import Terminal
 public struct SSHAgent: Sendable {
     private static let replyBytesMax = 256 << 10
 
-    let socket: String
+    public let socket: String
     /// A device may wait for a touch.
     var signingTime = Duration.seconds(60)
 
@@ -45,8 +45,48 @@ public struct SSHAgent: Sendable {
                 hint: reloadHint, exit: .refused)
         }
         Console.note("signing with \(identity.fingerprint); the device may need a touch")
+        return try sign(message, as: identity, within: signingTime)
+    }
+
+    /// Signs with one request, for a service. Returns only a valid signature.
+    public func sign(_ message: [UInt8], withEd25519 key: PublicKey, within time: Duration) throws
+        -> Signature
+    {
+        let blob = SSHFields.string(Array("ssh-ed25519".utf8)) + SSHFields.string(key.bytes)
+        guard let identity = SSHIdentity(blob: blob, comment: []) else { throw malformed }
+        return try sign(message, as: identity, within: time).signature
+    }
+
+    /// Whether this is the agent that the user's SSH sessions may forward.
+    public var isLoginAgent: Bool {
+        let paths = [ProcessInfo.processInfo.environment["SSH_AUTH_SOCK"], socket].map {
+            $0.map { URL(fileURLWithPath: $0).resolvingSymlinksInPath() }
+        }
+        return paths[0] == paths[1]
+    }
+
+    /// - Parameter fingerprint: nil if the agent has only one usable key.
+    public func choose(fingerprint: String?) throws -> AccountKey {
+        let all = try identities()
+        let matches = all.filter { fingerprint == nil || $0.fingerprint == fingerprint }
+        if matches.count == 1 { return matches[0].key }
+        let choices = all.map { "\n  \($0.fingerprint)  \($0.comment)" }.joined()
+        let hint =
+            all.isEmpty
+            ? "add one with `\(addCommand)`" : "pass --fingerprint with one of:" + choices
+        throw matches.isEmpty
+            ? CommandError(
+                "agent.key_missing", "the agent has no matching Ed25519 or P-256 key", hint: hint,
+                exit: .refused)
+            : CommandError(
+                "agent.several_keys", "the agent has several keys", hint: hint, exit: .usage)
+    }
+
+    private func sign(_ message: [UInt8], as identity: SSHIdentity, within time: Duration) throws
+        -> TransactionSignature
+    {
         let fields = SSHFields.string(identity.blob) + SSHFields.string(message)
-        var reply = try exchange([13] + fields + [0, 0, 0, 0], expecting: 14, within: signingTime)
+        var reply = try exchange([13] + fields + [0, 0, 0, 0], expecting: 14, within: time)
         guard let signature = reply.string().flatMap(identity.signature),
             signature.isValid(for: message)
         else { throw malformed }

@@ -24,15 +24,17 @@ extension SnapshotCommand {
         @Option var genesis: String
         @Option var folder: String
 
-        /// - Parameter home: whose genesis continues the snapshot, and whose lock the caller holds.
+        /// - Parameters:
+        ///   - home: the caller holds its lock.
+        ///   - genesis: the file of the genesis that continues the snapshot.
         /// - Throws: for a state that the rules do not bear, or whose sums are wrong.
-        static func run(_ snapshot: SnapshotFile, in home: NodeHome) throws {
+        static func run(_ snapshot: SnapshotFile, in home: NodeHome, genesis: String) throws {
             let folder = home.data + "/rehearsal"
             // A command that was killed has left its own.
             try? FileManager.default.removeItem(atPath: folder)
             defer { try? FileManager.default.removeItem(atPath: folder) }
             let process = Process.ofThisProgram([
-                "snapshot", "rehearse", "--file=\(snapshot.path)", "--genesis=\(home.genesis)",
+                "snapshot", "rehearse", "--file=\(snapshot.path)", "--genesis=\(genesis)",
                 "--folder=\(folder)",
             ])
             // Nobody reads a backtrace here, and it takes seconds.

@@ -34,6 +34,11 @@ struct StoredHome {
         try files.checkOwner()
     }
 
+    /// The same home, whose database has already switched to another genesis.
+    init(_ home: StoredHome, genesis: Genesis) {
+        (files, settings, self.genesis) = (home.files, home.settings, genesis)
+    }
+
     /// Works on a copy of the database, which is gone afterwards; the node may run meanwhile.
     func withCopy<Result>(_ work: (DatabaseCopy) throws -> Result) throws -> Result {
         try mapped {

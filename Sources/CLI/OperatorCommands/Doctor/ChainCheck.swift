@@ -217,27 +217,40 @@ struct ChainCheck {
         _ own: Genesis, beside hash: Digest, _ client: Client, _ checkup: inout Checkup
     ) async {
         let node = "the node at \(client.displayedBase)"
-        guard own.continuation?.genesisHash != hash else {
+        guard !own.lineage.contains(where: { $0.genesisHash == hash }) else {
             return checkup.unknown(
                 "others", "\(node) is still on the old chain, which this node's genesis continues")
         }
         let other = (try? await client.bytes(Routes.genesis)).flatMap { try? Genesis(decoding: $0) }
-        guard let old = other?.continuation, other?.hash == hash, old.genesisHash == own.hash else {
+        let ancestors = other?.hash == hash ? other?.lineage.map(\.genesisHash) ?? [] : []
+        // The other chain continues this one, or corrects it.
+        let common = [own.hash, own.continuation?.genesisHash].firstIndex {
+            $0.map(ancestors.contains) == true
+        }
+        guard let old = other?.continuation, let common else {
             return checkup.wrong(
                 "genesis", "\(node) has a different genesis: \(hash)",
                 cure: "use the same genesis file as the other nodes: "
                     + Shell.move(home.genesis, to: home.genesis + ".old") + ", then "
                     + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
         }
+        let restore = [
+            "snapshot", "restore", "SNAPSHOT", "--genesis", "GENESIS", "--home", home.path,
+        ]
+        guard common == 0 else {
+            return checkup.wrong(
+                "genesis", "\(node) has another restart of the same chain: \(hash)",
+                cure: "ask the other operators which is right. If theirs is, get its genesis and "
+                    + "snapshot, stop the node, and run: "
+                    + Shell.command(restore + ["--replace-genesis"]))
+        }
         checkup.wrong(
             "genesis",
             "\(node) reports that the chain restarted from a new genesis after block "
                 + "\(old.height): \(hash)",
             cure: "confirm the hash with other operators, get their genesis and snapshot, stop "
-                + "the node, and run: "
-                + Shell.command([
-                    "snapshot", "restore", "SNAPSHOT", "--genesis", "GENESIS", "--home", home.path,
-                ]))
+                + "the node, and run this for each restart that it has missed: "
+                + Shell.command(restore))
     }
 
     static func isOlder(_ version: String, than other: String) -> Bool {
@@ -276,15 +289,17 @@ struct ChainCheck {
             guard let block = try? await client.unverified(Routes.block, head.hash.hex).marked,
                 let view = block.value.latestVote(of: seat.index)
             else { continue }
+            let epoch = try? await client.unverified(Routes.epoch, head.epoch).marked.value
+            guard let instance = epoch?.instance else { break }
             // Read after the vote was seen, so that a record that goes on has it.
-            let recorded: (Epoch, View)?
-            do { recorded = try SignerRecord.lastVote(in: home.signedVotes) } catch {
+            let history: SigningHistory
+            do { history = try SignerRecord.history(in: home.signedVotes) } catch {
                 return checkup.unknown("record", "not checked: \(error)")
             }
-            guard let last = recorded else {
+            guard history.lastVote != nil else {
                 return checkup.unknown("record", "not checked: the signing record has no vote")
             }
-            guard last >= (head.epoch, view) else {
+            guard history.reaches(view, in: instance) else {
                 return checkup.wrong(
                     "record",
                     "the chain has votes by this key that are not in the signing record: the "

@@ -1,13 +1,39 @@
 import Chain
+import Consensus
+import Cryptography
 import Host
 import Storage
+import Terminal
 
 /// What a home's signer has signed, read beside a node that may go on signing.
 enum SignerRecord {
-    /// The epoch and view of the last vote; nil if the record is missing or has no vote.
-    static func lastVote(in record: String) throws(StorageError) -> (Epoch, View)? {
-        let file = try SignedVoteFile(path: record, on: ReadOnlyFiles(), createIfMissing: true)
-        return file.rows.map { ($0.vote.epoch, $0.vote.view) }.max { $0 < $1 }
+    /// The epoch and view of the last vote; nil if the record is missing or has no such vote.
+    ///
+    /// - Parameter instance: nil for the one in which the key voted last.
+    static func lastVote(in record: String, of instance: Digest? = nil) throws(StorageError)
+        -> (epoch: Epoch, view: View)?
+    {
+        try history(in: record).lastVote(in: instance)
+    }
+
+    static func history(in record: String) throws(StorageError) -> SigningHistory {
+        try SignedVoteFile(path: record, on: ReadOnlyFiles(), createIfMissing: true).content
+    }
+
+    /// Whether a record keeps its key from voting at the start of a restarted chain. The marks of
+    /// an incomplete record name no chain, so those of dropped blocks apply to the new one too.
+    static func silences(in record: String, _ chain: Genesis) throws -> Bool {
+        guard FileSystem.exists(record) else { return true }
+        let history: SigningHistory
+        do {
+            history = try self.history(in: record)
+        } catch {
+            throw CommandError(
+                "signer.record_damaged", error.description,
+                hint: "move only \(record) aside, and try again", exit: .storage)
+        }
+        return history.silentSince.map { $0 >= chain.time } == true
+            || history.resumption.map { $0.epoch >= chain.firstEpoch } == true
     }
 }
 

@@ -123,7 +123,8 @@ enum StartCommandError {
                 hint: "restore the signing record from the validator's previous host. If it is "
                     + "lost and no other host uses the key, start with --i-lost-state to sit out "
                     + "an epoch, or run this to vote immediately (URL is another validator's API, "
-                    + "or a follower's if yours is the only validator): " + resume(home.path),
+                    + "or a follower's if yours is the only validator): " + resume(home.path)
+                    + ". After a chain restart, repeat `snapshot restore` and follow its warning",
                 exit: .refused)
         case .signerClientInUse:
             CommandError(
@@ -142,7 +143,7 @@ enum StartCommandError {
     }
 
     /// The command that gives the data of another chain a name that nothing has yet.
-    private static func putAway(_ home: NodeHome, of chain: Digest) -> String {
+    static func putAway(_ home: NodeHome, of chain: Digest) -> String {
         var (top, data) = (stat(), stat())
         let isOwnVolume =
             stat(home.path, &top) == 0 && lstat(home.data, &data) == 0

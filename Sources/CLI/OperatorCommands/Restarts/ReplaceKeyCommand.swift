@@ -79,12 +79,7 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
 
     private func prepareKeys(in home: NodeHome) throws {
         try home.checkPresent()
-        guard !home.exists(home.signedVotes) else {
-            guard home.exists(home.file(of: .nextConsensus)) else { return }
-            return Console.note(
-                "warning: this uses the existing key in \(home.file(of: .nextConsensus)). If it "
-                    + "may be stolen, move it aside and repeat this command")
-        }
+        guard !home.exists(home.signedVotes) else { return }
         // A restored backup has no signing record. Only a new key can safely start an empty one.
         for key in home.consensusKeys {
             try home.whileStopped { try home.archive(key) }
@@ -105,10 +100,25 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
         } else {
             let files = NodeHome(node.nodeHome ?? Home.path(home))
             if !files.usesRemoteSigner { try prepareKeys(in: files) }
+            let existing = files.localPublicKeys
             let present = try files.provenKey(for: account, on: chainID, rotates: false)
             // A home that still has the old key, such as a stolen one, gets a second key.
             let isKnown = Queries.validator(key: present.key, over: old.state) != nil
             key = isKnown ? try files.provenKey(for: account, on: chainID, rotates: true) : present
+            guard Queries.validator(key: key.key, over: old.state) == nil else {
+                throw CommandError(
+                    "validator.key_in_use", "the chain already knows the key \(key.key)",
+                    hint: files.usesRemoteSigner
+                        ? "first give the signer a new key: althing signer link-key --help"
+                        : "move \(files.file(of: .nextConsensus)) aside, and try again",
+                    exit: .refused)
+            }
+            if existing.contains(key.key) {
+                let file = files.file(of: isKnown ? .nextConsensus : .consensus)
+                Console.note(
+                    "warning: this uses the existing key in \(file). If it may be stolen, move it "
+                        + "aside and repeat this command")
+            }
             if !files.usesRemoteSigner {
                 profile.networkKey = try files.readKey(.network).publicKey
             }

@@ -51,6 +51,9 @@ struct FailoverPolicy {
             seenAt: now, report: report.map { ($0, now) } ?? contacts[node]?.report)
     }
 
+    /// The votes that are missing so far are the signer's fault.
+    mutating func excuseMissedVotes() { term.height = height(of: term.node) }
+
     func state(of node: String, at now: Duration) -> NodeContact.State {
         contacts[node]?.state(at: now, height: height(of: term.node)) ?? .unreachable
     }

@@ -50,7 +50,7 @@ extension NodeHome {
     ) throws -> ProvenKey {
         if let reply = try askSigner(.prove(operator: account, rotates: rotates), on: chain) {
             guard case .proof(let key) = reply else { throw Self.refusal(reply) }
-            if rotates { Console.note("the signer has generated a key; back up its keys again") }
+            if rotates { Console.note("back up the signer again, to include the new key") }
             return key
         }
         // An exported home can never vote with a new key.

@@ -19,7 +19,7 @@ package struct SignerCommand: ParsableCommand {
         commandName: "signer", abstract: "Run a remote signer and fail over between nodes.",
         subcommands: [
             Init.self, Connect.self, Allow.self, Start.self, Status.self, Promote.self,
-            Configure.self, Revoke.self, Resume.self, RotateIdentity.self,
+            Configure.self, Revoke.self, Resume.self, RotateIdentity.self, LinkKey.self,
         ])
 
     package init() {}
@@ -174,13 +174,27 @@ package struct SignerCommand: ParsableCommand {
                 """)
 
         @Option(help: "Another validator's API, or a follower's if yours is the only validator.")
-        var node: String
+        var node: String?
+
+        @Option(
+            help: "Instead of --node: a restart's genesis, on which the keys will vote at once.")
+        var genesis: String?
+
+        @Flag(help: "Confirm this for --genesis. If it is false on any host, you risk slashing.")
+        var neverVotedOnNewChain = false
 
         @Flag(name: .shortAndLong, help: "Skip the confirmation.")
         var yes = false
 
         @OptionGroup var home: SignerHome
         @OptionGroup var password: PasswordOptions
+
+        func validate() throws {
+            guard (node == nil) != (genesis == nil), neverVotedOnNewChain == (genesis != nil) else {
+                throw ValidationError(
+                    "pass --node URL, or --genesis FILE with --never-voted-on-new-chain")
+            }
+        }
 
         func run() async throws {
             let settings = try home.settings()
@@ -193,17 +207,43 @@ package struct SignerCommand: ParsableCommand {
                     + "repeat any later `signer revoke`, `promote` and `configure` before the start"
             )
             let keys = try home.whileLocked { try home.unlock(password).keys }
-            let resumer = Resumer(
-                client: try Client(base: node, patience: 30), keys: keys.consensusKeys,
-                networkKey: keys.networkKey, isOnChain: { $0.chainID == chain.text })
-            let point = try await resumer.find(isConfirmed: yes)
+            let point: ResumePoint
+            if let node {
+                point = try await Resumer(
+                    client: try Client(base: node, patience: 30),
+                    keys: keys.consensusKeys + settings.linkedKeys.map(\.key),
+                    networkKey: keys.networkKey, isOnChain: { $0.chainID == chain.text }
+                ).find(isConfirmed: yes)
+            } else {
+                guard let start = try start(of: genesis ?? "", on: chain) else {
+                    return Console.note("the signing record is intact; nothing was changed")
+                }
+                point = start
+            }
             try home.whileLocked {
                 // The node must load the new record.
                 unlink(home.session)
                 try point.write(to: home.record)
             }
-            Console.write(point.summary)
+            Console.write(node == nil ? "the keys will vote on the restarted chain" : point.summary)
             Console.note("next: " + home.command("start"))
+        }
+
+        /// Nil if the record already lets the keys vote there.
+        private func start(of file: String, on chain: ChainID) throws -> ResumePoint? {
+            let restart = try GenesisFile.readChecked(file)
+            guard restart.continuation != nil, restart.chainID == chain else {
+                throw CommandError(
+                    "genesis.other_chain", "\(file) is not a restart of \(chain.text)",
+                    hint: "pass the file from `genesis continue`", exit: .refused)
+            }
+            let isEmpty = (try? SignerRecord.history(in: home.record))?.isEmpty == true
+            guard try isEmpty || SignerRecord.silences(in: home.record, restart) else { return nil }
+            try confirmLoss(
+                "This lifts the protection for all votes that the record lacks from epoch "
+                    + "\(restart.firstEpoch) on. Have these keys never voted on \(restart.hash), or on "
+                    + "a later restart?", isConfirmed: yes)
+            return ResumePoint(startOf: restart)
         }
     }
 

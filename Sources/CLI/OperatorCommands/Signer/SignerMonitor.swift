@@ -8,7 +8,7 @@ struct SignerMonitor: Sendable {
     enum Cause: String, CaseIterable {
         case activeNode = "active_node"
         case keyInUse = "key_in_use"
-        case standby, refusals, disk, stuck, settings
+        case standby, refusals, disk, stuck, settings, agent
 
         func issue(_ message: String) -> HealthJSON.Issue {
             .init(
@@ -27,6 +27,7 @@ struct SignerMonitor: Sendable {
             case .refusals: "Check the signer's log. Never delete the signing record."
             case .disk: "Free some disk space. The signer exits when the disk is full."
             case .settings: "Correct the file; `signer status` names the error."
+            case .agent: "Check the device, and restart its agent. Voting resumes automatically."
             case .stuck: "Check the signer's disk and CPU load."
             }
         }

@@ -33,6 +33,14 @@ struct SignerService: ~Copyable {
     /// Describes a reported vote that the signing record lacks, by the node that reported it.
     private var unknownVotes: [String: String] = [:]
 
+    /// Why the agent gave no signature, until it gives one.
+    private var agentFailure: (message: String, at: Duration)?
+
+    /// Oldest first. The reply has room for a limited number.
+    private var publicKeys: [PublicKey] {
+        (keys.map(\.publicKey) + settings.linkedKeys.map(\.key)).suffix(SignerStatus.keysMax)
+    }
+
     private var now: Duration { start.duration(to: .now) }
 
     /// - Precondition: the caller holds the home's lock.
@@ -76,7 +84,8 @@ struct SignerService: ~Copyable {
         }
     }
 
-    mutating func respond(to request: SignerRequest, from client: PublicKey) -> SignerReply {
+    /// Nil if the node must try again.
+    mutating func respond(to request: SignerRequest, from client: PublicKey) -> SignerReply? {
         // A fenced node could withhold its heartbeats, so votes also refresh the settings.
         let isVote = if case .sign = request { true } else { false }
         if !isVote || settingsReadAt + Self.settingsLifetime < .now { reloadSettings() }
@@ -87,7 +96,7 @@ struct SignerService: ~Copyable {
         let isActive = name == settings.active
         policy.hear(name, nil, at: now)
         let status = SignerStatus(
-            isActive: isActive, networkKey: networkKey, keys: keys.map(\.publicKey))
+            isActive: isActive, networkKey: networkKey, keys: publicKeys)
         switch request {
         case .status(let session):
             return session == nil || renew(session, for: name) ? .status(status) : .fenced
@@ -122,12 +131,20 @@ struct SignerService: ~Copyable {
         }
     }
 
-    private mutating func sign(_ vote: VoteRequest, in session: Digest) -> SignerReply {
+    private mutating func sign(_ vote: VoteRequest, in session: Digest) -> SignerReply? {
         // Only the active node's claim stops the signing, since it could withhold votes anyway.
         let isUnsafe = settings.active.flatMap { unknownVotes[$0] } != nil
         let key = isUnsafe ? nil : keys.last { $0.publicKey == vote.key }
+        let linked = isUnsafe ? nil : settings.linkedKeys.last { $0.key == vote.key }
         let before = now
-        let reply = signer.sign(vote, in: session) { key?.sign($0) }
+        var request: Result<Signature, any Error>?
+        let reply = signer.sign(vote, in: session) { message in
+            guard key == nil, let linked else { return key?.sign(message) }
+            request = Result { try linked.sign(message) }
+            return try? request?.get()
+        }
+        // A node never repeats a refused vote, so an outage must not look like a refusal.
+        if let request, signature(from: request) == nil { return nil }
         let time = now - before
         if case .signed = reply { policy.signedAt = now }
         monitor.signTimes.add(microseconds: Int64(time / .microseconds(1)))
@@ -139,7 +156,27 @@ struct SignerService: ~Copyable {
         return reply
     }
 
+    private mutating func signature(from request: Result<Signature, any Error>) -> Signature? {
+        do {
+            let signature = try request.get()
+            agentFailure = nil
+            return signature
+        } catch {
+            let message = (error as? CommandError)?.message ?? "\(error)"
+            agentFailure = (message, now)
+            warn("Cannot sign with the SSH agent.", ["error": "\(message)"], level: .error)
+            return nil
+        }
+    }
+
     private mutating func prove(for account: Address, rotates: Bool) -> SignerReply {
+        // A rotation must not fall back to a software key.
+        if let linked = settings.linkedKeys.last {
+            let message = GenesisEntry.proofBytes(
+                chainID: settings.chainID, operatorAddress: account, key: linked.key)
+            let proof = signature(from: Result { try linked.sign(message) })
+            return proof.map { .proof(ProvenKey(key: linked.key, proof: $0)) } ?? .refused
+        }
         guard !rotates || addKey(), let seed = seeds.consensus.last else { return .refused }
         return .proof(
             ProvenKey(SigningKey(seed: seed), chainID: settings.chainID, operatorAddress: account))
@@ -178,7 +215,7 @@ struct SignerService: ~Copyable {
                 "The active node has changed.", metadata: ["node": "\(new.active ?? "none")"])
         }
         (settings.nodes, settings.active) = (new.nodes, new.active)
-        settings.failsOver = new.failsOver
+        (settings.failsOver, settings.linkedKeys) = (new.failsOver, new.linkedKeys)
     }
 
     /// Logs each message at most every ten seconds, since clients can provoke it.
@@ -197,6 +234,11 @@ extension SignerService {
     /// Revoking a node also discards its claim.
     private var unknownVote: String? { settings.nodes.compactMap { unknownVotes[$0.name] }.first }
 
+    /// A node that needs the agent asks again within a minute, even after a reload.
+    private var agentProblem: String? {
+        agentFailure.flatMap { now < $0.at + .seconds(60) ? $0.message : nil }
+    }
+
     private mutating func take(_ report: NodeReport, from name: String) {
         policy.hear(name, report, at: now)
         guard let vote = report.votes.first(where: signer.history.lacks) else { return }
@@ -210,19 +252,26 @@ extension SignerService {
         reloadSettings()
         let (history, now) = (signer.history, now)
         let standbys = settings.nodes.map(\.name).filter { $0 != settings.active }
+        // The node's claim only selects what to look for; the record stays as it is.
+        let instance = settings.active.flatMap { policy.contacts[$0]?.report?.value.instance }
+        // No other node could vote either.
+        let lacksAgent = agentProblem != nil
+        if lacksAgent { policy.excuseMissedVotes() }
         let successor = policy.update(
-            active: settings.active, standbys: standbys, hasNullified: history.endsWithNullify,
-            at: now)
+            active: settings.active, standbys: standbys,
+            hasNullified: lacksAgent || history.endsWithNullify(in: instance), at: now)
         if let unknownVote {
             warn(
                 "Found a vote that is not in the signing record.", ["detail": "\(unknownVote)"],
                 level: .error)
         }
         monitor.snapshot = SignerSnapshot(
-            networkKey: networkKey.hex, keys: keys.map(\.publicKey.hex),
+            networkKey: networkKey.hex, keys: publicKeys.map(\.hex),
             nodes: settings.nodes.map { describe($0.name) }, problems: problems(standbys))
         // With a duplicate key, the active node may have stopped to avoid double-signing.
-        if let successor, settings.failsOver, unknownVote == nil, areSettingsValid {
+        if let successor, settings.failsOver, unknownVote == nil, !lacksAgent,
+            areSettingsValid
+        {
             promote(successor)
         }
         return monitor
@@ -267,6 +316,7 @@ extension SignerService {
     private func problems(_ standbys: [String]) -> [HealthJSON.Issue] {
         var found: [(cause: SignerMonitor.Cause, message: String)] = []
         if let unknownVote { found.append((.keyInUse, unknownVote)) }
+        if let agentProblem { found.append((.agent, "Cannot sign: \(agentProblem).")) }
         if !areSettingsValid {
             found.append(
                 (.settings, "Cannot read \(home.settingsFile), so no node can be promoted."))

@@ -19,6 +19,8 @@ struct SignerSettings: Equatable, JSONConvertible {
     var failsOver = false
     var metrics: NodeConfiguration.Endpoint?
     var metricsNamespace: String?
+    /// Oldest first. They follow the keys of `keys.sealed`.
+    var linkedKeys: [LinkedKey] = []
 
     static func isNamespace(_ text: String) -> Bool {
         text.wholeMatch(of: /[a-zA-Z_][a-zA-Z0-9_]{0,63}/) != nil
@@ -46,6 +48,12 @@ struct SignerSettings: Equatable, JSONConvertible {
             "active": active.map(JSON.string) ?? .null,
             "failover": .string(failover), "metricsListen": metrics.map { .string($0.description) },
             "metricsNamespace": metricsNamespace.map(JSON.string),
+            "linkedKeys": linkedKeys.isEmpty
+                ? nil
+                : .array(
+                    linkedKeys.map {
+                        .object(["key": .string($0.key.hex), "agent": .string($0.agent)])
+                    }),
         ])
     }
 }
@@ -88,6 +96,18 @@ extension SignerSettings {
             active =
                 try field("active", "a listed node or null") { names.contains($0) ? $0 : nil }
                 as String
+        }
+        if isSet("linkedKeys") {
+            guard let items = json["linkedKeys"]?.items, items.count <= LinkedKey.countMax else {
+                throw Invalid(cause: "`linkedKeys` must list at most \(LinkedKey.countMax) keys")
+            }
+            linkedKeys = try items.map { item in
+                LinkedKey(
+                    key: try field("key", of: item, "64 hexadecimal digits") { PublicKey(hex: $0) },
+                    agent: try field("agent", of: item, "a socket's absolute path") {
+                        $0.hasPrefix("/") ? $0 : nil
+                    })
+            }
         }
         if isSet("failover") {
             failsOver = try field("failover", "automatic or manual") {

@@ -27,7 +27,8 @@ extension SignerCommand {
             )
             let sealed = unlock ? try home.unlock(password).keys : nil
             if let sealed { try home.check(sealed, match: settings) }
-            let keys = sealed?.consensusKeys.map(\.hex) ?? snapshot?.keys
+            let linked = settings.linkedKeys.map(\.key)
+            let keys = sealed.map { ($0.consensusKeys + linked).map(\.hex) } ?? snapshot?.keys
             let networkKey = sealed?.networkKey.hex ?? snapshot?.networkKey
             let (last, lastText) = lastVote()
             let silence = SignerMonitor.Cause.stuck.issue(

@@ -30,6 +30,8 @@ struct ResumeCheck {
 
     /// When the key's node was known to be stopped.
     let stoppedBy: Timestamp
+    /// The highest block that the node or its peers had then.
+    let height: Height
     /// The index of the key in the present set; nil if it has no seat there.
     let seat: UInt16?
     /// Whether that is the only seat, so that a stall proves that nobody uses the key.
@@ -37,7 +39,7 @@ struct ResumeCheck {
 
     /// - Parameter status: what the node says of itself.
     func judge(_ status: StatusJSON) -> Verdict {
-        guard status.timeMs < stoppedBy.advanced(by: Self.clockMilliseconds) else { return .moving }
+        if status.standstill == nil, isNew(status.height, status.timeMs) { return .moving }
         if isAlone, status.standstill != nil, status.validator.index == nil { return .standing }
         guard let missing = status.standstill?.missing else { return .waiting }
         let others = missing.filter { $0.index != seat }
@@ -47,9 +49,10 @@ struct ResumeCheck {
         return seat != nil && missing.isEmpty ? .inUse : .standing
     }
 
-    /// Whether the key's node had stopped before the block was made.
-    func isNew(_ block: BlockJSON) -> Bool {
-        block.timeMs >= stoppedBy.advanced(by: Self.clockMilliseconds)
+    /// Whether the key's node had stopped before a block was made. A slow clock makes old blocks
+    /// look new, and so does a peer that releases them one by one; each test covers the other.
+    func isNew(_ height: Height, _ time: Timestamp) -> Bool {
+        height > self.height && time >= stoppedBy.advanced(by: Self.clockMilliseconds)
     }
 
     /// Whether another host votes with the key. A vote for an earlier block may be the stopped

@@ -31,7 +31,8 @@ struct Resumer {
         let first = try await client.unverified(Routes.status).marked.value
         try check(first)
         let key = try votingKey(of: try await validator())
-        let mark = try await mark(stoppedBy: stoppedBy, at: first.height)
+        let known = max(first.height, first.networkHeight ?? .genesis)
+        let mark = try await mark(stoppedBy: stoppedBy, at: known)
         let question = "Are you sure that no other host uses, or will use, this validator's keys?"
         guard isConfirmed || Console.confirm(question) else {
             throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
@@ -73,7 +74,7 @@ struct Resumer {
             // Each epoch deals the seats anew, so an old index may be another validator's.
             let seat = try await validator()?.seat
             let check = ResumeCheck(
-                stoppedBy: stoppedBy, seat: seat?.index,
+                stoppedBy: stoppedBy, height: height, seat: seat?.index,
                 isAlone: seat.map { $0.power == $0.totalPower } ?? false)
             let status = try await client.unverified(Routes.status).marked.value
             try self.check(status)
@@ -83,7 +84,7 @@ struct Resumer {
             }
             let blocks =
                 verdict == .moving
-                ? try await newBlocks(check, status, in: seat?.epoch, above: height) : []
+                ? try await newBlocks(check, status, in: seat?.epoch) : []
             if check.isInUse(in: blocks) { throw Self.keyInUse }
             let expectsMore =
                 seat != nil && blocks.count < Self.blocksMin && status.standstill == nil
@@ -95,26 +96,23 @@ struct Resumer {
             {
                 if check.isAlone { try await requireLastBlock(status) }
                 if seat != nil { warnOfBlindSpots(blocks) }
-                return mark(at: status, isAlone: check.isAlone)
+                return mark(at: status, verdict, check)
             }
             last = status
             try await Task.sleep(for: .seconds(1))
         }
-        try refuse(verdict)
+        try refuse(verdict, hasRisen: last.map { $0.height > height } ?? false)
     }
 
     /// The latest blocks of an epoch that were made after the key's node had stopped.
-    private func newBlocks(
-        _ check: ResumeCheck, _ status: StatusJSON, in epoch: Epoch?, above old: Height
-    )
+    private func newBlocks(_ check: ResumeCheck, _ status: StatusJSON, in epoch: Epoch?)
         async throws -> [BlockJSON]
     {
         var blocks: [BlockJSON] = []
-        // Times alone would make old blocks look new if this machine's clock is slow.
-        let heights = stride(from: status.height.value, to: old.value, by: -1)
+        let heights = stride(from: status.height.value, to: check.height.value, by: -1)
         for height in heights.prefix(2 * Self.blocksMin) {
             let block = try await client.unverified(Routes.block, "\(height)").marked.value
-            guard block.epoch == epoch, check.isNew(block) else { break }
+            guard block.epoch == epoch, check.isNew(Height(height), block.timeMs) else { break }
             blocks.append(block)
         }
         return blocks
@@ -145,10 +143,19 @@ struct Resumer {
         }
     }
 
-    private func mark(at status: StatusJSON, isAlone: Bool) -> ResumeMark {
-        guard isAlone else {
+    private func mark(at status: StatusJSON, _ verdict: ResumeCheck.Verdict, _ check: ResumeCheck)
+        -> ResumeMark
+    {
+        guard check.isAlone else {
+            if verdict == .standing, check.seat != nil {
+                Console.note(
+                    "warning: the chain is stalled, so the key must vote in a view in which it "
+                        + "may have voted. If only a dishonest validator received that vote, you "
+                        + "can be slashed. If the others can end the stall without you, wait")
+            }
+            // The key may have reached the view after a new block, but no later one.
             return ResumeMark(
-                epoch: status.epoch, first: status.view,
+                epoch: status.epoch, first: status.view.advanced(by: verdict == .moving ? 1 : 0),
                 last: status.view.advanced(by: Self.marginViews))
         }
         // No margin bounds a sole validator. The follower's last block is the end of the chain, and
@@ -161,14 +168,19 @@ struct Resumer {
             last: status.view.advanced(by: 1))
     }
 
-    private func refuse(_ verdict: ResumeCheck.Verdict) throws -> Never {
+    private func refuse(_ verdict: ResumeCheck.Verdict, hasRisen: Bool) throws -> Never {
         switch verdict {
         case .missing(let monikers):
             throw CommandError(
                 "validator.others_missing", Self.standstill(without: monikers),
-                hint: "start those validators first: they may have the only copy of this "
-                    + "key's last vote", exit: .refused)
+                hint: "start those validators first: they may have the only copy of this key's "
+                    + "last vote. " + Self.lastResort, exit: .refused)
         case .inUse: throw Self.keyInUse
+        case .waiting where hasRisen:
+            throw CommandError(
+                "validator.node_behind",
+                "that node's new blocks are older than this machine's time",
+                hint: "correct this machine's clock, or " + Self.otherNode, exit: .refused)
         case .moving, .standing, .waiting:
             throw CommandError(
                 "validator.node_behind",
@@ -187,12 +199,17 @@ struct Resumer {
         switch verdict {
         case .missing(let monikers):
             Console.note(standstill(without: monikers) + "; waiting for them ...")
+            Console.note(lastResort)
         case .waiting:
             Console.note("waiting for a block or a report of the online validators ...")
         case .moving: Console.note("checking \(blocksMin) new blocks for votes by this key ...")
         case .standing, .inUse: break
         }
     }
+
+    private static let lastResort =
+        "If one has lost its signing record too, or is gone, restart the chain instead: see "
+        + "`althing genesis continue --help`"
 
     private static let otherNode = "pass another validator's API: --node URL"
 
@@ -206,6 +223,8 @@ struct Resumer {
         guard isOnChain(status) else {
             throw CommandError(
                 "validator.other_chain", "that node is on a different chain",
+                hint: "if the chain was restarted after this home or its backup was made, first "
+                    + "switch it with `althing snapshot restore FILE --genesis FILE`",
                 exit: .refused)
         }
         guard status.nodeID != networkKey.hex else {
@@ -253,5 +272,13 @@ struct ResumePoint {
         } catch {
             throw CommandError("signer.record", error.description, exit: .storage)
         }
+    }
+}
+
+extension ResumePoint {
+    /// For a key that has never voted on a restarted chain.
+    init(startOf chain: Genesis) {
+        let before = chain.firstEpoch.lowered(by: 1)
+        self.init(key: nil, mark: ResumeMark(epoch: before, first: View(.max), last: View(.max)))
     }
 }

@@ -33,11 +33,13 @@ extension ValidatorCommand {
             guard proven.key != own.publicKey else {
                 throw CommandError(
                     "validator.key_waits", "the key was already rotated to \(proven.key)",
-                    hint: "switch to it first: "
-                        + NextCommand.text([
-                            "validator", "switch-key", "--node-home",
-                            node.proof == nil ? node.home(options).path : "HOME",
-                        ]), exit: .refused)
+                    hint: node.proof == nil && node.home(options).usesRemoteSigner
+                        ? "first give the signer a new key: althing signer link-key --help"
+                        : "switch to it first: "
+                            + NextCommand.text([
+                                "validator", "switch-key", "--node-home",
+                                node.proof == nil ? node.home(options).path : "HOME",
+                            ]), exit: .refused)
             }
             try await desk.send(
                 .rotateKey(proven),

@@ -38,7 +38,9 @@ public enum HealthCause: String, CaseIterable, Sendable {
             "The node syncs automatically; check that its height increases. If other nodes have "
                 + "not reached its checkpoint either, use the checkpoint that `node status` "
                 + "prints on a trusted node."
-        case .peers: "Check that the p2p.listen port is reachable and open in the firewall."
+        case .peers:
+            "Check that the p2p.listen port is reachable and open in the firewall. If the log "
+                + "reports a different genesis, run: althing doctor --home HOME --node URL"
         case .finality: "Contact the operators of the offline validators."
         case .version, .upgradeUnsupported:
             "Install a release that supports the protocol version, and restart the node."
@@ -47,8 +49,9 @@ public enum HealthCause: String, CaseIterable, Sendable {
         case .jailed, .notElected: "For details, run `althing validator status`."
         case .clock: "timedatectl set-ntp true"
         case .keyMissing:
-            "Restore that key from a newer backup and restart, or register a new one: althing "
-                + "validator rotate-key --node-home HOME --from NAME"
+            "Restore that key from a backup and restart, or register a new one: althing "
+                + "validator rotate-key --node-home HOME --from NAME. If a restarted chain has no "
+                + "block yet, repeat `althing snapshot restore` and follow its warning."
         case .keyUnreadable:
             "Make the node's user the file's owner, or restore the file from a backup."
         case .networkKey:

@@ -44,7 +44,17 @@ public struct NodeReport: CanonicalCodable, Hashable, Sendable {
     public var isWatching = false
     public var votes: [RecordedVote] = []
 
+    /// The instance in which the node takes part, if it has said so.
+    public var instance: Digest? { votes.first?.instance }
+
     public init() {}
+
+    /// Names the instance even without a vote, by an entry for view 0, which no record lacks.
+    public mutating func name(_ instance: Instance) {
+        guard votes.isEmpty else { return }
+        let none = Candidate(parentView: .zero, blockHash: .zero)
+        votes = [.init(instance: instance.id, epoch: instance.epoch, view: .zero, candidate: none)]
+    }
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (height, isSynced, hasQuorum, isMissingVotes, isStalled, isWatching) = try reader.read()
@@ -72,8 +82,11 @@ extension SigningHistory {
     }
 
     /// Whether the validator voted to nullify its latest view, as it does in every stall.
-    public var endsWithNullify: Bool {
-        guard let last = lastVote else { return false }
-        return rows.contains { ($0.vote.epoch, $0.view) == last && $0.vote.statement == .nullify }
+    ///
+    /// - Parameter instance: nil for the one in which it voted last.
+    public func endsWithNullify(in instance: Digest? = nil) -> Bool {
+        let votes = votes(in: instance)
+        let last = votes.map(\.view).max()
+        return votes.contains { $0.view == last && $0.statement == .nullify }
     }
 }

@@ -12,7 +12,7 @@ public struct SignedVoteFile<Disk: Files>: ~Copyable {
     private let files: Disk
     private var file: Disk.File
     private var nextSequence: UInt64
-    private(set) var content: SigningHistory
+    public private(set) var content: SigningHistory
 
     /// Every recorded vote above the marks, in the order of signing.
     public var rows: [SignedVoteRow] { content.rows }

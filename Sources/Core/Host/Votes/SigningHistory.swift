@@ -83,8 +83,24 @@ public struct SigningHistory: CanonicalCodable, Hashable, Sendable {
         resumed.map { Resumption(epoch: $0.epoch, first: $0.first, last: $0.last) }
     }
 
-    public var lastVote: (epoch: Epoch, view: View)? {
-        rows.map { ($0.vote.epoch, $0.view) }.max { $0 < $1 }
+    public var lastVote: (epoch: Epoch, view: View)? { lastVote(in: nil) }
+
+    /// After a restart that undid blocks, the highest epoch and view belong to the dropped chain.
+    ///
+    /// - Parameter instance: nil for the one in which the key voted last.
+    public func lastVote(in instance: Digest?) -> (epoch: Epoch, view: View)? {
+        votes(in: instance).map { ($0.epoch, $0.view) }.max { $0 < $1 }
+    }
+
+    /// Whether the record has signed or pruned a view of an instance, or a later view.
+    public func reaches(_ view: View, in instance: Digest) -> Bool {
+        marks.contains { $0.instance == instance && $0.view >= view }
+            || votes(in: instance).contains { $0.view >= view }
+    }
+
+    func votes(in instance: Digest?) -> [Vote] {
+        let instance = instance ?? rows.last?.instance
+        return rows.filter { $0.instance == instance }.map(\.vote)
     }
 
     func isCovered(by other: SigningHistory) -> Bool {

@@ -7,9 +7,9 @@ import Synchronization
 
 /// Answers authenticated clients one request at a time, on a thread of its own that may block.
 public final class RequestServer: Sendable {
-    /// A client that is not allowed gets its response and is disconnected.
+    /// A client that is not allowed gets its response and is disconnected. Nil only disconnects.
     public typealias Responder =
-        @Sendable ([UInt8], _ client: PublicKey) -> (response: [UInt8], isAllowed: Bool)
+        @Sendable ([UInt8], _ client: PublicKey) -> (response: [UInt8], isAllowed: Bool)?
 
     private struct Connection {
         let channel: any NIOCore.Channel
@@ -62,7 +62,9 @@ public final class RequestServer: Sendable {
             case .established: break
             case .closed: connections.withLock { $0.removeAll { $0.channel === channel } }
             case .message(let request, let client):
-                let (response, isAllowed) = respond(request, client)
+                guard let (response, isAllowed) = respond(request, client) else {
+                    return channel.close(promise: nil)
+                }
                 if isAllowed { touch(channel, of: client) }
                 channel.writeAndFlush(response, promise: nil)
                 if !isAllowed { channel.close(promise: nil) }

@@ -18,7 +18,7 @@ extension HomeFolder {
         var isCopied = true
         let isFilled = try Self.fill(database + ".new") { new in
             guard try fill(new) else { return false }
-            isCopied = try copyRecords(to: new) { old in
+            isCopied = try copyRecords(from: database, to: new) { old in
                 guard old.genesisHash == new.genesisHash else { return }
                 GovernanceArchive(old).copy(to: GovernanceArchive(new))
                 Journal(old).copyTreasury(through: new.lowest.lowered(by: 1), to: Journal(new))
@@ -37,9 +37,10 @@ extension HomeFolder {
     /// the directory `kept`. Nothing leaves `data`, which may be a volume of its own. After a
     /// crash, the same call completes the switch.
     ///
+    /// - Parameter source: the continued chain's database, if it is not the home's own.
     /// - Returns: false if the old database is damaged, so that its records were not copied.
     public func restartDatabase(
-        as genesis: Genesis, keeping kept: String,
+        as genesis: Genesis, keeping kept: String, recordsIn source: String? = nil,
         by fill: (BlockStore<NodeTables>) throws -> RestartEntry
     ) throws -> Bool {
         try removeUnfinishedDatabases()
@@ -49,7 +50,7 @@ extension HomeFolder {
         }
         let isCopied = try Self.fill(database + ".new") { new in
             let entry = try fill(new)
-            return try copyRecords(to: new) { old in
+            return try copyRecords(from: source ?? database, to: new) { old in
                 GovernanceArchive(old).copy(
                     to: GovernanceArchive(new), through: genesis.height.lowered(by: 1))
                 Journal(old).copy(to: Journal(new), continuedBy: entry)
@@ -57,16 +58,35 @@ extension HomeFolder {
         }
         try FileSystem.makeDirectory(kept)
         // The database goes first: without it, the old chain refuses to start.
-        for entry: HomeEntry in [
-            .database, .snapshots, .starts, .divergence, .unverified, .voteLog,
-        ]
-        where FileSystem.exists(entry.path(in: path)) {
+        for entry in Self.chainEntries where FileSystem.exists(entry.path(in: path)) {
             var target = kept + entry.name.dropFirst(HomeEntry.data.name.count)
             while FileSystem.exists(target) { target += "+" }
             try FileSystem.replace(target, by: entry.path(in: path))
         }
         try FileSystem.replace(database, by: database + ".new")
         return isCopied
+    }
+
+    private static let chainEntries: [HomeEntry] = [
+        .database, .snapshots, .starts, .divergence, .unverified, .voteLog,
+    ]
+
+    /// Discards the data of a genesis that has no block.
+    public func removeChainData() throws(StorageError) {
+        for entry in Self.chainEntries { try remove(entry.path(in: path)) }
+    }
+
+    public func removeKeptData(of genesisHash: Digest) throws(StorageError) {
+        try remove(keptData(of: genesisHash))
+    }
+
+    /// Renames first, because half a database would pass for a damaged one.
+    private func remove(_ path: String) throws(StorageError) {
+        guard FileSystem.exists(path) else { return }
+        let discarded = "\(data)/discarded"
+        try? FileManager.default.removeItem(atPath: discarded)
+        try FileSystem.replace(discarded, by: path)
+        try? FileManager.default.removeItem(atPath: discarded)
     }
 
     /// Where a restart keeps the data of the chain that it continues.
@@ -89,7 +109,8 @@ extension HomeFolder {
     ///
     /// - Returns: false if the database is damaged.
     private func copyRecords(
-        to new: BlockStore<NodeTables>, by copy: (BlockStore<NodeTables>) -> Void
+        from database: String, to new: BlockStore<NodeTables>,
+        by copy: (BlockStore<NodeTables>) -> Void
     )
         throws(StorageError) -> Bool
     {

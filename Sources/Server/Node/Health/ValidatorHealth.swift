@@ -61,6 +61,7 @@ struct ValidatorHealth {
                 .init(instance: instance.id, epoch: block.epoch, view: block.view, candidate: $0)
             }
         }
+        report.name(instance)
     }
 
     // MARK: Participation

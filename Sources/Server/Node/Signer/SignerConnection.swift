@@ -148,14 +148,16 @@ public final class SignerConnection: Sendable {
     }
 
     /// The signer's end of the link: answers one request at a time until the task is cancelled.
+    /// Without a reply, it drops the connection.
     public static func serve(
         at endpoint: NodeConfiguration.Endpoint, chain: ChainID, key: consuming SigningKey,
         logger: Logger, onListening: (_ port: Int) -> Void,
-        respond: @escaping @Sendable (SignerRequest, _ client: PublicKey) -> SignerReply
+        respond: @escaping @Sendable (SignerRequest, _ client: PublicKey) -> SignerReply?
     ) async throws {
         let server = RequestServer(key: key, service: service(of: chain)) { bytes, client in
-            let reply = (try? SignerRequest(decoding: bytes)).map { respond($0, client) } ?? .denied
-            return (reply.encoded(), reply != .denied)
+            let request = try? SignerRequest(decoding: bytes)
+            let reply = if let request { respond(request, client) } else { SignerReply?(.denied) }
+            return reply.map { ($0.encoded(), $0 != .denied) }
         }
         try await server.run(
             host: endpoint.host, port: endpoint.port, logger: logger, onListening: onListening)

@@ -261,7 +261,7 @@ enum AlertRules {
                   description: >-
                     A slow signer costs leader turns. Check its disk and its link to the node.
               - alert: AlthingSignerUnhealthy
-                expr: althing_signer_problem{cause=~"active_node|disk|settings|stuck"} == 1
+                expr: althing_signer_problem{cause=~"active_node|agent|disk|settings|stuck"} == 1
                 for: 1m
                 labels: {severity: critical}
                 annotations:
