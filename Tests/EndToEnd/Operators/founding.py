@@ -61,10 +61,11 @@ def prepare(cluster, *names):
     return nodes
 
 
-def launch(nodes, summary):
+def launch(nodes, summary, extra=""):
     digest = re.search(r"^hash +(\w+)", summary, re.MULTILINE)[1]
     for node in nodes:
         flags = instructions(node)[1].removeprefix("node start").replace("HASH", digest)
+        flags += f" {extra}"
         node.start(f"{flags} --set api.listen={node.host} --set signer.watchMilliseconds=0", False)
 
 
@@ -176,6 +177,42 @@ def corrections(cluster):
     for command in [f"add-accounts members.csv {columns}", "collect entries", "check"]:
         result = cluster.attempt(f"genesis {command} --genesis draft.json", check=True)
     assert "earlier genesis hash" not in result.stderr
+
+
+@trial
+def corrected_genesis(cluster):
+    """One operator has started before the launch time, and one without a quorum."""
+    write_members(cluster)
+    cluster.output(f"{CREATE} {ANSWERS} --time {datetime.now(UTC) + timedelta(days=3):%FT%TZ}")
+    early, eager, *others = nodes = prepare(cluster, "v1", "v2", "v3", "v4")
+    launch([early], cluster.output(CREATE))
+    early.wait_problem("genesis")
+    early.stop()
+    launch([eager], cluster.output(f"{CREATE} --time now --replace"))
+    eager.wait("a view", lambda: eager.status()["view"] > 0)
+    eager.stop()
+
+    def start(node, flags=""):
+        digest = cluster.output("genesis hash")
+        return node.attempt(f"node start --genesis genesis.json --genesis-hash {digest} {flags}")
+
+    summary = cluster.output(f"{CREATE} --treasury 60000 --replace")
+    before = read(cluster, "v1/genesis.json")
+    assert_refused(start(early), 6, "with --replace-genesis")
+    assert_refused(early.attempt("node start --replace-genesis"), 64, "needs --genesis")
+    equal(read(cluster, "v1/genesis.json"), before)
+    launch([early, eager], summary, "--replace-genesis")
+    launch(others, summary)
+    for node in nodes:
+        node.wait_height(1)
+        equal(node.status()["genesisHash"], cluster.output("genesis hash"))
+    cluster.assert_safe()
+
+    early.stop()
+    before = read(cluster, "v1/genesis.json")
+    cluster.output(f"{CREATE} --treasury 70000 --replace")
+    assert_refused(start(early, "--replace-genesis"), 6, "has blocks up to")
+    equal(read(cluster, "v1/genesis.json"), before)
 
 
 @trial

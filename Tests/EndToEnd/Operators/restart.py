@@ -3,11 +3,15 @@
 import csv
 import io
 import json
+import re
 import shutil
+import time
 
 from harness.api import items, request
 from harness.expect import equal
 from harness.proxy import serve
+from procedures_operator import Operator, error_code
+from signer_harness import Signer, assert_refused
 from trials import trial
 
 ALT = 1_000_000
@@ -15,6 +19,7 @@ DAY = 86_400
 # Only v1 runs: it is a quorum alone.
 SOLE = (9_000_000, 1_000, 1_000, 1_000)
 FAST = {"consensus.blockInterval": "20ms", "consensus.idleInterval": "20ms"}
+NEVER_VOTED = "--never-voted-on-new-chain"
 BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 
 
@@ -63,6 +68,16 @@ def restart(cluster, nodes, flags=""):
             node.output("snapshot restore last.snapshot --genesis genesis.json --yes")
     cluster.start(*nodes)
     return made
+
+
+def derive(cluster, file, flags=""):
+    """Continues from last.snapshot, and returns the command that switches a node."""
+    cluster.output(f"genesis continue last.snapshot {flags} --write-to {file}")
+    return f"snapshot restore last.snapshot --genesis {file} --yes"
+
+
+def warnings(node, command):
+    return "\n".join(re.findall("warning: .*", node.attempt(command, check=True).stderr))
 
 
 def follow(cluster, made):
@@ -283,3 +298,180 @@ def replay_stops_at_halt_height(cluster):
     equal(int(export(node)["height"]), height + 4)
     node.configure({"node.haltHeight": 0})
     node.start().wait_height(height + 12)
+
+
+@trial(gate=True)
+def two_validators_restored(cluster):
+    """Neither can resume without the other, so only a restart brings them back."""
+    first, second, *lost = nodes = cluster.found()
+    cluster.start()
+    for node in lost:
+        node.output(f"backup create {node.name}-backup")
+    for node in nodes:
+        node.kill()
+    for node in lost:
+        shutil.rmtree(node.home)
+        node.output(f"backup restore {node.name}-backup")
+    export(first)
+    switch = derive(cluster, "new.json")
+
+    assert "signing record" not in warnings(first, switch)
+    assert "has no effect" in warnings(second, f"{switch} {NEVER_VOTED}")
+    assert NEVER_VOTED in warnings(lost[0], switch)
+    refused = lost[0].attempt("node start").stderr
+    assert error_code(refused) == "signer.record_missing" and "snapshot restore" in refused, refused
+    for node in lost:  # One repeats its switch, and the other has the flag at once.
+        assert NEVER_VOTED not in warnings(node, f"{switch} {NEVER_VOTED}")
+    cluster.start()
+    for node in lost:
+        node.wait_voting()
+    cluster.assert_safe()
+
+
+def rotate_and_go_back(cluster):
+    """Returns the stopped validator, and the archived key that last.snapshot seats."""
+    node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
+    cluster.start(node)
+    good, operator = node.height(), Operator(node, trusted=node)
+    operator.rotate()
+    operator.wait_switched()
+    cluster.output(f"validator switch-key --node-home {node.home}")
+    node.stop()
+    export(node, f"--height {good}")
+    (archived,) = node.home.glob("signer/old-*.json")
+    return node, archived
+
+
+@trial
+def go_back_past_rotation(cluster):
+    node, archived = rotate_and_go_back(cluster)
+    switch = derive(cluster, "new.json")
+    warned = warnings(node, switch)
+    assert str(archived) in warned and NEVER_VOTED in warned, warned
+    assert "snapshot restore" in node.start().wait_problem("key_missing")["advice"]
+    node.stop()
+    equal(warnings(node, f"{switch} {NEVER_VOTED}"), "")
+    cluster.start(node)
+
+    operator = Operator(node, trusted=node)
+    operator.rotate()
+    operator.wait_switched()
+    node.wait_voting()
+    cluster.assert_safe()
+
+
+@trial
+def go_back_past_a_deleted_key(cluster):
+    node, archived = rotate_and_go_back(cluster)
+    archived.unlink()
+    assert "genesis replace-key" in warnings(node, derive(cluster, "first.json"))
+    switch = derive(cluster, "second.json", replace_key(node))
+    equal(warnings(node, f"{switch} --replace-genesis"), "")
+    node.start().wait_blocks(40)
+    cluster.assert_safe()
+
+
+def mistaken_restart(cluster):
+    """Excludes the only running validator. Returns it, and the command that corrects this."""
+    node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
+    cluster.start(node)
+    cluster.send("gov propose text --title Kept --body Text", "alice")
+    cluster.send("gov comment 1 Before", "v1")
+    cluster.send("send v2 7alt --memo Rent", "alice")
+    node.stop()
+    export(node)
+    node.output(derive(cluster, "first.json", "--without v1"))
+    node.start().stop()
+    return node, derive(cluster, "second.json", "--without v2")
+
+
+def assert_records_kept(node):
+    node.cluster.start(node)
+    equal([each["text"] for each in items(node.api, "gov/proposals/1/comments")], ["Before"])
+    rows = statement(node.cluster, "alice")
+    equal([row["memo"] for row in rows if row["kind"] == "transfer"], ["Rent"])
+    assert rows[0]["height"] == "0" and "missing" not in [row["kind"] for row in rows], rows
+    node.stop()
+
+
+@trial(gate=True)
+def corrected_restart(cluster):
+    node, correct = mistaken_restart(cluster)
+    installed = node.home / "genesis.json"
+    mistaken = installed.read_bytes()
+    assert_refused(node.attempt(correct), 6, "with --replace-genesis")
+    equal(installed.read_bytes(), mistaken)
+    equal(warnings(node, f"{correct} --replace-genesis"), "")
+    assert "has no effect" in warnings(node, f"{correct} --replace-genesis")
+    assert_records_kept(node)
+
+    corrected = installed.read_bytes()
+    too_late = derive(cluster, "third.json", "--without v3")
+    assert_refused(node.attempt(f"{too_late} --replace-genesis"), 6, "has blocks up to")
+    equal(installed.read_bytes(), corrected)
+    assert_records_kept(node)
+
+
+@trial
+def interrupted_correction(cluster):
+    node, correct = mistaken_restart(cluster)
+    correct += " --replace-genesis"
+    old = cluster.output("genesis hash --genesis first.json")[:8]
+    saved = node.home.rename(cluster.directory / "saved")
+    moved = [f"data/chain-{old}", f"data/chain-{old}/db"]
+    for sign in ["data/db.new", *moved, f"genesis-{old}.json", "data/discarded"]:
+        shutil.copytree(saved, node.home)
+        with cluster.background(f"{correct} --home {node.home}") as process:
+            while process.poll() is None and not (node.home / sign).exists():
+                time.sleep(0.0002)
+            process.kill()
+        node.output(correct)
+        assert_records_kept(node)
+        shutil.rmtree(node.home)
+
+
+@trial
+def signer_resumes_on_restart(cluster):
+    node, *_ = cluster.found(SOLE, kind="rehearsal")
+    signer = Signer.migrate(node)
+    node.start().wait_blocks(20)
+    node.stop()
+    signer.kill()
+    (signer.home / "signed-votes").unlink()
+    export(node)
+    switch = derive(cluster, "new.json")
+    assert "signer resume --genesis" in warnings(node, f"{switch} {NEVER_VOTED}")
+
+    assert_refused(signer.attempt("resume --genesis new.json"), 64, NEVER_VOTED)
+    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED}")
+    assert_refused(refused, 6, "is not a restart")
+    assert_refused(signer.attempt("start"), 6, "signer.record_missing")
+    signer.output(f"resume --genesis new.json {NEVER_VOTED}")
+    signer.start()
+    equal(warnings(node, switch), "")
+    node.start().wait_blocks(20)
+    cluster.assert_safe()
+
+
+@trial
+def doctor_ignores_dropped_epochs(cluster):
+    """A copy's record has later epochs than the new chain, but none of the new chain's votes."""
+    node, peer, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
+    node.start().wait_height(100)
+    dropped = node.status()["epoch"]
+    node.stop()
+    export(node, "--height 5")
+    switch = derive(cluster, "new.json")
+    for each in node, peer:
+        each.output(switch)
+    shutil.copytree(node.home, cluster.directory / "copy")
+    cluster.start(node, peer)
+
+    def verdict(home):
+        report = cluster.attempt(f"doctor --home {home} --node {peer.api} -o table").stdout
+        # At the start of an epoch, no block has a vote to compare.
+        return re.search(r"^\w+ +record +(matches|the chain has votes)", report, re.MULTILINE)
+
+    equal(node.wait("a verdict", lambda: verdict("copy"))[1], "the chain has votes")
+    equal(node.wait("a verdict", lambda: verdict(node.home))[1], "matches")
+    assert node.status()["epoch"] < dropped, "the new chain has overtaken the dropped one"
