@@ -40,6 +40,7 @@ static int active(const char *fault) {
 int clock_gettime(clockid_t clock, struct timespec *time) {
     int result = syscall(SYS_clock_gettime, clock, time);
     if (clock == CLOCK_REALTIME && active("slow-clock")) time->tv_sec -= 8;
+    if (clock == CLOCK_REALTIME && active("fast-clock")) time->tv_sec += 8;
     return result;
 }
 

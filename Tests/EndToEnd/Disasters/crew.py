@@ -1,0 +1,450 @@
+"""The four operators. They know the runbooks, their own actions and what the product prints."""
+
+import itertools
+import json
+import re
+import shutil
+import time
+from contextlib import suppress
+from dataclasses import dataclass, field
+from http.client import HTTPException
+from subprocess import TimeoutExpired
+
+from harness.expect import wait_for
+from harness.node import Node
+
+NEVER_VOTED = "--never-voted-on-new-chain"
+SETTLE_SECONDS = 2  # A health problem must last this long before anyone acts on it.
+PATIENCE_SECONDS = 60  # With no advice left to follow.
+STEPS_MAX = 40
+# Health causes that need action, by urgency. The others pass, or follow from these.
+CAUSES = "clock finality record_lost key_missing network_key jailed not_elected".split()
+
+
+@dataclass
+class Advice:
+    node: Node
+    code: str
+    text: str
+
+    def __str__(self):
+        return f"{self.node.name} {self.code}: {' '.join(self.text.split())}"
+
+
+@dataclass
+class Restart:
+    """What the coordinator publishes."""
+
+    snapshot: str
+    height: int
+    old_file: str
+    without: set[str]
+    keys: dict[str, str] = field(default_factory=dict)  # Files from `genesis replace-key`.
+    file: str = ""
+
+
+def refusal(node, text):
+    codes = re.findall(r"error\[([\w.]+)\]", text)
+    assert codes, f"{node.name} failed without an error code: {text[-2000:]}"
+    return Advice(node, codes[-1], text[text.rindex("error[") :])
+
+
+class Crew:
+    def __init__(self, cluster, hosts):
+        self.cluster, self.hosts, self.nodes = cluster, hosts, cluster.validators
+        self.genesis = cluster.output("genesis hash")  # The published hash.
+        self.restarts = []
+        self.mistakes = set()
+        self.backups = {}  # Each operator keeps only the latest.
+        self.stale_backups = set()
+        self.may_have_voted = set()  # Nodes, on the published genesis.
+        self.lost_records = set()
+        self.statuses, self.is_stalled = {}, False  # From the last survey.
+        self.tried, self.steps = set(), []
+        self.numbers = itertools.count(1)
+
+    # Routine work
+
+    def back_up(self, nodes):
+        for node in nodes:
+            self.backups[node] = self.cluster.directory / f"backup{next(self.numbers)}"
+            node.output(f"backup create {self.backups[node]}")
+
+    def renew_backups(self):
+        if "forgotten_backup" not in self.mistakes:
+            self.back_up([node for node in self.nodes if node in self.stale_backups])
+        self.stale_backups.clear()
+
+    def rotate(self, nodes, switch_key):
+        for node in nodes:
+            if self.rotate_key(node):
+                self.switch_key(node)
+                assert not (refused := self.rotate_key(node)), refused
+        for node in nodes if switch_key else []:
+            self.switch_key(node)
+        self.renew_backups()
+
+    def switch_key(self, node):
+        def has_switched():
+            validator = node.validator()
+            return (validator["seat"] or {}).get("publicKey") == validator["publicKey"]
+
+        node.wait("the new key's seat", has_switched)
+        self.cluster.output(f"validator switch-key --node-home {node.home}", node=node)
+
+    def restore_homes(self):
+        for node in self.nodes:
+            if not node.home.exists():
+                node.output(f"backup restore {self.backups[node]}")
+                node.start(wait=False)
+
+    def halt(self):
+        height = self.cluster.height() + 20
+        self.stop(self.nodes)
+        for node in self.nodes:
+            node.configure({"node.haltHeight": height})
+            node.start(wait=False)
+        for node in self.nodes:
+            node.wait("the API", node.status)
+
+    # Following advice
+
+    def recover(self):
+        """Ends when every reachable validator votes. Fails if the advice leads in a circle."""
+        self.tried, self.steps = set(), []
+        idle_since, seen, start = time.monotonic(), {}, None
+        while True:
+            found, now = self.survey(), time.monotonic()
+            seen = {key: seen.get(key, now) for key in ((a.node, a.code) for a in found)}
+            if found or len(self.statuses) < len(self.reachable()):
+                start = None
+            elif self.all_vote(start := start or self.height()):
+                self.may_have_voted |= set(self.reachable())
+                return
+            if all(now - since > SETTLE_SECONDS for since in seen.values()):
+                if any(self.follow(advice) for advice in found):
+                    idle_since, seen, start = time.monotonic(), {}, None
+                    continue
+            if now - idle_since > PATIENCE_SECONDS:
+                verdict = "the advice leads in a circle" if found else "stuck without advice"
+                left = found or [f"{node.name}: {node.health()}" for node in self.statuses]
+                raise AssertionError(self.story(verdict, left))
+            time.sleep(0.3)
+
+    def story(self, verdict, left):
+        return "\n  ".join([f"{verdict}, after:", *self.steps, "still reported:", *map(str, left)])
+
+    def survey(self):
+        """Collects the errors of nodes that have exited, and the problems of the others."""
+        exits, problems, self.statuses = [], {}, {}
+        for node in self.reachable():
+            if not node.running:
+                exits.append(refusal(node, node.log()))
+                if exits[-1].code == "signer.record_missing":
+                    self.lost_records.add(node)
+                continue
+            with suppress(OSError, HTTPException):
+                status, reported = node.status(), node.problems()
+                if status["genesisHash"] != self.genesis:
+                    exits.append(Advice(node, "other_genesis", "Not the published hash."))
+                    continue
+                self.statuses[node], problems[node] = status, reported
+                if not reported.keys() & {"started", "key_missing", "record_lost"}:
+                    self.may_have_voted.add(node)
+        current = [node for node in problems if self.statuses[node]["height"] >= self.height() - 3]
+        self.is_stalled = bool(current) and all("finality" in problems[node] for node in current)
+        found = [
+            Advice(node, cause, f"{problem['message']} {problem['advice']}")
+            for cause in CAUSES
+            for node in current
+            if (problem := problems[node].get(cause))
+        ]
+        urgent = [advice for advice in found if advice.code in ("clock", "finality")]
+        return urgent + exits + found[len(urgent) :]
+
+    def follow(self, advice):
+        """Takes the first applicable step that is new in this state; False if there is none."""
+        node = advice.node
+        stall = self.height() if self.is_stalled else None
+        state = (self.genesis, stall, frozenset(self.hosts.down), self.home_state(node))
+        for remedy in self.remedies(advice):
+            if (key := (state, node, remedy.__name__)) in self.tried:
+                continue
+            self.tried.add(key)
+            self.steps.append(f"{advice}\n    -> {remedy.__name__}")
+            self.cluster.record(f"# {self.steps[-1]}")
+            assert len(self.steps) <= STEPS_MAX, self.story("the advice never ends", [advice])
+            if refused := remedy(node, advice.text):
+                if not self.follow(refused):
+                    self.steps.append(f"{refused}\n    -> nothing new to try")
+            return True
+        return False
+
+    def home_state(self, node):
+        keys = sorted(path.name for path in (node.home / "signer").glob("*.json"))
+        return (node.home / "genesis.json").read_bytes(), *keys
+
+    def remedies(self, advice):
+        """The steps that a message offers and whose conditions hold, most specific first."""
+        node, text = advice.node, " ".join(advice.text.split())
+        others = [each for each in self.nodes if each is not node]
+        is_new = bool(self.restarts) and node not in self.may_have_voted
+        is_down = any(each in self.hosts.down for each in others)
+        if "timedatectl set-ntp true" in text:
+            yield self.set_clock
+        if re.search("Contact the operators|start those validators first", text) and is_down:
+            yield self.contact
+        if "restart the chain instead" in text:
+            if any(each.name in text for each in others if each in self.lost_records) or is_down:
+                yield self.restart_chain
+        if advice.code == "other_genesis" and self.statuses:
+            yield self.doctor
+        if re.search(r"althing snapshot restore [A-Z]+ --genesis", text):
+            yield self.catch_up
+        if re.search("repeat `(althing )?snapshot restore` and follow", text) and is_new:
+            if "has no block yet" not in text or self.has_no_block():
+                yield self.repeat_switch
+        if re.search("Restore that key|restore a backup from after", text):
+            if self.is_in_backup(node, text):
+                yield self.restore_keys
+        if "althing validator resume" in text and self.statuses.keys() - {node}:
+            yield self.resume
+        if "--i-lost-state" in text:
+            yield self.start_without_record
+        if "althing validator rotate-key" in text and node.running:
+            yield self.rotate_key
+        # Recovery.md sends no one here; RecoverAChain.md lists lost keys as a reason to restart.
+        if advice.code == "key_missing" and self.is_stalled and not self.has_no_block():
+            yield self.restart_chain
+        if "validator unjail" in text and node.problems().keys() <= {"jailed", "missing_votes"}:
+            yield self.unjail
+        if advice.code == "not_elected" and not self.is_stalled:
+            yield self.wait_for_power
+
+    # Remedies. Each returns the refusal that it met, if any.
+
+    def set_clock(self, node, _):
+        self.hosts.set_clock(node)
+
+    def contact(self, _, text):
+        named = [node for node in self.nodes if node.name in text]
+        gone = {node.name for node in named if not self.hosts.repair(node)}
+        if gone and self.is_stalled:
+            self.restart()
+
+    def restart_chain(self, *_):
+        self.restart()
+
+    def doctor(self, node, _):
+        report = node.attempt(f"doctor --node {self.peer_of(node).api} -o table").stdout
+        found = re.search(r"^WRONG +genesis .*(\n\s.*)*", report, re.MULTILINE)
+        assert found, f"doctor overlooks the other genesis: {report}"
+        return Advice(node, "doctor", found[0])
+
+    def catch_up(self, node, _):
+        self.stop([node])
+        self.switch(node, len(self.restarts) - 1)
+        node.start(wait=False)
+
+    def repeat_switch(self, node, _):
+        self.stop([node])
+        if self.switch(node, len(self.restarts) - 1):
+            return self.publish()
+        node.start(wait=False)
+
+    def restore_keys(self, node, _=""):
+        was_running = node.running
+        self.stop([node])
+        for path in (node.home / "signer").glob("*consensus.json"):
+            path.rename(self.cluster.directory / f"moved{next(self.numbers)}.json")
+        for path in (self.backups[node] / "signer").glob("*consensus.json"):
+            shutil.copy(path, node.home / "signer")
+        if was_running:
+            node.start(wait=False)
+
+    def resume(self, node, _):
+        self.stop([node])
+        name, peer = f"resume{next(self.numbers)}", self.peer_of(node)
+        command = f"validator resume --node-home {node.home} --node {peer.api} --yes"
+        process = self.cluster.spawn(name, [node.binary, *command.split()], node.env)
+        log = self.cluster.directory / f"{name}.log"
+
+        def note():
+            return Advice(node, "resume", log.read_text())
+
+        # While it waits for other validators, its note may already say what to do.
+        wait_for("resume", lambda: process.poll() is not None or any(self.remedies(note())))
+        with suppress(TimeoutExpired):
+            process.wait(0.5)
+        process.terminate()
+        status = process.wait()
+        node.start(wait=False)
+        if status == 0:
+            return self.lost_records.discard(node)
+        with suppress(AssertionError):  # Without a record, it exits again.
+            node.wait("the API", node.status)
+        return note() if status < 0 else refusal(node, log.read_text())
+
+    def start_without_record(self, node, _):
+        self.stop([node])
+        node.start("--i-lost-state", wait=False)
+
+    def rotate_key(self, node, _=""):
+        self.stale_backups.add(node)
+        return self.send(node, f"validator rotate-key --node-home {node.home}")
+
+    def unjail(self, node, _):
+        if jail := node.validator()["jail"]:
+            self.skip(max(0, jail["untilMs"] - node.status()["timeMs"]) / 1000 + 1)
+            return self.send(node, "validator unjail")
+
+    def wait_for_power(self, node, _):
+        self.skip(3600)
+
+    # Restarts
+
+    def restart(self, height=None):
+        """Restarts without the unreachable validators, or corrects a restart that has no block."""
+        self.survey()
+        without = {node.name for node in self.hosts.down}
+        if height is None and self.has_no_block():
+            self.restarts[-1].without = without
+            return self.publish()
+        for node in self.statuses:
+            assert node.get("offences")["items"] == [], "a validator double-signed"
+        sources = sorted(self.statuses, key=lambda node: -self.statuses[node]["height"])
+        self.stop(self.reachable())
+        snapshot = f"restart{next(self.numbers)}.snapshot"
+        flags = f"--height {height}" if height else ""
+        # A node that is still starting has no status, but may be the only one with the block.
+        for node in [*sources, *self.reachable()]:
+            if (result := node.attempt(f"snapshot create {snapshot} {flags}")).returncode == 0:
+                break
+        assert result.returncode == 0, result.stderr
+        if self.errs("wrong_without"):
+            without = {self.reachable()[-1].name, *sorted(without)[1:]}
+        old_file = self.restarts[-1].file if self.restarts else "genesis.json"
+        height = int(json.loads(result.stdout)["height"])
+        self.restarts.append(Restart(snapshot, height, old_file, without))
+        self.publish()
+
+    def publish(self):
+        """Derives the last restart's genesis, and switches until nobody asks for a correction."""
+        restart, nodes = self.restarts[-1], self.reachable()
+        self.stop(nodes)
+        restart.file, self.genesis = self.derive(restart)
+        self.may_have_voted, self.statuses = set(), {}
+        self.stale_backups |= set(self.nodes)
+        hashes = self.cluster.hashes
+        self.cluster.hashes = {key: hashes[key] for key in hashes if key <= restart.height}
+        is_careless = self.errs("forgotten_flag")
+        files = {}
+        if not self.hosts.down and self.errs("other_options"):
+            files[nodes[0]], _ = self.derive(restart, "--pause contracts=1h")
+        index = len(self.restarts) - 1
+        if any([self.switch(node, index, is_careless, files.get(node)) for node in nodes]):
+            return self.publish()
+        for node in nodes:
+            node.start(wait=False)
+
+    def derive(self, restart, flags=""):
+        file = f"restart{next(self.numbers)}.json"
+        flags += "".join(f" --without {name}" for name in sorted(restart.without))
+        flags += "".join(f" --replace-key {key}" for key in restart.keys.values())
+        command = f"genesis continue {restart.snapshot} --genesis {restart.old_file} {flags}"
+        return file, self.cluster.run(f"{command} --write-to {file}")["hash"]
+
+    def switch(self, node, index, is_careless=False, file=None):
+        """Returns whether the operator has replaced a key, and asks for a corrected restart."""
+        restart, is_last = self.restarts[index], index == len(self.restarts) - 1
+        command = f"snapshot restore {restart.snapshot} --genesis {file or restart.file} --yes"
+        result = node.attempt(command)
+        if "intermediate genesis" in result.stderr and index > 0:
+            self.switch(node, index - 1, is_careless=True)
+            result = node.attempt(command)
+        if result.returncode and "with --replace-genesis" in result.stderr:
+            result = node.attempt(f"{command} --replace-genesis")
+        assert result.returncode == 0, self.story("the switch failed", [result.stderr])
+        for warning in [] if is_careless else re.findall("warning: .*", result.stderr):
+            self.steps.append(f"{node.name} {warning}")
+            if NEVER_VOTED in warning:
+                if is_last and node not in self.may_have_voted:
+                    node.output(f"{command} {NEVER_VOTED}")
+                    self.lost_records.discard(node)
+            elif "from a backup" in warning and self.is_in_backup(node, warning):
+                self.restore_keys(node)
+            elif "genesis replace-key" in warning and self.has_no_block():
+                assert node.name not in restart.keys, self.story("replaced in vain", [warning])
+                restart.keys[node.name] = key = f"key{next(self.numbers)}.json"
+                self.cluster.output(
+                    f"genesis replace-key {restart.snapshot} --genesis {restart.old_file} "
+                    f"--validator {node.name} --node-home {node.home} --write-to {key}"
+                )
+                self.lost_records.discard(node)
+                return True
+        return False
+
+    # Helpers
+
+    def errs(self, mistake):
+        """True once for each of the round's mistakes."""
+        is_due = mistake in self.mistakes
+        self.mistakes.discard(mistake)
+        return is_due
+
+    def reachable(self):
+        return [node for node in self.nodes if node not in self.hosts.down]
+
+    def height(self):
+        return max((status["height"] for status in self.statuses.values()), default=0)
+
+    def has_no_block(self):
+        return bool(self.restarts) and self.height() <= self.restarts[-1].height + 1
+
+    def peer_of(self, node):
+        others = [each for each in self.statuses if each is not node]
+        return max(others, key=lambda n: (n not in self.lost_records, self.statuses[n]["height"]))
+
+    def is_in_backup(self, node, text):
+        files = (self.backups[node] / "signer").glob("*consensus.json")
+        return any(json.loads(path.read_text())["publicKey"] in text for path in files)
+
+    def all_vote(self, after):
+        """Whether each validator has a seat and has signed a later block."""
+        with suppress(OSError, HTTPException):
+            observer = max(self.statuses, key=lambda node: self.statuses[node]["height"])
+            last = observer.height()
+            heights = range(max(after + 1, last - 4), last + 1)
+            blocks = [observer.get(f"blocks/{height}") for height in heights]
+            for node in self.reachable():
+                validator = observer.validator(node.name)
+                seat = validator["seat"]
+                if not seat or validator["jail"] or self.statuses[node]["height"] <= after:
+                    return False
+                if not any(has_signed(seat, block) for block in blocks):
+                    return False
+            return True
+        return False
+
+    def stop(self, nodes):
+        running = [node for node in nodes if node.running]
+        for node in running:
+            node.process.terminate()
+        for node in running:
+            node.wait_exit()
+
+    def send(self, node, command):
+        patience = "5s" if self.is_stalled else "60s"
+        command += f" --from {node.name} --yes --timeout {patience}"
+        result = self.cluster.attempt(command, node=node)
+        return refusal(node, result.stderr) if result.returncode else None
+
+    def skip(self, seconds):
+        """Stands in for waiting."""
+        self.cluster.warp(seconds)
+        time.sleep(1.5)
+
+
+def has_signed(seat, block):
+    late = [votes for votes in block["participation"] if votes["epoch"] == seat["epoch"]]
+    return any(seat["index"] in votes["signers"] for votes in late)

@@ -1,0 +1,58 @@
+"""What a seed does. The plan is independent of timing, but the operators' steps are not."""
+
+import random
+from dataclasses import dataclass, field
+
+NAMES = ["v1", "v2", "v3", "v4"]
+ROUNDS = 2
+MISTAKES = [
+    "forgotten_backup",  # After a rotation or a restart.
+    "forgotten_flag",  # The operators overlook the warnings of their first switch.
+    "wrong_without",  # The coordinator excludes a healthy validator.
+    "other_options",  # One operator derives another genesis, and does not compare the hash.
+]
+
+
+@dataclass
+class Round:
+    """Routine work, and then faults that strike together. Lists hold validator names."""
+
+    rotations: list[str] = field(default_factory=list)
+    switch_key: bool = False  # Whether the old keys are archived before the faults.
+    exploit: str = ""  # Go back to "before" or "after" the rotations.
+    lost_disks: list[str] = field(default_factory=list)
+    short_outages: list[str] = field(default_factory=list)  # Until someone calls the operator.
+    long_outages: list[str] = field(default_factory=list)  # Until the others have recovered.
+    clocks: dict[str, str] = field(default_factory=dict)  # "slow" or "fast".
+    mistakes: list[str] = field(default_factory=list)
+
+    def __str__(self):
+        text = " ".join(f"{key}={value}" for key, value in vars(self).items() if value)
+        return text.replace("'", "")
+
+
+def plan(seed):
+    generator = random.Random(seed)
+    return [draw(generator) for _ in range(ROUNDS)]
+
+
+def draw(generator):
+    each = Round(rotations=sorted(generator.sample(NAMES, generator.choice([0, 1, 2, 2]))))
+    each.switch_key = bool(each.rotations) and generator.random() < 0.7
+    # The last validator is spared, so that one node always has the blocks.
+    first, second, third, _ = generator.sample(NAMES, 4)
+    match generator.choice(["disks", "exploit", "exploit", "short", "long"]):
+        case "disks":
+            each.lost_disks = sorted([first, second])
+        case "exploit":
+            each.exploit = generator.choice(["before", "before", "after"])
+        case "short":
+            each.short_outages = sorted([first, second])
+        case "long":
+            each.long_outages = sorted([first, second])
+    if generator.random() < (0.8 if each.short_outages else 0.3):
+        each.lost_disks.append(third)
+    if generator.random() < 0.3:
+        each.clocks = {generator.choice(NAMES): generator.choice(["slow", "slow", "fast"])}
+    each.mistakes = [mistake for mistake in MISTAKES if generator.random() < 0.3]
+    return each

@@ -1,0 +1,123 @@
+"""Injects a plan's faults, and audits the chain. Only this module knows what really happened."""
+
+import shutil
+
+from crew import Crew
+from harness.api import items
+from harness.expect import equal
+from health_harness import Machine
+
+ALT = 1_000_000
+PARAMETERS = {
+    "consensus.blockInterval": "150ms",
+    "consensus.idleInterval": "150ms",
+    "consensus.leaderTimeoutExtra": "500ms",
+    "consensus.advanceTimeoutExtra": "500ms",
+}
+
+
+class Hosts:
+    """The machines, as far as their operators can act on them."""
+
+    def __init__(self):
+        self.down = {}  # Node -> whether its operator can bring the host back.
+        self.machines = {}
+
+    def repair(self, node):
+        """Returns whether the host is up."""
+        if self.down.get(node):
+            del self.down[node]
+            node.start(wait=False)
+        return node not in self.down
+
+    def break_clock(self, node, kind):
+        """Shifts the system clock, because the health check ignores a development offset."""
+        if node not in self.machines:
+            self.machines[node] = Machine(node)
+            node.restart()
+        (self.machines[node].directory / f"{kind}-clock").touch()
+
+    def set_clock(self, node):
+        for fault in self.machines[node].directory.glob("*-clock") if node in self.machines else []:
+            fault.unlink()
+
+
+class World:
+    def __init__(self, cluster):
+        self.cluster, self.hosts = cluster, Hosts()
+        self.nodes = cluster.found(
+            kind="rehearsal",
+            parameters=PARAMETERS,
+            settings={"disk.keep": "archive"},
+            treasury=1000,
+        )
+        self.payee = cluster.run("keys new payee --unencrypted")["address"]
+        self.payments = []  # Heights and amounts that no restart may undo.
+        self.crew = Crew(cluster, self.hosts)
+        cluster.start()
+        self.crew.back_up(self.nodes)
+
+    def named(self, names):
+        return [node for node in self.nodes if node.name in names]
+
+    def play(self, plan):
+        self.cluster.record(f"# {plan}")
+        crew, hosts = self.crew, self.hosts
+        crew.mistakes = set(plan.mistakes)
+        good = {"before": self.pay()}
+        crew.rotate(self.named(plan.rotations), plan.switch_key)
+        good["after"] = self.pay()
+        if plan.exploit:
+            self.pay()
+        self.cluster.assert_safe()
+
+        for node in self.named(plan.clocks):
+            hosts.break_clock(node, plan.clocks[node.name])
+        if plan.exploit:
+            crew.halt()
+        for node in self.named(plan.lost_disks + plan.short_outages + plan.long_outages):
+            node.kill()
+            if node.name in plan.lost_disks:
+                shutil.rmtree(node.home)
+            else:
+                hosts.down[node] = node.name in plan.short_outages
+
+        crew.restore_homes()
+        if plan.exploit:
+            self.payments = [each for each in self.payments if each[0] <= good[plan.exploit]]
+            crew.restart(good[plan.exploit])
+        crew.recover()
+        if hosts.down:
+            hosts.down = dict.fromkeys(hosts.down, True)
+            for node in list(hosts.down):
+                hosts.repair(node)
+            crew.recover()
+        crew.renew_backups()
+        self.cluster.assert_safe()
+
+    def pay(self):
+        """Returns a height that every node has."""
+        amount = 2 ** len(self.payments)
+        height = int(self.cluster.send(f"send {self.payee} {amount}alt", "alice")["height"])
+        self.payments.append((height, amount * ALT))
+        for node in self.nodes:
+            node.wait_height(height)
+        return height
+
+    def audit(self):
+        height = self.pay()
+        for node in self.nodes:
+            equal(node.status()["genesisHash"], self.crew.genesis)
+            node.wait("full health", lambda node=node: node.health()["healthy"])
+            node.wait_blocks(2)
+            held = items(node.api, "assets/0/holders", at=height)
+            balances = {each["account"]: int(each["balance"]) for each in held}
+            (supply,) = node.get(f"supply?at={height}")["items"]
+            equal(sum(balances.values()), int(supply["supply"]))
+            equal(balances[self.payee], sum(amount for _, amount in self.payments))
+            # The export fails unless its entries lead from the opening to the closing balance.
+            for account in "treasury", self.payee:
+                self.cluster.output(f"account history {account} --csv -", node=node)
+            equal(node.validator()["jail"], None)
+            node.output("db check")
+        self.cluster.assert_safe()
