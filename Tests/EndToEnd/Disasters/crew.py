@@ -187,16 +187,14 @@ class Crew:
     def remedies(self, advice):
         """The steps that a message offers and whose conditions hold, most specific first."""
         node, text = advice.node, " ".join(advice.text.split())
-        others = [each for each in self.nodes if each is not node]
+        offline = self.named_offline(text) - {node}
         is_new = bool(self.restarts) and node not in self.may_have_voted
-        is_down = any(each in self.hosts.down for each in others)
         if "timedatectl set-ntp true" in text:
             yield self.set_clock
-        if re.search("Contact the operators|start those validators first", text) and is_down:
+        if offline & self.hosts.down.keys():
             yield self.contact
-        if "restart the chain instead" in text:
-            if any(each.name in text for each in others if each in self.lost_records) or is_down:
-                yield self.restart_chain
+        if "restart the chain instead" in text and offline & self.lost_records:
+            yield self.restart_chain
         if advice.code == "other_genesis" and self.statuses:
             yield self.doctor
         if re.search(r"althing snapshot restore [A-Z]+ --genesis", text):
@@ -227,9 +225,8 @@ class Crew:
         self.hosts.set_clock(node)
 
     def contact(self, _, text):
-        named = [node for node in self.nodes if node.name in text]
-        gone = {node.name for node in named if not self.hosts.repair(node)}
-        if gone and self.is_stalled:
+        """The runbook restarts a chain that stalls without validators who cannot return."""
+        if not all([self.hosts.repair(node) for node in self.named_offline(text)]):
             self.restart()
 
     def restart_chain(self, *_):
@@ -391,6 +388,11 @@ class Crew:
         is_due = mistake in self.mistakes
         self.mistakes.discard(mistake)
         return is_due
+
+    def named_offline(self, text):
+        """The validators that the last report of a stall lists."""
+        lists = re.findall(r"(?:missing|offline): (v\d(?:, v\d)*)", text) or [""]
+        return {node for node in self.nodes if node.name in lists[-1]}
 
     def reachable(self):
         return [node for node in self.nodes if node not in self.hosts.down]

@@ -48,7 +48,7 @@ class World:
         self.nodes = cluster.found(
             kind="rehearsal",
             parameters=PARAMETERS,
-            settings={"disk.keep": "archive"},
+            settings={"disk.keep": "archive", "snapshots.interval": 0},
             treasury=1000,
         )
         self.payee = cluster.run("keys new payee --unencrypted")["address"]
