@@ -8,7 +8,7 @@ import shutil
 import time
 
 from harness.api import items, request
-from harness.expect import equal
+from harness.expect import equal, wait_for
 from harness.proxy import serve
 from procedures_operator import Operator, error_code
 from signer_harness import Signer, assert_refused
@@ -328,6 +328,19 @@ def two_validators_restored(cluster):
     cluster.assert_safe()
 
 
+@trial
+def resume_names_the_restart(cluster):
+    """The advice must come while the command waits, not when it gives up."""
+    first, _, *lost = cluster.found()
+    cluster.start()
+    for node in lost:
+        node.kill()
+    log = cluster.directory / "background.log"
+    with cluster.background(f"validator resume --node-home v3 --node {first.api} --yes") as process:
+        wait_for("the advice", lambda: "restart the chain instead" in log.read_text())
+        assert process.poll() is None and "error[" not in log.read_text(), log.read_text()
+
+
 def rotate_and_go_back(cluster):
     """Returns the stopped validator, and the archived key that last.snapshot seats."""
     node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
@@ -394,7 +407,7 @@ def assert_records_kept(node):
     node.stop()
 
 
-@trial(gate=True)
+@trial
 def corrected_restart(cluster):
     node, correct = mistaken_restart(cluster)
     installed = node.home / "genesis.json"
@@ -410,6 +423,15 @@ def corrected_restart(cluster):
     assert_refused(node.attempt(f"{too_late} --replace-genesis"), 6, "has blocks up to")
     equal(installed.read_bytes(), corrected)
     assert_records_kept(node)
+
+
+@trial
+def doctor_names_the_correction(cluster):
+    node, correct = mistaken_restart(cluster)
+    peer = cluster.validators[1]
+    peer.output(correct)
+    report = node.attempt(f"doctor --node {peer.start().api} -o table").stdout
+    assert "snapshot restore" in report and "--replace-genesis" in report, report
 
 
 @trial
