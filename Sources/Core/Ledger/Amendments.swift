@@ -10,7 +10,7 @@ enum Amendments {
         rules: Rules, in state: inout State
     ) throws(ContinuationProblem) {
         if terms.deactivatesMovedStake {
-            MovedStake.deactivate(from: absent + terms.retired, in: &state)
+            MovedStake(from: absent + terms.retired, in: state).deactivate(in: &state)
         }
         for account in absent { exclude(account, at: block, rules, in: &state) }
         for (index, amendment) in terms.amendments.enumerated() {

@@ -28,8 +28,11 @@ extension Ledger {
         let facts = Queries.chainFacts(over: reader)
         let first = Queries.epoch(over: reader).advanced(by: 1)
         let amendments = (terms?.amendments ?? []).sorted { $0.precedes($1) }
-        let excluded = terms?.deactivatesMovedStake == true ? absent + (terms?.retired ?? []) : []
-        let (limits, hasMoved) = MovedStake.powerLimits(from: excluded, in: State(over: reader))
+        let deactivates =
+            terms?.deactivatesMovedStake == true && MovedStake.canDeactivate(Rules(over: reader))
+        let state = State(over: reader)
+        let moved = deactivates ? MovedStake(from: absent + (terms?.retired ?? []), in: state) : nil
+        let gains = moved?.gains(over: reader) ?? [:]
         var deactivated: UInt64 = 0
         var (seats, lost) = ([Continuation.Seat](), [Continuation.Seat]())
         for seat in Queries.validatorSet(of: first, over: reader)?.validators ?? [] {
@@ -42,7 +45,7 @@ extension Ledger {
                 (key, record.profile) = (new.key.key, new.profile ?? record.profile)
             }
             let isLost = absent.contains(account) || amendments.contains(.retire(account))
-            let power = isLost ? seat.power : min(seat.power, limits[account] ?? .max)
+            let power = seat.power - (isLost ? 0 : min(gains[account] ?? 0, seat.power - 1))
             deactivated += seat.power - power
             let entry = Continuation.Seat(
                 moniker: record.moniker, endpoint: record.endpoint,
@@ -62,7 +65,8 @@ extension Ledger {
             Continuation.Terms(lostSeats: lost, amendments: amendments, ancestors: $0.ancestors)
         }
         // Release 0.5 and its clients can follow only format 2.
-        genesis.continuation?.terms?.deactivatesMovedStake = hasMoved || deactivated > 0
+        genesis.continuation?.terms?.deactivatesMovedStake =
+            deactivated > 0 || moved?.isCounted(in: state) == true
         genesis.continuation?.terms?.deactivatedPower = deactivated
         return genesis
     }

@@ -26,10 +26,10 @@ public struct RestartOutlook: Sendable {
         }
         let returning = restart.absent.filter { !restart.retired.contains($0) }
         let removed = returning + restart.retired
-        let lots = MovedStake.lots(from: removed, in: state)
-        movedStake = Set(lots.map(\.validator)).sorted().compactMap { validator in
-            let values = lots.filter { $0.validator == validator }
-                .map { MovedStake.value(of: $0, in: state) }
+        let positions = MovedStake(from: removed, in: state).positions
+        movedStake = Set(positions.map(\.lot.validator)).sorted().compactMap { validator in
+            let values = positions.filter { $0.lot.validator == validator }
+                .map { Staking.value(of: $0.account, in: .place(.lot($0.lot)), state) }
             let amount = Amount(values.reduce(0, +))
             return amount > .zero ? (validator, amount) : nil
         }
@@ -39,8 +39,7 @@ public struct RestartOutlook: Sendable {
         }
         let power = restart.seats.reduce(0) { $0 + $1.validator.power }
         let isGradual = CountedStake.isKept(rules.revision, parameters.rulesKind)
-        let keepsPower =
-            !movedStake.isEmpty && !(isGradual && rules.revision.countsStakePerPosition)
+        let keepsPower = !movedStake.isEmpty && !MovedStake.canDeactivate(rules)
         let delay = keepsPower ? 0 : isGradual ? Self.halfMoreMilliseconds : parameters.unbonding
         canHaltAfter = 2 * UInt128(excluded) < UInt128(power) ? nil : delay
 

@@ -134,8 +134,8 @@ import Testing
         try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
         let start = Queries.epoch(over: net.chain.state)
         while Queries.epoch(over: net.chain.state) == start { try net.append([]) }
-        let lot = try #require(
-            MovedStake.lots(from: [hostile], in: State(over: net.chain.state)).first)
+        let moved = MovedStake(from: [hostile], in: State(over: net.chain.state))
+        let lot = try #require(moved.positions.first).lot
         try net.send(.staking(.redelegate(from: .lot(lot), to: hostile, amount: .all)))
 
         var terms = Continuation.Terms(amendments: [.retire(hostile)])
@@ -147,11 +147,16 @@ import Testing
         #expect(Amount(deactivated) > .whole(599_000))
     }
 
-    @Test func `a restart keeps format 2 unless counted stake has just moved`() throws {
-        let net = try Mainnet(age: 1)
+    /// One delegator left in an earlier epoch of the same exit period, and another has just moved
+    /// between two remaining validators.
+    @Test func `a restart leaves other moved stake its power, and keeps format 2`() throws {
+        let net = try Mainnet(age: 0)
         let (hostile, target) = (Community.operators[0], Community.operators[1])
         try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
-        try net.wait(days: 6)  // The first exit period lasts five days.
+        while Queries.epoch(over: net.chain.state) < Epoch(3) { try net.append([]) }
+        try net.send(
+            .staking(.redelegate(from: .pool(Community.operators[2]), to: target, amount: .all)),
+            from: Community.members[2])
         let before = CountedStake.counted(of: target, in: State(over: net.chain.state))
         var terms = Continuation.Terms()
         terms.deactivatesMovedStake = true

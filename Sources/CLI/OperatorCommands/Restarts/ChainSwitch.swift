@@ -25,7 +25,9 @@ struct ChainSwitch {
         guard let ancestor = chain.continuation?.genesisHash, accepted.contains(ancestor) else {
             throw CommandError(
                 "genesis.other_chain", "\(file) does not continue this node's chain",
-                hint: "switch to each intermediate genesis first", exit: .refused)
+                hint: "if this node has missed restarts, first switch to each intermediate genesis "
+                    + "with its own snapshot; heed the warnings only of the last switch",
+                exit: .refused)
         }
         (self.home, self.chain, self.file, self.ancestor) = (home, chain, file, ancestor)
     }
@@ -59,8 +61,14 @@ struct ChainSwitch {
         try home.files.keep(home.genesis)
         try resetSettings()
         try GenesisFile.write(chain, to: home.files.genesis)
-        guard isCorrection, hasRecords else { return home.folder.keptData(of: home.genesis.hash) }
-        // It has nothing of its own, and would pass for the data of a later, interrupted switch.
+        let kept = home.folder.keptData(of: home.genesis.hash)
+        guard isCorrection else { return kept }
+        // Under this name, it would pass for the data of a later, interrupted switch.
+        guard hasRecords else {
+            let aside = "\(kept)-replaced-\(time(nil))"
+            try? FileManager.default.moveItem(atPath: kept, toPath: aside)
+            return aside
+        }
         try? home.folder.removeKeptData(of: home.genesis.hash)
         return home.folder.keptData(of: ancestor)
     }

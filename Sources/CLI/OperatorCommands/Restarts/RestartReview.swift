@@ -33,7 +33,8 @@ struct RestartReview {
     }
 
     var warnings: [String] {
-        [returningStake, movedStake, newcomers, fragileSet].compactMap(\.self) + blockedTracks
+        [returningStake, movedStake, newcomers, fragileSet, soleQuorum].compactMap(\.self)
+            + blockedTracks
     }
 
     private var returningStake: String? {
@@ -76,6 +77,16 @@ struct RestartReview {
         guard !needed.isEmpty else { return nil }
         return "the new chain makes no block without each of: "
             + shares(of: needed, in: sets.first)
+    }
+
+    private var soleQuorum: String? {
+        for set in [sets.first, sets.second] {
+            let alone = set.filter { 3 * UInt128($0.power) > 2 * UInt128(power(of: set)) }
+            guard !alone.isEmpty else { continue }
+            return
+                "\(shares(of: alone, in: set)) can finalize blocks alone, and so controls the chain"
+        }
+        return nil
     }
 
     private var blockedTracks: [String] {

@@ -61,7 +61,9 @@ struct SignerService: ~Copyable {
     private static func openRecord(
         _ home: SignerHome, _ chain: ChainID
     ) throws -> FencedSigner<SystemFiles> {
-        let resume = "run, with another validator's API: " + home.command("resume", "--node", "URL")
+        let resume =
+            "run, with another validator's API (after a chain restart, see its --genesis): "
+            + home.command("resume", "--node", "URL")
         do throws(StorageError) {
             let signer = try FencedSigner(
                 chain: chain, record: home.record, session: home.session, on: SystemFiles())

@@ -89,14 +89,10 @@ enum StakeElection {
         return entries + others.prefix(minimum - entries.count)
     }
 
-    /// The right shift that keeps the sum of the weights below 2^60.
-    static func shift(of weights: [UInt64]) -> Int {
-        let sum = weights.reduce(UInt128(0)) { $0 + UInt128($1) }
-        return max(0, UInt128.bitWidth - sum.leadingZeroBitCount - 59)
-    }
-
+    /// Shifts the weights so that their sum stays below 2^60.
     private static func scaled(_ entries: [Entry]) -> [Entry] {
-        let shift = shift(of: entries.map(\.weight))
+        let sum = entries.reduce(UInt128(0)) { $0 + UInt128($1.weight) }
+        let shift = max(0, UInt128.bitWidth - sum.leadingZeroBitCount - 59)
         guard shift > 0 else { return entries }
         return entries.map { Entry(contender: $0.contender, weight: max(1, $0.weight >> shift)) }
     }
