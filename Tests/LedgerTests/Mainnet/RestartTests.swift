@@ -165,6 +165,21 @@ import Testing
         #expect(CountedStake.counted(of: target, in: State(over: net.chain.state)) >= before)
     }
 
+    @Test func `a removed validator's loss of its seat costs no other seat its gain`() throws {
+        let net = try Mainnet(age: 0)
+        try net.send(.staking(.leave), from: Community.operators[0])
+        try net.send(
+            .staking(
+                .redelegate(
+                    from: .pool(Community.operators[2]), to: Community.operators[1], amount: .all)),
+            from: Community.members[2])
+        while Queries.epoch(over: net.chain.state) == .zero { try net.append([]) }
+        var terms = Continuation.Terms(amendments: [.retire(Community.operators[0])])
+        terms.deactivatesMovedStake = true
+        try net.chain.restart(without: [], terms)
+        #expect(net.chain.genesis.continuation?.terms?.format == 2)
+    }
+
     @Test func `without an allowance, the exclusion lasts an unbonding period`() throws {
         let net = try Mainnet(.one, age: 1)
         try restart(net, without: Self.lost)

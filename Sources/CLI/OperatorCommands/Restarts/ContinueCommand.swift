@@ -55,6 +55,9 @@ struct ContinueCommand: ParsableCommand {
     @Option(help: "Remove these validators permanently, and unbond their self-bonds.")
     var retire: [String] = []
 
+    @Flag(help: "Leave its power to stake that has just been redelegated from those validators.")
+    var keepMovedStake = false
+
     @Option(help: "Replace a consensus key, with a file from `genesis replace-key`. Repeatable.")
     var replaceKey: [String] = []
 
@@ -69,6 +72,12 @@ struct ContinueCommand: ParsableCommand {
 
     @OptionGroup var output: OutputOptions
 
+    func validate() throws {
+        guard !keepMovedStake || !(without + retire).isEmpty else {
+            throw ValidationError("--keep-moved-stake needs --without or --retire")
+        }
+    }
+
     func run() throws {
         let fixed = try items(pause).map(Self.pause) + items(cancel).map(Self.cancellation)
         try RestartState.read(snapshot, genesis: genesis, beside: writeTo) { old in
@@ -79,7 +88,7 @@ struct ContinueCommand: ParsableCommand {
                 + replaceKey.map { try replacement(in: $0, old) }
             var terms = Continuation.Terms(
                 amendments: Array(Set(amendments)), ancestors: old.genesis.lineage)
-            terms.deactivatesMovedStake = true
+            terms.deactivatesMovedStake = !keepMovedStake
             guard absent.count <= Continuation.absentMax,
                 terms.amendments.count <= Continuation.Terms.amendmentsMax,
                 terms.ancestors.count <= Continuation.Terms.ancestorsMax

@@ -33,7 +33,7 @@ struct RestartReview {
     }
 
     var warnings: [String] {
-        [returningStake, movedStake, newcomers, fragileSet, soleQuorum].compactMap(\.self)
+        [returningStake, movedStake, newcomers].compactMap(\.self) + concentration
             + blockedTracks
     }
 
@@ -54,6 +54,8 @@ struct RestartReview {
         }
         return "stake was just redelegated from the removed validators: "
             + parts.joined(separator: ", ")
+            + (genesis.continuation?.terms?.deactivatesMovedStake == true
+                ? ". It loses its power; if it is honest, pass --keep-moved-stake" : "")
     }
 
     /// Nothing shows that a validator without a seat on the halted chain has a running node.
@@ -71,22 +73,21 @@ struct RestartReview {
         return nil
     }
 
-    private var fragileSet: String? {
-        let total = UInt128(power(of: sets.first))
-        let needed = sets.first.filter { 3 * UInt128($0.power) >= total }
-        guard !needed.isEmpty else { return nil }
-        return "the new chain makes no block without each of: "
-            + shares(of: needed, in: sets.first)
-    }
-
-    private var soleQuorum: String? {
-        for set in [sets.first, sets.second] {
-            let alone = set.filter { 3 * UInt128($0.power) > 2 * UInt128(power(of: set)) }
-            guard !alone.isEmpty else { continue }
-            return
-                "\(shares(of: alone, in: set)) can finalize blocks alone, and so controls the chain"
+    /// One warning for each epoch in which a validator has too much power, unless both are alike.
+    private var concentration: [String] {
+        let texts = [sets.first, sets.second].map { set -> (names: [String], text: String?) in
+            let total = UInt128(power(of: set))
+            let alone = set.filter { 3 * UInt128($0.power) > 2 * total }
+            let needed = alone.isEmpty ? set.filter { 3 * UInt128($0.power) >= total } : alone
+            let list = shares(of: needed, in: set)
+            let text =
+                alone.isEmpty
+                ? "no block is made without each of: \(list)"
+                : "\(list) can finalize blocks alone, and so controls the chain"
+            return (needed.map(\.record.moniker).sorted(), needed.isEmpty ? nil : text)
         }
-        return nil
+        let second = texts[1].names == texts[0].names ? nil : texts[1].text
+        return [texts[0].text, second.map { "from the second epoch, " + $0 }].compactMap(\.self)
     }
 
     private var blockedTracks: [String] {

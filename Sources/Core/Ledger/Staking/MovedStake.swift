@@ -6,6 +6,8 @@ import StateTree
 /// since (<doc:StateAndEncoding#Restarts>). A lot can only return to its origin, so one step finds
 /// it all.
 struct MovedStake {
+    private static let positionTraces = StateKeyRange(.staking, kind: 38)
+
     /// In the order of their keys.
     private(set) var positions: [(account: Address, lot: LotID)] = []
     private let removed: [Address]
@@ -49,28 +51,52 @@ struct MovedStake {
         }
     }
 
-    /// The power of each seat in the next epoch that may have come from the removed validators. It
-    /// compares the two sets, because the stake may have moved on since that election.
+    /// The power of each seat in the next epoch that came from the removed validators. A seat loses
+    /// no more than it has gained, because the stake that arrived may not have been counted.
     func gains(over reader: some StateReader) -> [Address: UInt64] {
-        func powers(of epoch: Epoch) -> [(account: Address, power: UInt64)] {
-            (Queries.validatorSet(of: epoch, over: reader)?.validators ?? []).compactMap { seat in
-                Queries.validator(key: seat.key, over: reader)
-                    .map { ($0.operatorAddress, seat.power) }
-            }
-        }
-        func power(of accounts: [Address], in set: [(account: Address, power: UInt64)]) -> UInt64 {
-            set.filter { accounts.contains($0.account) }.reduce(0) { $0 + $1.power }
-        }
-        let epoch = Queries.epoch(over: reader)
-        let (current, next) = (powers(of: epoch), powers(of: epoch.advanced(by: 1)))
-        let before = power(of: removed, in: current)
-        let departed = before - min(before, power(of: removed, in: next))
-        var gains: [Address: UInt64] = [:]
-        for (account, elected) in next {
-            // A seat keeps a power of at least 1.
-            let kept = min(elected, max(1, power(of: [account], in: current)))
-            gains[account] = min(elected - kept, departed)
+        let (state, epoch) = (State(over: reader), Queries.epoch(over: reader))
+        let current = Queries.seats(of: epoch, over: reader)
+        var gains = inflows(during: epoch.lowered(by: 1), in: state)
+        for seat in Queries.seats(of: epoch.advanced(by: 1), over: reader) {
+            let account = seat.record.operatorAddress
+            let before = current.first { $0.record.operatorAddress == account }?.power ?? 0
+            gains[account] = min(gains[account] ?? 0, seat.power - min(seat.power, before))
         }
         return gains
+    }
+
+    /// What each validator received from the removed ones in an epoch that has ended. It reads the
+    /// history, because the stake may have moved on since.
+    ///
+    /// - Complexity: O(entries in the history of positions).
+    private func inflows(during epoch: Epoch, in state: State) -> [Address: UInt64] {
+        guard !removed.isEmpty, epoch < Epochs.current(in: state),
+            let record: EpochRecord = state.read(.epoch(epoch))
+        else { return [:] }
+        var prices = StakePrices(at: record.last)
+        var inflows: [Address: UInt64] = [:]
+        state.forEach(in: Self.positionTraces) { key, value in
+            let height = StakingKey.traceHeight(key)
+            guard height >= record.first, height <= record.last,
+                case .lot(let lot)? = StakePlace(positionTraceKey: key),
+                removed.contains(lot.origin.validator)
+            else { return }
+            let (account, trace) = (
+                Address(Array(key[3..<35])), State.decode(value, as: PositionTrace.self)
+            )
+            func past(_ height: Height) -> StateKey {
+                .staking(.positionTrace(account, .lot(lot), height))
+            }
+            // Only the position's last entry of the epoch counts.
+            let last = state.firstEntry(from: past(record.last).bytes, to: key + [0])
+            guard last?.key == key else { return }
+            let old: PositionTrace? = Staking.past(record.first.lowered(by: 1), in: state, at: past)
+            let held = old?.generation == trace.generation ? old?.shares ?? 0 : 0
+            let price = prices.price(
+                of: ShareKey(place: .lot(lot), generation: trace.generation), in: state)
+            inflows[lot.validator, default: 0] +=
+                price?.value(of: trace.shares - min(trace.shares, held)) ?? 0
+        }
+        return inflows
     }
 }

@@ -66,7 +66,8 @@ function genesis(format = 2) {
   seat('v3', 3, 25).count(4).count(0).raw(operator);
   writer.count(1).blob(new Writer().text('test').raw(operator).u64(0).bytes);
   writer.count(2).u8(0).u64(604_800_000).count(3).u64(5);
-  return writer.count(1).raw(fromHex(A)).u64(100).raw(fromHex(C)).bytes;
+  writer.count(1).raw(fromHex(A)).u64(100).raw(fromHex(C));
+  return (format === 3 ? writer.u64(100) : writer).bytes;
 }
 
 /** A new tab on a devnet's node, which is the only kind whose chain a browser may replace. */
@@ -80,8 +81,8 @@ async function visit(trusted, bytes = genesis()) {
 }
 const pinned = () => JSON.parse(storage.get('chain')).genesisHash;
 
-test('both formats start the light client after the last kept block', async () => {
-  for (const format of [1, 2]) {
+test('all formats start the light client after the last kept block', async () => {
+  for (const format of [1, 2, 3]) {
     const { height, next, genesisHash } = await fromGenesis(genesis(format));
     assert.deepEqual([height, next.epoch, next.base], [HEIGHT + 1, 7, genesisHash]);
     const { lineage } = readAncestry(genesis(format));
@@ -90,7 +91,7 @@ test('both formats start the light client after the last kept block', async () =
       format === 1 ? [B] : [A, B],
     );
   }
-  await assert.rejects(fromGenesis(genesis(3)), /unsupported format/);
+  await assert.rejects(fromGenesis(genesis(4)), /unsupported format/);
   await assert.rejects(fromGenesis(Uint8Array.of(...genesis(), 0)), /trailing/);
 });
 
