@@ -418,12 +418,19 @@ class Crew:
             last = observer.height()
             heights = range(max(after + 1, last - 4), last + 1)
             blocks = [observer.get(f"blocks/{height}") for height in heights]
+            seats = [each["seat"] for each in observer.get("validators")["items"]]
+            largest = max(int(seat["power"]) for seat in seats if seat)
             for node in self.reachable():
                 validator = observer.validator(node.name)
                 seat = validator["seat"]
                 if not seat or validator["jail"] or self.statuses[node]["height"] <= after:
                     return False
-                if not any(has_signed(seat, block) for block in blocks):
+                # Beside a validator that is a quorum alone, the chain expects no other votes.
+                if int(seat["power"]) < largest and 3 * largest > 2 * int(seat["totalPower"]):
+                    is_voting = node.health()["voting"]
+                else:
+                    is_voting = any(has_signed(seat, block) for block in blocks)
+                if not is_voting:
                     return False
             return True
         return False
