@@ -465,10 +465,10 @@ def signer_resumes_on_restart(cluster):
     assert "signer resume --genesis" in warnings(node, f"{switch} {NEVER_VOTED}")
 
     assert_refused(signer.attempt("resume --genesis new.json"), 64, NEVER_VOTED)
-    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED}")
+    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED} --yes")
     assert_refused(refused, 6, "is not a restart")
     assert_refused(signer.attempt("start"), 6, "signer.record_missing")
-    signer.output(f"resume --genesis new.json {NEVER_VOTED}")
+    signer.output(f"resume --genesis new.json {NEVER_VOTED} --yes")
     signer.start()
     equal(warnings(node, switch), "")
     node.start().wait_blocks(20)
