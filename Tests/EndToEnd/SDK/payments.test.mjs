@@ -229,6 +229,17 @@ test('before version 5, a result without its proof needs a used sequence', async
   await fails('wallet.outcome_unknown', () => wallet.transfer(wallet.address, 1));
 });
 
+test('building continues if another program uses the sequence meanwhile', async () => {
+  const { mock, wallet } = await behindMock();
+  const before = await wallet.build(payment());
+  mock.replies['txs/simulate'] = async () => {
+    delete mock.replies['txs/simulate'];
+    await wallet.transfer(v1.address, 1);
+  };
+  const after = await wallet.build(payment());
+  assert.equal(BigInt(after.sequence), BigInt(before.sequence) + 1n);
+});
+
 test('a replacement counts only with the receipt of other content at that sequence', async () => {
   const { mock, own, wallet } = await behindMock();
   const sign = async (amount) => wallet.sign(await wallet.build(payment(amount)));

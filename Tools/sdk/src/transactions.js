@@ -109,6 +109,8 @@ export async function planOptions({ verifier, key }) {
   return { keys: [key], isSponsored: true, heightMin: verifier.height };
 }
 
+const BUILD_ATTEMPTS_MAX = 5;
+
 /** @type {(error: unknown) => never} */
 export function rethrowFromPlan(error) {
   const { code, message } = Object(error);
@@ -125,10 +127,17 @@ export function rethrowFromPlan(error) {
 export async function build(account, actions, options) {
   const { verifier } = account;
   const intent = intentOf(account, actions, options);
-  const { transaction, simulation } = await verifier.client.transactions
-    .plan(intent, await planOptions(account))
-    .catch(rethrowFromPlan);
-  return { simulation, transaction: unsignedForm(verifier, transaction) };
+  for (let attempt = 1; ; attempt += 1) {
+    const planning = await planOptions(account);
+    try {
+      const { transaction, simulation } = await verifier.client.transactions.plan(intent, planning);
+      return { simulation, transaction: unsignedForm(verifier, transaction) };
+    } catch (error) {
+      // Another program used the sequence between the account's proof and the dry run.
+      const isOvertaken = Object(error).code === 'tx.sequence_too_low' && intent.sequence == null;
+      if (!isOvertaken || attempt === BUILD_ATTEMPTS_MAX) rethrowFromPlan(error);
+    }
+  }
 }
 
 /** @type {(verifier: Verifier, transaction: SDK.UnsignedTransaction) => Promise<any>} */
