@@ -264,7 +264,8 @@ def nothing_unsaid(cluster):
         cluster.output(instructions(node)[0].replace("--new-key", ""))
     cluster.output(f"{instructions(Node(cluster, 'v4'))[0]} --commission 100%")
     told = create()
-    assert "v4 keeps 100 % of its delegators' rewards" in told and "v1: 5 % commission" in told, told
+    for text in ["v4 keeps 100 % of its delegators' rewards", "v1: 5 % commission"]:
+        assert text in told, told
     equal(read(cluster, LINKS).count("https://dao.example.org"), 40)
 
 
@@ -294,7 +295,8 @@ def web_host(cluster):
     secure, plain = serve(cluster, site.replace("127.0.0.1:7070", web.host), "dao.example.org")
     link = re.search(r"https://[^\s\"]+", read(cluster, LINKS))[0]
     tls = ssl.create_default_context(cafile=cluster.directory / "tls.pem")
-    for path, status in {urlsplit(link).path or "/": 200, "/v1/status": 200, "/metrics": 404}.items():
+    expected = {urlsplit(link).path or "/": 200, "/v1/status": 200, "/metrics": 404}
+    for path, status in expected.items():
         with closing(HTTPSConnection("127.0.0.1", secure, context=tls, timeout=60)) as connection:
             connection.request("GET", path, headers={"Host": "dao.example.org"})
             equal((path, connection.getresponse().status), (path, status))

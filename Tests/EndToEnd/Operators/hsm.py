@@ -58,7 +58,7 @@ class Agent:
 
 
 class SoftHSM(Agent):
-    """Loads its key with the packaged unit's command. Older agents serve no Ed25519 from PKCS#11."""
+    """Loads its key with the packaged unit's command, into an agent that can serve it."""
 
     path = f"{REPOSITORY}/.build/tools/openssh/bin:{Agent.path}"
 
