@@ -41,7 +41,13 @@ extension NodeClient {
             }
             throw NodeClientError.refused(problem)
         }
-        let (state, header) = try await trustedState(proof)
+        let (state, header): (ProvenState, Header)
+        do {
+            (state, header) = try await trustedState(proof)
+        } catch NodeClientError.refused(let problem) where problem.status == 404 {
+            // A missing epoch proof must not pass for the subject's absence.
+            throw NodeClientError.unproven
+        }
         try header.check(answers: query, floor: floor)
         let limit = maxAge ?? (isDevnet ? nil : .milliseconds(Header.ageMax))
         if let limit, !query.contains(where: { $0.0 == "at" }),
