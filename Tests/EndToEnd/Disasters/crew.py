@@ -202,7 +202,7 @@ class Crew:
         if re.search("repeat `(althing )?snapshot restore` and follow", text) and is_new:
             if "has no block yet" not in text or self.has_no_block():
                 yield self.repeat_switch
-        if re.search("Restore that key|restore a backup from after", text):
+        if re.search("restore that key|restore a backup from after", text):
             if self.is_in_backup(node, text):
                 yield self.restore_keys
         if "althing validator resume" in text and self.statuses.keys() - {node}:

@@ -70,7 +70,7 @@ extension SnapshotCommand {
                     guard let seat else {
                         return Console.note(
                             "warning: --never-voted-on-new-chain has no effect without the "
-                                + "snapshot of a restart; use `althing validator resume`")
+                                + "snapshot of a restart; use `validator resume`")
                     }
                     try seat.repair()
                 }

@@ -62,7 +62,7 @@ struct SeatCheck {
             + "with \(Self.flag)"
         var found: [String] = []
         if let key = missing.first, !(isArchived && neverVoted) {
-            let replace = "run `althing genesis replace-key`, and ask for a corrected restart"
+            let replace = "run `genesis replace-key`, and ask for a corrected restart"
             found.append(
                 "the new chain needs the consensus key \(key), which "
                     + (isArchived
@@ -78,7 +78,7 @@ struct SeatCheck {
         if hasOtherNetworkKey {
             found.append(
                 "the new chain has another network key for this validator, so peers will reject "
-                    + "its votes. Restore network.json from a backup, or run `althing genesis "
+                    + "its votes. Restore network.json from a backup, or run `genesis "
                     + "replace-key` and ask for a corrected restart")
         }
         if isSignerUnavailable {
@@ -92,7 +92,8 @@ struct SeatCheck {
         guard !home.usesRemoteSigner else {
             return Console.note(
                 "warning: \(Self.flag) does not reach a remote signer; if it has lost its record, "
-                    + "stop it and run `althing signer resume --genesis FILE \(Self.flag)`")
+                    + "stop it and run `althing signer resume --home HOME --genesis FILE "
+                    + "--never-voted-on-new-chain`")
         }
         guard isArchived || hasRecordGap else {
             return Console.note("warning: \(Self.flag) has no effect: the signing record is intact")

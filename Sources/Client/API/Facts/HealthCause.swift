@@ -49,9 +49,9 @@ public enum HealthCause: String, CaseIterable, Sendable {
         case .jailed, .notElected: "For details, run `althing validator status`."
         case .clock: "timedatectl set-ntp true"
         case .keyMissing:
-            "Restore that key from a backup and restart, or register a new one: althing "
-                + "validator rotate-key --node-home HOME --from NAME. If a restarted chain has no "
-                + "block yet, repeat `althing snapshot restore` and follow its warning."
+            "If a restarted chain has no block yet, repeat `snapshot restore` and follow its "
+                + "warning. Otherwise restore that key from a backup and restart, or register a "
+                + "new one: althing validator rotate-key --node-home HOME --from NAME"
         case .keyUnreadable:
             "Make the node's user the file's owner, or restore the file from a backup."
         case .networkKey:
