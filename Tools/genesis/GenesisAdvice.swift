@@ -93,8 +93,8 @@ struct GenesisAdvice {
     var commissionWarnings: [String] {
         genesis.validators.filter { $0.commission > Self.usualCommissionMax }.map {
             "\(printable($0.moniker)) keeps \($0.commissionText) of its "
-                + "delegators' rewards as commission; ask its operator for a new entry with a lower "
-                + "--commission"
+                + "delegators' rewards as commission; ask its operator for a new entry with a "
+                + "lower --commission"
         }
     }
 

@@ -60,9 +60,9 @@ extension GenesisCommand {
             let files = Collect.files(of: names)
             if let old = plan.replacedBond {
                 Console.note(
-                    "warning: the self-bond of \(genesis.print(old)) no longer fits the list and the "
-                        + "parameters, and is now \(genesis.print(plan.selfBond)); send the operators "
-                        + "the new \(Self.instructions), and ask for new entries")
+                    "warning: the self-bond of \(genesis.print(old)) no longer fits the list and "
+                        + "the parameters, and is now \(genesis.print(plan.selfBond)); send the "
+                        + "operators the new \(Self.instructions), and ask for new entries")
             }
             let usable = files.entries.filter { hasEnoughBond($0, for: genesis) }
             if !usable.isEmpty {

@@ -156,8 +156,8 @@ struct FoundingPlan {
     private func bondRisk(of stake: Amount) -> String {
         guard bonds.value >= draft.powerToSpend(of: stake) else { return "" }
         return " That is enough to spend from the treasury if nobody else votes. It cannot be much "
-            + "less, because a validator's stake is limited to \(GenesisEntry.backingMax) times its "
-            + "self-bond."
+            + "less, because a validator's stake is limited to \(GenesisEntry.backingMax) times "
+            + "its self-bond."
     }
 
     private var delayExplanation: [String] {

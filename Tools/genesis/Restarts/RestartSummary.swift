@@ -28,7 +28,8 @@ extension Genesis {
         lines += old.absent.map { "excludes    \($0.text(prefix: prefix))" }
         if old.terms?.deactivatesMovedStake == true {
             lines.append(
-                "deactivates stake that has just left the removed validators; release 0.5 cannot follow"
+                "deactivates stake that has just left the removed validators; release 0.5 "
+                    + "cannot follow"
             )
         }
         return lines + (old.terms?.amendments ?? []).map(summary)

@@ -143,9 +143,11 @@ struct NextText {
                 + NextCommand.text(
                     ["gov", "vote", "\(proposal.id)", "--for", "NUMBERS"], from: hands)
         }
+        let options =
+            proposal.vetoCountsAsNo == true ? "yes, no or abstain" : "yes, no, abstain or veto"
         return voters == []
             ? "none of your keys has voting power in this vote"
-            : "to vote (\(proposal.vetoCountsAsNo == true ? "yes, no or abstain" : "yes, no, abstain or veto")): "
+            : "to vote (\(options)): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
 

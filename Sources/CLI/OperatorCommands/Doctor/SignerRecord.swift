@@ -1,5 +1,4 @@
 import Chain
-import Consensus
 import Cryptography
 import Host
 import Storage
@@ -24,16 +23,15 @@ enum SignerRecord {
     /// an incomplete record name no chain, so those of dropped blocks apply to the new one too.
     static func silences(in record: String, _ chain: Genesis) throws -> Bool {
         guard FileSystem.exists(record) else { return true }
-        let history: SigningHistory
         do {
-            history = try self.history(in: record)
+            let file = try SignedVoteFile(path: record, on: ReadOnlyFiles(), createIfMissing: true)
+            return file.loss.map { $0.time >= chain.time } == true
+                || file.resumed.map { $0.epoch >= chain.firstEpoch } == true
         } catch {
             throw CommandError(
                 "signer.record_damaged", error.description,
                 hint: "move only \(record) aside, and try again", exit: .storage)
         }
-        return history.silentSince.map { $0 >= chain.time } == true
-            || history.resumption.map { $0.epoch >= chain.firstEpoch } == true
     }
 }
 

@@ -66,7 +66,7 @@ struct ChainSwitch {
         // Under this name, it would pass for the data of a later, interrupted switch.
         guard hasRecords else {
             let aside = "\(kept)-replaced-\(time(nil))"
-            try? FileManager.default.moveItem(atPath: kept, toPath: aside)
+            try? FileSystem.replace(aside, by: kept)
             return aside
         }
         try? home.folder.removeKeptData(of: home.genesis.hash)

@@ -241,8 +241,8 @@ package struct SignerCommand: ParsableCommand {
             guard try isEmpty || SignerRecord.silences(in: home.record, restart) else { return nil }
             try confirmLoss(
                 "This lifts the protection for all votes that the record lacks from epoch "
-                    + "\(restart.firstEpoch) on. Have these keys never voted on \(restart.hash), or on "
-                    + "a later restart?", isConfirmed: yes)
+                    + "\(restart.firstEpoch) on. Have these keys never voted on \(restart.hash), "
+                    + "or on a later restart?", isConfirmed: yes)
             return ResumePoint(startOf: restart)
         }
     }
