@@ -7,7 +7,7 @@ import {
   numbered,
   votingPower,
 } from '../../client/index.js';
-import { proven } from '../light/seal.js';
+import { proven, verified } from '../light/seal.js';
 import { get, list } from '../node.js';
 import { me, nameOf } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
@@ -42,8 +42,12 @@ export function provenWeight(id, voter, options) {
 }
 
 /** @type {(id: string | number) => Promise<Proposal>} */
-export const provenProposal = (id) =>
-  proven(`gov/proposals/${id}`, {}, numbered('proposal', id, checkProposal));
+export async function provenProposal(id) {
+  const read = numbered('proposal', id, checkProposal);
+  const proposal = await proven(`gov/proposals/${id}`, {}, read);
+  // Callers load ballots and comments by this ID before the verdict is in.
+  return proposal.id === Number(id) ? proposal : verified(proposal);
+}
 
 /**
  * A pruned proposal's ballots come from the node's archive, which has no proofs.
