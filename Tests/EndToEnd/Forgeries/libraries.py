@@ -89,6 +89,17 @@ class Swift(Library):
         missing = node.state_routes - driven
         assert not missing, f"Add {missing} to Driver/main.swift."
 
+    def fault(self, honest: Outcome, forged: Outcome, group: list[Change]) -> str | None:
+        """An archived timeline and effects have no proof, as `usesArchive` says (Proofs.md)."""
+        routes = {each.route.rsplit("/", 1)[1] for each in group}
+        is_archive = all(each.path[:2] == ("proof", "archived") for each in group)
+        if is_archive and forged.shown is not None and routes <= {"dryrun", "timeline", "tally"}:
+            if routes != {"tally"}:
+                return None
+            unproven = dict.fromkeys([*TIMELINE, "endsAt", "endsAtMs"])
+            return difference(honest.shown | unproven, forged.shown | unproven)
+        return super().fault(honest, forged, group)
+
     def use(self, name: str, change: Change) -> Use:
         caller = "?at" in name  # One function reads every route, and one sends.
         use = swift_use(change, caller, self.node.world)

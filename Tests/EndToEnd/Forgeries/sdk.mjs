@@ -59,7 +59,7 @@ const operations = {
     const signed = await wallet.sign(await wallet.build([payment]));
     await client.broadcast(signed, once);
     const status = await client.transactionStatus(signed).catch(() => null);
-    return Boolean(status?.verified);
+    return status?.verified ? status.status : null;
   },
   rank: ({ voter }) => voter.rank(2, [1, 2, 3], once),
   propose: ({ wallet }) => wallet.propose({ title: 'Lunch', deposit: 10_000_000n }, once),

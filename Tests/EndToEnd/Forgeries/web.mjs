@@ -38,7 +38,9 @@ const UNVERIFIED = {
   schedule: /^symbol$/,
   funder: /^feePayer$/,
   approvals: /^duplicates$/,
+  // Either field identifies a voting power, because a forgery may omit the other.
   lent: /./,
+  takenBack: /./,
   proposer: new RegExp(
     `^(track|group|archive|mine|history|result|failure|snapshot|rules.endsEarly
     |(submittedAt|depositUntil|opensAt|hardEndsAt|eta)Ms|deposit.(own|depositors)
