@@ -160,7 +160,7 @@ class Tour:
                 "report?since=": "Budget against actual",
                 "": "deposit refunds",
                 "accounts/<board>": "Payroll",
-                "txs/<hash>": "Payroll",
+                "txs/<hash>": "(“Payroll”)",
                 "devnet": "Faucet",
                 "restart": "never restarted",  # restart.py audits the real screen.
                 f"proposals/{GRANT}": "Paul Pereira",
