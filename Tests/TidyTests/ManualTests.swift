@@ -39,6 +39,15 @@ import Testing
         }
     }
 
+    @Test func `every page of the manual is named after its title`() throws {
+        let pages = try Manual.read().pages.filter { $0.path.contains("/althing.docc/") }
+        #expect(!pages.isEmpty)
+        for page in pages where !page.path.hasSuffix("README.md") {
+            let title = String(page.text.prefix { $0 != "\n" }.filter { $0.isLetter })
+            #expect(title.lowercased() == page.name.lowercased(), "\(page.path)")
+        }
+    }
+
     @Test func `a planted citation of nothing is found`() {
         let manual = Manual(pages: [
             Page(path: "Sources/A/A.docc/Rules.md", text: "# Rules\n\n## R1: Enter a view\n")

@@ -12,11 +12,11 @@ struct DocumentedExample: Hashable {
         .deletingLastPathComponent().deletingLastPathComponent()
 
     private static let guides: [String] = [
-        "Commands", "Devnet", "KeepAnAccount", "OperateAValidator", "ProposeAndVote", "Recovery",
-        "RunADAO", "Records", "HideAValidator", "RunInAContainer",
-        "NodeReference", "ServeAnAPI", "RecoverAChain", "FundWork", "ElectABoard", "Notifications",
-        "ListFiles", "CLIReference", "HardwareKeys", "RunInProduction", "Stake", "UseCommittees",
-        "UseContracts",
+        "BackupsAndRecovery", "CLIReference", "ElectABoard", "ExportRecords", "FoundADAO",
+        "FundWorkFromTheTreasury", "HideAValidator", "KeepAKeyInHardware", "ListFiles",
+        "NodeReference", "NotifyMembers", "OperateAValidator", "ProposeAndVote", "ProtectAnAccount",
+        "RecoverAChain", "RunADevnet", "RunInAContainer", "RunInProduction", "ServeAPublicAPI",
+        "StakeTokens", "UseTheCLI", "UseTokensAndSmartContracts", "WorkInACommittee",
     ].map { "Sources/althing/althing.docc/\($0).md" }
 
     /// The examples in the READMEs, the guides and every command's help.

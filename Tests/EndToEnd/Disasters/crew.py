@@ -211,7 +211,7 @@ class Crew:
             yield self.start_without_record
         if "althing validator rotate-key" in text and node.running:
             yield self.rotate_key
-        # Recovery.md sends no one here; RecoverAChain.md lists lost keys as a reason to restart.
+        # RecoverAChain.md lists lost keys as a reason to restart.
         if advice.code == "key_missing" and self.is_stalled and not self.has_no_block():
             yield self.restart_chain
         if "validator unjail" in text and node.problems().keys() <= {"jailed", "missing_votes"}:

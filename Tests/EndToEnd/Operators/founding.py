@@ -1,4 +1,4 @@
-"""The founding ceremony of RunADAO.md, and its production layout."""
+"""The founding ceremony of FoundADAO.md, and its production layout."""
 
 import json
 import os

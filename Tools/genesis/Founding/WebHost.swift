@@ -1,7 +1,7 @@
 import Foundation
 
 /// The files with which someone serves the web app at the address of the invitation links
-/// (<doc:ServeAnAPI#Set-up-a-reverse-proxy>).
+/// (<doc:ServeAPublicAPI#Set-up-a-reverse-proxy>).
 struct WebHost {
     static let instructionsFile = "web-host.txt"
     static let proxyFile = "web-nginx.conf"

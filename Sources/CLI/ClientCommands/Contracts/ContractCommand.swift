@@ -5,7 +5,7 @@ import ContractKit
 import Cryptography
 import Terminal
 
-/// `althing contract`: programs on the chain (<doc:UseContracts>).
+/// `althing contract`: programs on the chain (<doc:UseTokensAndSmartContracts>).
 package struct ContractCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "contract", abstract: "Write, deploy and call smart contracts.",

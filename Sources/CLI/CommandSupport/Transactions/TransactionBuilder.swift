@@ -6,7 +6,7 @@ import HomeDirectory
 import KeyTool
 import Terminal
 
-/// The way of a write (<doc:Commands#Send-a-transaction>): build, dry run, show what and its
+/// The way of a write (<doc:UseTheCLI#Send-a-transaction>): build, dry run, show what and its
 /// highest fee, sign, submit, print the hash first, wait for finality; the exit code is the result.
 package final class TransactionBuilder {
     package let options: WriteOptions

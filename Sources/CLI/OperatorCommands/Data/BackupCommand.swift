@@ -12,7 +12,7 @@ import Storage
 import Terminal
 
 /// `althing backup`: a copy of a home, and the way back
-/// (<doc:Recovery#Back-up-and-restore-a-node>).
+/// (<doc:BackupsAndRecovery#Back-up-and-restore-a-node>).
 ///
 /// The record of signed votes is in no backup. It is out of date with the next vote, and a home
 /// without it cannot be started by mistake.

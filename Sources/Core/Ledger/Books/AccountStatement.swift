@@ -2,7 +2,7 @@ import Chain
 import Codec
 import Cryptography
 
-/// One page of an account's statement in one asset (<doc:Records#Statements>).
+/// One page of an account's statement in one asset (<doc:ExportRecords#Statements>).
 public struct AccountStatement: Sendable {
     public struct Request: Sendable {
         public let account: Address

@@ -5,7 +5,7 @@ import Cryptography
 /// One change of balances. `State` records it where the balance is written, so no action can omit
 /// it. Movements are not part of consensus, and exist under every protocol version.
 public struct Movement: Hashable, Sendable {
-    /// Nodes store the raw values, so new cases go last. <doc:Records> describes each.
+    /// Nodes store the raw values, so new cases go last. <doc:ExportRecords> describes each.
     public enum Kind: UInt8, CanonicalCodable, CaseIterable, Sendable {
         case transfer, fee, mint, burn, stake, unbond, claim, slash, deposit, refund, forfeit
         case spend, stream, invitation, charge, inflation, fees

@@ -11,7 +11,7 @@ import Terminal
 ///     heal
 ///     expect 5 blocks within 20s
 ///
-/// The faults are the commands of `althing devnet`. <doc:Devnet#Run-a-fault-scenario> has all
+/// The faults are the commands of `althing devnet`. <doc:RunADevnet#Run-a-fault-scenario> has all
 /// steps.
 struct ScenarioText {
     struct Step {
