@@ -80,7 +80,7 @@ public enum Sentences {
             - Raise the maximum fee.
         fee.cannot_pay
             The account {account} has {balance}; the fee may be up to {needed}.
-            - Fund the account first.
+            - Fund the account, or claim any refunds and rewards that it is owed.
         fee.out_of_gas
             The transaction ran out of gas at its limit of {limit}.
             - Retry with a new gas estimate or fewer actions. A contract may be stuck in a loop.
@@ -92,7 +92,7 @@ public enum Sentences {
             - Check the asset's number.
         bank.insufficient_funds
             The account {account} has {balance}; {needed} is needed.
-            - Fund the account first.
+            - Fund the account, or claim any refunds and rewards that it is owed.
         bank.amount_zero
             The amount is 0.
             - Use an amount above 0.

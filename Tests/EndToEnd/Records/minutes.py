@@ -96,10 +96,12 @@ def list_a_budgets_payments(net: DAO) -> None:
         review
     )
     net.run("stream pay 1 alice 123alt --memo Wages --from dave")
+    account = net.get("streams/1")["account"]
+    for amount in (8, 12):
+        net.run(f"send {account} {amount}alt --from alice")
     net.run("stream close 1 --from dave")
-    equal(
-        [row["amount"] for row in export(net, "stream payments 1")[1:-1]], ["300", "-123", "-177"]
-    )
+    amounts = [row["amount"] for row in export(net, "stream payments 1")[1:-1]]
+    equal(amounts, ["300", "-123", "8", "12", "-197"])
     shown = read(net, "stream payments 1")
     assert '"Budget: Payroll"' in shown and '"Nora"' in shown, shown
     rows = export(net, "account history treasury --consolidated")

@@ -37,14 +37,27 @@ struct ReportText {
 
     private var budgets: [String] {
         let hasGaps = report.budgets.contains { $0.unrecorded.value != 0 }
+        let hasReceipts = report.budgets.contains { $0.otherReceipts != nil }
         let rows = report.budgets.map { line -> Row in
-            var amounts = [line.opening, line.funding, line.spending, line.returned, line.closing]
-            if hasGaps { amounts.insert(line.unrecorded, at: 4) }
-            return (amounts.map(\.value), line.name)
+            let receipts: Int128 = line.otherReceipts?.value ?? 0
+            var amounts: [Int128] = [line.opening.value, line.funding.value - receipts]
+            if hasReceipts { amounts.append(receipts) }
+            amounts += [line.spending.value, line.returned.value]
+            if hasGaps { amounts.append(line.unrecorded.value) }
+            amounts.append(line.closing.value)
+            return (amounts, line.name)
         }
-        var headings = ["opening", "funded", "spent", "returned", "remaining"]
-        if hasGaps { headings.insert("unrecorded", at: 4) }
-        return table(headings, "budget", rows)
+        var headings = ["opening", "funded"]
+        if hasReceipts { headings.append("other receipts") }
+        headings += ["spent", "returned"]
+        if hasGaps { headings.append("unrecorded") }
+        headings.append("closing")
+        var lines = table(headings, "budget", rows)
+        if hasReceipts {
+            lines.append("Other receipts, such as refunds, do not restore a budget's allowance.")
+            lines.append("Spending is shown before refunds.")
+        }
+        return lines
     }
 
     private func row(_ name: String, _ position: StatementPositionJSON) -> Row {

@@ -66,7 +66,11 @@ public struct ReportBudgetJSON: Codable, Sendable {
     public let name: String
     public let opening: SignedAmountJSON
     public let closing: SignedAmountJSON
+    /// Everything that the account received, including `otherReceipts`.
     public var funding = SignedAmountJSON(0)
+    /// The part of `funding` that did not come from the treasury, such as refunds. It does not
+    /// raise the allowance. Absent if there is none.
+    public var otherReceipts: SignedAmountJSON?
     public var spending = SignedAmountJSON(0)
     /// To the treasury or to another of its streams.
     public var returned = SignedAmountJSON(0)
@@ -78,6 +82,10 @@ public struct ReportBudgetJSON: Codable, Sendable {
     ) {
         (self.stream, account, self.name) = (stream, chain.text(stream.account), name)
         (self.opening, self.closing) = (SignedAmountJSON(opening), SignedAmountJSON(closing))
+    }
+
+    package mutating func addReceipt(_ amount: Int128) {
+        otherReceipts = SignedAmountJSON((otherReceipts?.value ?? 0) + amount)
     }
 }
 
@@ -111,6 +119,7 @@ extension ReportBudgetJSON: ReportLine {
 
     package mutating func add(_ later: Self) {
         funding.add(later.funding.value)
+        if let receipts = later.otherReceipts { addReceipt(receipts.value) }
         spending.add(later.spending.value)
         returned.add(later.returned.value)
         unrecorded.add(later.unrecorded.value)

@@ -71,7 +71,7 @@ struct ReportBuilder {
             report.categories.accumulate(line)
             var month = ReportMonthJSON(String(TimeText.print(entry.time).prefix(7)))
             switch category {
-            case .income: month.income.add(entry.amount)
+            case .income, .receipt: month.income.add(entry.amount)
             case .stream, .proposal, .otherSpending: month.spending.add(entry.amount)
             case .unrecorded: month.unrecorded.add(entry.amount)
             }
@@ -95,6 +95,8 @@ struct ReportBuilder {
                 line.unrecorded.add(entry.amount)
             } else if entry.amount > 0 {
                 line.funding.add(entry.amount)
+                // Anyone can send to the account, but only the treasury's funding can be spent.
+                if entry.counterparty != ModuleAccounts.treasury { line.addReceipt(entry.amount) }
             } else if let payee = entry.counterparty, isInternal(payee) {
                 line.returned.add(entry.amount)
             } else {

@@ -8,6 +8,8 @@ import StateTree
 /// The line of the treasury report under which an entry of the consolidated statement counts.
 enum ReportCategory: Hashable {
     case income(Movement.Kind)
+    /// Paid into a stream's account from outside, such as a payee's refund.
+    case receipt(StreamID)
     case stream(StreamID)
     case proposal(ProposalID)
     case otherSpending(Movement.Kind)
@@ -25,7 +27,12 @@ enum ReportCategory: Hashable {
         if entry.kind == .unrecorded {
             self = .unrecorded
         } else if entry.amount > 0 {
-            self = .income(entry.kind)
+            let account = entry.account.flatMap { $0 == ModuleAccounts.treasury ? nil : $0 }
+            if let id = account.flatMap({ labels.stream(of: $0, over: state) }) {
+                self = .receipt(id)
+            } else {
+                self = .income(entry.kind)
+            }
         } else if let id = entry.account.flatMap({ labels.stream(of: $0, over: state) }) {
             self = .stream(id)
         } else {
@@ -36,6 +43,7 @@ enum ReportCategory: Hashable {
     var key: String {
         switch self {
         case .income(let kind): "income.\(kind.name)"
+        case .receipt(let id): "income.receipt.\(id)"
         case .stream(let id): "spending.stream.\(id)"
         case .proposal(let id): "spending.proposal.\(id)"
         case .otherSpending(let kind): "spending.other.\(kind.name)"
@@ -48,6 +56,8 @@ enum ReportCategory: Hashable {
         switch self {
         case .income(let kind), .otherSpending(let kind):
             return Self.kindNames[kind] ?? "Other (\(kind.name))"
+        case .receipt(let id):
+            return "Refunds and other receipts of " + Self.stream(id).name(labels, over: state)
         case .stream(let id):
             return labels.streamLabel(id, over: state).name
                 .replacing(":", with: " \(id):", maxReplacements: 1)

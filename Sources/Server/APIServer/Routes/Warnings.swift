@@ -45,7 +45,8 @@ struct Warnings: NodeReader {
                 related(to: $0, after: head, over: state) + documents(in: $0.content)
             },
             ofProposals, unanimousCommittees(in: actions), contracts(among: paid, over: state),
-            frozen, accountsWithoutFees(in: actions, over: state),
+            frozen, streams(among: paid, over: state),
+            accountsWithoutFees(in: actions, over: state),
             electedRepresentatives(in: actions, over: state),
             rankedConditions(in: actions, over: state), longDiscussions(in: actions, over: state),
             await earlyVote(among: proposals, over: state),
@@ -162,6 +163,30 @@ struct Warnings: NodeReader {
             }
         }
         return paid.sorted()
+    }
+
+    /// A payee who returns an overpayment expects the manager to be able to spend it again.
+    private func streams(among recipients: [Address], over state: some StateReader) -> [String] {
+        let accounts = recipients.filter { address in
+            let account: Account? = State(over: state).read(.account(address))
+            return account?.authority == Authority.module(StreamID.moduleID)
+        }
+        guard !accounts.isEmpty else { return [] }
+        let labels = LabelRoute(sources: sources)
+        return accounts.compactMap { address -> String? in
+            guard let id = labels.stream(of: address, over: state) else { return nil }
+            let found: StreamRecord? = State(over: state).read(.streams(.stream(id)))
+            // The ledger refuses a transfer to a stream that has ended.
+            guard let record = found else { return nil }
+            let subject = "\(node.chain.text(address).text) is the account of"
+            guard let terms = record.management else {
+                return "\(subject) stream \(id). Tokens sent to it do not change its schedule, and "
+                    + "do not return to you."
+            }
+            let kind = terms.isGrant ? "grant" : "budget"
+            return "\(subject) \(kind) \(id). This payment does not restore its allowance: the "
+                + "manager cannot spend it, and it goes to the treasury when the \(kind) ends."
+        }
     }
 
     private func contracts(among recipients: [Address], over state: some StateReader) -> [String] {

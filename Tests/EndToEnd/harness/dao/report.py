@@ -18,6 +18,8 @@ def figures(report: Json) -> Counter:
         found[line["category"]] = int(line["amount"])
     for lines, key, fields in (("months", "month", SIDES), ("budgets", "stream", BUDGET)):
         found.update({(line[key], f): int(line[f]) for line in report[lines] for f in fields})
+    for line in report["budgets"]:
+        found[line["stream"], "otherReceipts"] = int(line.get("otherReceipts", 0))
     return found
 
 
@@ -43,8 +45,12 @@ def recompute(net: DAO, since: str, until: str, asset: int) -> Counter:
                 keys += ["opening", (stream, "opening")]
             elif other in group:
                 keys += [(stream, "funding" if change > 0 else "returned")]
+                if change > 0 and other != TREASURY:
+                    keys += [(stream, "otherReceipts")]
             elif change > 0:
-                keys += [f"income.{movement['kind']}", (time[:7], "income"), (stream, "funding")]
+                source = f"receipt.{stream}" if stream else movement["kind"]
+                keys += [f"income.{source}", (time[:7], "income")]
+                keys += [(stream, "funding"), (stream, "otherReceipts")]
             else:
                 purpose = f"stream.{stream}" if stream else f"proposal.{movement['proposal']}"
                 keys += [f"spending.{purpose}", (time[:7], "spending"), (stream, "spending")]
