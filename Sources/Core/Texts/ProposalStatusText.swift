@@ -4,7 +4,7 @@ extension ProposalStatus {
     /// How a proposal stands, as part of a sentence: the name of its state is no word for one.
     public var standing: String {
         switch self {
-        case .draft: "it is a draft under discussion"
+        case .draft: "it is still open for discussion or nominations"
         case .deposit: "its vote has not opened yet"
         case .voting: "its vote is open"
         case .queued: "it has passed and awaits execution"

@@ -20,9 +20,9 @@ public enum HealthCause: String, CaseIterable, Sendable {
 
     var severity: String {
         switch self {
-        case .watching, .upgradePending: "info"
+        case .genesis, .watching, .upgradePending: "info"
         case .notElected, .historyUnverified, .haltHeight, .upgradeUnsupported: "warning"
-        case .started, .genesis, .behind, .peers, .finality, .version, .disk, .halt, .jailed,
+        case .started, .behind, .peers, .finality, .version, .disk, .halt, .jailed,
             .clock, .keyMissing, .keyUnreadable, .networkKey, .recordLost, .validatorsUnreachable,
             .missingVotes, .checkpointMissing, .signerDown:
             "critical"

@@ -47,6 +47,7 @@ final class HealthMonitor: Sendable {
             problems += survey.absence.map { [$0.problem] } ?? []
             problems += survey.upgrades.flatMap(\.problems)
         }
+        if problems.has(.genesis) { problems = problems.map(\.beforeLaunch) }
         return HealthJSON(
             role: parts.signing.isStandby ? "standby" : validator != nil ? "validator" : "follower",
             shouldVote: validator?.shouldVote ?? false,
@@ -127,7 +128,7 @@ final class HealthMonitor: Sendable {
     /// Refreshes the survey and writes the log, once a second until the node stops.
     func run(_ node: NodeAccess) async {
         await cancelWhenGracefulShutdown { [self] in
-            var (trust, upgrades, log) = (trust, UpgradeWatch(), HealthLog())
+            var (trust, upgrades, log, start) = (trust, UpgradeWatch(), HealthLog(), StartLog())
             var version = Queries.protocolVersion(over: parts.view.current.snapshot)
             repeat {
                 let (status, state) = (parts.status(), parts.view.current.snapshot.forOthers())
@@ -140,7 +141,11 @@ final class HealthMonitor: Sendable {
                     isUnverified: trust.isUnverified)
                 survey.withLock { $0 = next }
                 announce(Queries.protocolVersion(over: state), after: &version)
-                let (problems, validator) = (current.problems, ValidatorHealth(parts, identity))
+                let (health, validator) = (current, ValidatorHealth(parts, identity))
+                let problems = health.problems
+                for line in start.note(health, on: parts.genesis.chainID, at: status.height) {
+                    parts.machinery.logger.notice("\(line)")
+                }
                 if let validator { identity.remember(validator.record.consensusKey) }
                 reportToSigner(status, problems, validator)
                 for line in log.note(problems, at: MonotonicClock.now()) {
@@ -202,6 +207,15 @@ final class HealthMonitor: Sendable {
 
 extension [HealthJSON.Issue] {
     fileprivate func has(_ cause: HealthCause) -> Bool { contains { $0.cause == cause.rawValue } }
+}
+
+extension HealthJSON.Issue {
+    /// The other operators need not have started their nodes yet.
+    fileprivate var beforeLaunch: Self {
+        let expected: [HealthCause] = [.peers, .validatorsUnreachable]
+        guard expected.contains(where: { $0.rawValue == cause }) else { return self }
+        return Self(cause: cause, isCritical: false, message, advice: advice)
+    }
 }
 
 extension HealthJSON {
