@@ -26,7 +26,8 @@ public struct RestartOutlook: Sendable {
         }
         let returning = restart.absent.filter { !restart.retired.contains($0) }
         let removed = returning + restart.retired
-        let positions = MovedStake(from: removed, in: state).positions
+        let moved = MovedStake(from: removed, in: state)
+        let positions = moved.positions
         movedStake = Set(positions.map(\.lot.validator)).sorted().compactMap { validator in
             let values = positions.filter { $0.lot.validator == validator }
                 .map { Staking.value(of: $0.account, in: .place(.lot($0.lot)), state) }
@@ -34,14 +35,24 @@ public struct RestartOutlook: Sendable {
             return amount > .zero ? (validator, amount) : nil
         }
         let bonded = removed.reduce(0) { $0 + Staking.bonded(with: $1, in: state).value }
-        let excluded = movedStake.reduce(bonded - selfBonds(restart.retired)) {
+        // Stake that is unbonding from a jailed validator can be restaked at once.
+        let unbonding = returning.flatMap {
+            state.entries(in: .buckets(of: $0, from: .zero), limit: .max)
+        }.reduce(UInt64(0)) { $0 + UInt64(State.decode($1.value, as: ShareRecord.self).amount) }
+        let excluded = movedStake.reduce(bonded + unbonding - selfBonds(restart.retired)) {
             $0 + $1.amount.value
         }
+        let isDeactivated = restart.terms?.deactivatesMovedStake == true
+        // Moved stake that is still in the restart's seats, even if it has returned since.
+        let gains = isDeactivated ? [:] : moved.gains(over: reader)
+        let kept = gains.filter { !removed.contains($0.key) }.values.reduce(0, +)
         let power = restart.seats.reduce(0) { $0 + $1.validator.power }
         let isGradual = CountedStake.isKept(rules.revision, parameters.rulesKind)
-        let keepsPower = !movedStake.isEmpty && !MovedStake.canDeactivate(rules)
+        let isCounted =
+            MovedStake.canDeactivate(rules) ? moved.isCounted(in: state) : !movedStake.isEmpty
+        let keepsPower = !isDeactivated && (kept > 0 || isCounted)
         let delay = keepsPower ? 0 : isGradual ? Self.halfMoreMilliseconds : parameters.unbonding
-        canHaltAfter = 2 * UInt128(excluded) < UInt128(power) ? nil : delay
+        canHaltAfter = 2 * UInt128(excluded) + UInt128(kept) < UInt128(power) ? nil : delay
 
         let total = Queries.bondedTotal(over: reader)
         let later = total.lowered(by: selfBonds(restart.retired))

@@ -115,7 +115,8 @@ import Testing
         #expect(try Genesis(decoding: genesis.encoded()) == genesis)
         #expect(genesis.continuation?.terms?.format == (isFormatThree ? 3 : 2))
         let outlook = RestartOutlook(try #require(genesis.continuation), over: old)
-        #expect(outlook.movedStake.map(\.validator) == [target] && outlook.canHaltAfter != nil)
+        #expect(outlook.movedStake.map(\.validator) == [target])
+        #expect(outlook.canHaltAfter == (isFormatThree ? 4 * Milliseconds.day : 0))
         #expect(isNeeded() == (!isFormatThree && epochEnds == 1))
         try net.wait(days: 1)
         #expect(isNeeded() == !isFormatThree)
@@ -145,6 +146,60 @@ import Testing
         #expect(set.validators.allSatisfy { 3 * $0.power < set.totalPower })
         let deactivated = try #require(net.chain.genesis.continuation?.terms?.deactivatedPower)
         #expect(Amount(deactivated) > .whole(599_000))
+    }
+
+    /// Alice parks waiting stake at the destination, then swaps it for her counted stake, so that
+    /// her shares there do not change.
+    @Test func `waiting stake does not hide a move`() throws {
+        let (hostile, target) = (Community.operators[0], Community.operators[1])
+        let amount = Amount.whole(400_000)
+        let net = try Mainnet(age: 0) { genesis in
+            genesis.delegations = [
+                GenesisDelegation(delegator: Mainnet.alice, validator: hostile, amount: amount)
+            ]
+        }
+        try net.send(.staking(.delegate(validator: hostile, amount: amount)))
+        let move = StakingAction.redelegate(
+            from: .pool(hostile), to: target, amount: .tokens(amount))
+        try net.send(.staking(move))
+        let moved = MovedStake(from: [hostile], in: State(over: net.chain.state))
+        let lot = try #require(moved.positions.first).lot
+        while Queries.epoch(over: net.chain.state) < Epoch(2) { try net.append([]) }
+        try net.send(.staking(move))
+        try net.send(.staking(.undelegate(from: .lot(lot), amount: .tokens(amount))))
+        while Queries.epoch(over: net.chain.state) < Epoch(3) { try net.append([]) }
+
+        var terms = Continuation.Terms(amendments: [.retire(hostile)])
+        terms.deactivatesMovedStake = true
+        try net.chain.restart(without: [], terms)
+        let deactivated = try #require(net.chain.genesis.continuation?.terms?.deactivatedPower)
+        #expect(Amount(deactivated) > .whole(350_000))
+    }
+
+    @Test func `unbonding part of an earlier redelegation costs the rest no power`() throws {
+        let net = try Mainnet(age: 0)
+        let (hostile, target) = (Community.operators[0], Community.operators[1])
+        try net.send(.staking(.redelegate(from: .pool(hostile), to: target, amount: .all)))
+        let moved = MovedStake(from: [hostile], in: State(over: net.chain.state))
+        let lot = try #require(moved.positions.first).lot
+        while Queries.epoch(over: net.chain.state) < Epoch(3) { try net.append([]) }
+        try net.send(.staking(.undelegate(from: .lot(lot), amount: .tokens(.whole(1)))))
+        #expect(MovedStake(from: [hostile], in: State(over: net.chain.state)).positions.isEmpty)
+    }
+
+    @Test func `unbonding stake that could return is part of the halt warning`() throws {
+        let hostile = Community.operators[0]
+        let net = try Mainnet(age: 1) { genesis in
+            genesis.delegations = [
+                GenesisDelegation(
+                    delegator: Mainnet.alice, validator: hostile, amount: .whole(600_000))
+            ]
+        }
+        try net.send(.staking(.undelegate(from: .pool(hostile), amount: .all)))
+        let old = net.chain.state
+        try restart(net, without: [hostile])
+        let outlook = RestartOutlook(try #require(net.chain.genesis.continuation), over: old)
+        #expect(outlook.canHaltAfter == 4 * Milliseconds.day)
     }
 
     /// One delegator left in an earlier epoch of the same exit period, and another has just moved

@@ -268,6 +268,7 @@ extension StateKeyRange {
     public static let buckets = StateKeyRange(.staking, kind: 33)
     public static let lots = StateKeyRange(.staking, kind: 34)
     public static let stakePositions = StateKeyRange(.staking, kind: StakingKey.positionKind)
+    public static let positionHistory = StateKeyRange(.staking, kind: StakingKey.positionTraceKind)
 
     /// Every position of an account: pools, then buckets and lots by exit.
     public static func positions(of account: Address) -> StateKeyRange {

@@ -6,8 +6,6 @@ import StateTree
 /// since (<doc:StateAndEncoding#Restarts>). A lot can only return to its origin, so one step finds
 /// it all.
 struct MovedStake {
-    private static let positionTraces = StateKeyRange(.staking, kind: 38)
-
     /// In the order of their keys.
     private(set) var positions: [(account: Address, lot: LotID)] = []
     private let removed: [Address]
@@ -29,10 +27,23 @@ struct MovedStake {
             found.append((Address(Array(key[3..<35])), lot))
         }
         // A lot collects the stake of many epochs, and what left earlier backed no current seat.
-        positions = found.filter { account, lot in
-            let trace = { StateKey.staking(.positionTrace(account, .lot(lot), $0)).bytes }
-            return state.firstEntry(from: trace(Height(.max)), to: trace(start) + [0]) != nil
+        positions = found.filter {
+            Self.hasMoved($0.account, to: $0.lot, from: start, through: Height(.max), in: state)
         }
+    }
+
+    /// A redelegation changes a position at both validators; unbonding changes only one. The change
+    /// in shares proves nothing, because waiting stake can leave as counted stake arrives.
+    private static func hasMoved(
+        _ account: Address, to lot: LotID, from first: Height, through last: Height, in state: State
+    ) -> Bool {
+        func hasChanged(_ place: StakePlace) -> Bool {
+            let trace = { StateKey.staking(.positionTrace(account, place, $0)).bytes }
+            return state.firstEntry(from: trace(last), to: trace(first) + [0]) != nil
+        }
+        return hasChanged(.lot(lot))
+            && Staking.tracedPlaces(of: account, in: state, counting: SearchMeter.uncounted)
+                .contains { $0.validator == lot.origin.validator && hasChanged($0) }
     }
 
     static func canDeactivate(_ rules: Rules) -> Bool {
@@ -65,8 +76,8 @@ struct MovedStake {
         return gains
     }
 
-    /// What each validator received from the removed ones in an epoch that has ended. It reads the
-    /// history, because the stake may have moved on since.
+    /// The most that each validator received from the removed ones in an epoch that has ended. It
+    /// reads the history, because the stake may have moved on since.
     ///
     /// - Complexity: O(entries in the history of positions).
     private func inflows(during epoch: Epoch, in state: State) -> [Address: UInt64] {
@@ -75,7 +86,7 @@ struct MovedStake {
         else { return [:] }
         var prices = StakePrices(at: record.last)
         var inflows: [Address: UInt64] = [:]
-        state.forEach(in: Self.positionTraces) { key, value in
+        state.forEach(in: .positionHistory) { key, value in
             let height = StakingKey.traceHeight(key)
             guard height >= record.first, height <= record.last,
                 case .lot(let lot)? = StakePlace(positionTraceKey: key),
@@ -89,13 +100,12 @@ struct MovedStake {
             }
             // Only the position's last entry of the epoch counts.
             let last = state.firstEntry(from: past(record.last).bytes, to: key + [0])
-            guard last?.key == key else { return }
-            let old: PositionTrace? = Staking.past(record.first.lowered(by: 1), in: state, at: past)
-            let held = old?.generation == trace.generation ? old?.shares ?? 0 : 0
+            guard last?.key == key,
+                Self.hasMoved(account, to: lot, from: record.first, through: record.last, in: state)
+            else { return }
             let price = prices.price(
                 of: ShareKey(place: .lot(lot), generation: trace.generation), in: state)
-            inflows[lot.validator, default: 0] +=
-                price?.value(of: trace.shares - min(trace.shares, held)) ?? 0
+            inflows[lot.validator, default: 0] += price?.value(of: trace.shares) ?? 0
         }
         return inflows
     }
