@@ -476,6 +476,30 @@ def signer_resumes_on_restart(cluster):
 
 
 @trial
+def signer_keeps_mark_of_new_chain(cluster):
+    """A record that was resumed on the new chain disproves the operator's confirmation."""
+    node, peer, *_ = nodes = cluster.found(parameters={"consensus.epochLength": 40_000})
+    signer = Signer.migrate(node)
+    cluster.start()
+    for each in nodes:
+        each.stop()
+    export(node)
+    restart(cluster, nodes)
+    node.wait_voting()
+    signer.kill()
+    record = signer.home / "signed-votes"
+    record.unlink()
+    signer.output(f"resume --node {peer.api} --yes")
+    before = record.read_bytes()
+    refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED} --yes")
+    assert_refused(refused, 6, "signer.resumed_on_chain")
+    equal(record.read_bytes(), before)
+    signer.start()
+    node.wait_voting()
+    cluster.assert_safe()
+
+
+@trial
 def doctor_ignores_dropped_epochs(cluster):
     """A copy's record has later epochs than the new chain, but none of the new chain's votes."""
     node, peer, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})

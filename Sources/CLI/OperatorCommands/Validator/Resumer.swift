@@ -37,7 +37,7 @@ struct Resumer {
         guard isConfirmed || Console.confirm(question) else {
             throw CommandError("confirm.declined", "nothing was changed", exit: .refused)
         }
-        return ResumePoint(key: key, mark: mark)
+        return ResumePoint(key: key, mark: mark, origin: .node(genesisHash: first.genesisHash))
     }
 
     private func validator() async throws -> ValidatorJSON? {
@@ -241,8 +241,16 @@ struct Resumer {
 }
 
 struct ResumePoint {
+    enum Origin {
+        /// The keys may have voted on this node's chain.
+        case node(genesisHash: Digest)
+        /// The operator says that they never have on this chain.
+        case restart(genesisHash: Digest)
+    }
+
     let key: PublicKey?
     let mark: ResumeMark
+    let origin: Origin
 
     var summary: String {
         (key.map { "the key \($0) will vote" } ?? "the signing record resumes")
@@ -250,10 +258,19 @@ struct ResumePoint {
     }
 
     func write(to path: String) throws {
+        if case .restart(let hash) = origin,
+            (try? SignerRecord.history(in: path))?.reaches(.zero, in: hash) == true
+        {
+            throw CommandError(
+                "signer.resumed_on_chain",
+                "the signing record was resumed on \(hash), so the keys may have voted there",
+                hint: "start with this record, or resume it again with --node URL", exit: .refused)
+        }
         do throws(StorageError) {
             var record = try SignedVoteFile(
                 path: path, on: SystemFiles(), createIfMissing: false)
             record.resume(mark)
+            nameChain(in: &record)
         } catch .missing {
             try create(path)
         } catch .corruptLog(let path, let offset, let detail) {
@@ -268,10 +285,17 @@ struct ResumePoint {
 
     private func create(_ path: String) throws {
         do throws(StorageError) {
-            _ = try SignedVoteFile(path: path, on: SystemFiles(), resumed: mark)
+            var record = try SignedVoteFile(path: path, on: SystemFiles(), resumed: mark)
+            nameChain(in: &record)
         } catch {
             throw CommandError("signer.record", error.description, exit: .storage)
         }
+    }
+
+    /// No instance has a genesis hash as its ID, so this prune mark restricts no vote. Unlike a new
+    /// row type, it keeps the record readable for earlier releases.
+    private func nameChain(in record: inout SignedVoteFile<SystemFiles>) {
+        if case .node(let hash) = origin { record.prune(instance: hash, through: .zero) }
     }
 }
 
@@ -279,6 +303,8 @@ extension ResumePoint {
     /// For a key that has never voted on a restarted chain.
     init(startOf chain: Genesis) {
         let before = chain.firstEpoch.lowered(by: 1)
-        self.init(key: nil, mark: ResumeMark(epoch: before, first: View(.max), last: View(.max)))
+        self.init(
+            key: nil, mark: ResumeMark(epoch: before, first: View(.max), last: View(.max)),
+            origin: .restart(genesisHash: chain.hash))
     }
 }
