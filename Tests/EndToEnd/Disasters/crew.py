@@ -118,7 +118,10 @@ class Crew:
             seen = {key: seen.get(key, now) for key in ((a.node, a.code) for a in found)}
             if found or len(self.statuses) < len(self.reachable()):
                 start = None
-            elif self.all_vote(start := start or self.height()):
+            elif start is None:
+                start = self.height(), self.epoch()
+            # Votes that a validator missed can still jail it when the epoch ends.
+            elif self.epoch() > start[1] and self.all_vote(start[0]):
                 self.may_have_voted |= set(self.reachable())
                 return
             if all(now - since > SETTLE_SECONDS for since in seen.values()):
@@ -399,6 +402,9 @@ class Crew:
 
     def height(self):
         return max((status["height"] for status in self.statuses.values()), default=0)
+
+    def epoch(self):
+        return max(int(status["epoch"]) for status in self.statuses.values())
 
     def has_no_block(self):
         return bool(self.restarts) and self.height() <= self.restarts[-1].height + 1
