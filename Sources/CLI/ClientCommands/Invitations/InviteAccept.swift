@@ -143,14 +143,16 @@ extension InviteCommand {
             return node + ", or ask the sender for a link with the final genesis hash"
         }
 
-        /// Keeps a poll's deposit, 100 comments and the fees for several hundred votes liquid. Only
-        /// the fees may exceed a quarter of the amount. The web app has the same rule.
+        /// Keeps the deposit of an ordinary proposal, 100 comments and the fees for several hundred
+        /// votes liquid. Only the fees may exceed a quarter of the amount. The web app has the same
+        /// rule.
         static func stake(of amount: Amount, _ parameters: Parameters) -> Amount {
             let fees =
                 Fees.minimumFee(gasLimit: 100_000_000, floor: parameters.priceFloor)?.value ?? .max
             let comments = 100 * UInt128(CommentPost.charge(forBytes: 1, parameters).value)
-            let deposit =
-                UInt128(parameters.depositBase.value) * UInt128(parameters.row(.text).deposit)
+            let tracks: [Track] = [.text, .spendSmall, .spendMedium, .people]
+            let factor = tracks.map { parameters.row($0).deposit }.max() ?? 1
+            let deposit = UInt128(parameters.depositBase.value) * UInt128(factor)
             let wanted = UInt64(clamping: deposit).advanced(clampingBy: UInt64(clamping: comments))
             let reserve = max(fees, min(wanted.advanced(clampingBy: fees), amount.value / 4))
             return max(parameters.minDelegation, amount.lowered(by: reserve))
