@@ -131,6 +131,9 @@ static const struct PageFile files[] = {
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
     }},
+    {"js/components/budget-choice.js", (const unsigned char[]){
+#embed "www/js/components/budget-choice.js" suffix(, 0)
+    }},
     {"js/components/cash-flow.js", (const unsigned char[]){
 #embed "www/js/components/cash-flow.js" suffix(, 0)
     }},
@@ -328,6 +331,9 @@ static const struct PageFile files[] = {
     }},
     {"js/model/governance/roles.js", (const unsigned char[]){
 #embed "www/js/model/governance/roles.js" suffix(, 0)
+    }},
+    {"js/model/governance/seats.js", (const unsigned char[]){
+#embed "www/js/model/governance/seats.js" suffix(, 0)
     }},
     {"js/model/governance/tally.js", (const unsigned char[]){
 #embed "www/js/model/governance/tally.js" suffix(, 0)

@@ -15,6 +15,16 @@ from screens import Tour
 from story import sign
 
 BUDGET, GRANT, SPEND, COUNCIL, POLL = range(1, 6)
+PAYEES_PRECEDE = """
+const button = [...document.querySelectorAll('main button')]
+  .find((each) => each.innerText === arguments[0]);
+const last = [...document.querySelectorAll('.payees')].at(-1);
+return last.getBoundingClientRect().bottom <= button.getBoundingClientRect().top;
+"""
+ACT_AS_MEMBER = """
+const { actAs, me } = await import('./js/model/session.js');
+await actAs(me.id.split('.')[0]);
+"""
 
 
 def fund_committees(net: Cooperative) -> None:
@@ -27,7 +37,7 @@ def fund_committees(net: Cooperative) -> None:
         BUDGET: "budget crew 500alt --expires 90d --title Payroll",
         GRANT: "grant paul --milestone design=200alt --reviewer jury --expires 90d --title Website",
         SPEND: "spend club 50alt --title Regatta",
-        COUNCIL: "appoint council --members nora,paul --threshold 2",
+        COUNCIL: "appoint council --members alice,nora,paul --threshold 2",
     }.items():
         net.approve(number, proposal)
         net.send(f"gov vote {number} yes", "v2")
@@ -47,6 +57,9 @@ class Member(Tour):
     def tasks(self) -> str:
         self.go("")
         return self.browser.text(".tasks")
+
+    def crew(self) -> str:
+        return self.net.node.get(f"streams/{BUDGET}")["managed"]["manager"]
 
     def interrupt_joining(self) -> None:
         """an unfinished invitation is the newcomer's task"""
@@ -92,6 +105,70 @@ class Member(Tour):
         browser.tap(f"Pay from Budget {BUDGET}")
         browser.wait("Pay from this budget")
 
+    def pay_a_list(self) -> None:
+        """a payroll gets a dated title, and its payees come before each approval"""
+        browser, net = self.browser, self.net
+        payees = [net.accounts[name] for name in ("nora", "paul", "board", "v1", "v2")]
+        file = net.directory / "wages.csv"
+        file.write_text("address,amount\n" + "".join(f"{each},2\n" for each in payees))
+        browser.tap("Pay a CSV list")
+        browser.wait("CSV file")
+        browser.driver.find_element("id", "list").send_keys(str(file))
+        browser.tap("Review payments")
+        self.audit.inspect("payroll-review", "Back to the budget")
+        assert browser.run(PAYEES_PRECEDE, "Open motion")
+        browser.tap("Open motion")
+        browser.wait("Motion opened")
+        title = net.node.get(f"committees/{self.crew()}/motions")["items"][0]["title"]
+        assert re.fullmatch(r"Pay 5 recipients \(\d{4}-\d\d-\d\d\)", title), title
+        net.send(f"stream pay {BUDGET} --csv {file} --memo May --as crew", "nora")
+        motion = net.node.get(f"committees/{self.crew()}")["queue"][-1]
+        browser.go(f"#/motions/{motion}", "Approve and execute")
+        self.audit.inspect("payroll-motion")
+        assert browser.run(PAYEES_PRECEDE, "Approve and execute")
+
+    def invite_from_the_budget(self) -> None:
+        """a committee without a balance funds invitations from its budget"""
+        browser, net, crew = self.browser, self.net, self.crew()
+        self.go(f"committees/{crew}")
+        self.audit.inspect("committee-budget", "Available now: 490 ALT")
+        browser.tap("Act as this committee")
+        browser.wait("Accounts and tools")
+        browser.go(f"#/do/send?to={net.accounts['paul']}&amount=5", "Budget 1 has 490 ALT")
+        self.audit.inspect("committee-short")
+        self.go("invitations")
+        self.audit.inspect("invite-budget", "Pay from")
+        assert "Ask another member" not in browser.text()
+        self.submit("Review invitations", {"Amount per": "120", "Number of": "2"})
+        self.audit.inspect("invite-budget-review", "refunded to its manager")
+        browser.tap("Download links")
+        browser.tap("Open motion")
+        browser.wait("Motion opened")
+        net.send(f"committee approve {net.node.get(f'committees/{crew}')['queue'][-1]}", "nora")
+        funded = net.node.get(f"accounts/{crew}/invitations")["items"]
+        equal([each["amount"] for each in funded], ["120000000"] * 2)
+        equal(net.node.get(f"streams/{BUDGET}")["claimed"], "250000000")
+        browser.run(ACT_AS_MEMBER)
+
+    def refund_the_budget(self) -> None:
+        """a refund has a warning, and does not raise the budget in the report"""
+        browser = self.browser
+        account = self.net.node.get(f"streams/{BUDGET}")["account"]
+        browser.open(f"{self.page}/#/do/send?to={account}&amount=80", "Sign and send")
+        self.audit.inspect("refund-review", "does not restore the allowance of budget 1")
+        sign(browser, "Transfer complete")
+        self.go("report?since=2020-01-01")
+        self.audit.inspect("refund-report", "Income includes 80 ALT")
+        assert re.search(r"Payroll\D+500\D+250\D+50%\D+80\D+330", browser.text()), browser.text()
+
+    def see_a_new_seat(self) -> None:
+        """a seat is announced until its committee is opened"""
+        assert "You were appointed" in self.tasks()
+        self.browser.tap("Open as Alice Ash: You were appointed")
+        self.browser.wait("Propose a budget")
+        self.browser.open(self.page, "To do")
+        assert "appointed" not in self.browser.text(".tasks")
+
     def read_reply(self) -> None:
         """a reply is a task until it is read"""
         browser = self.browser
@@ -122,15 +199,28 @@ class Member(Tour):
         (action,) = self.net.node.get(f"gov/proposals/{POLL + 1}")["actions"]
         equal((action["name"], action["text"]), ("gov.committeeDelay", "3d"))
 
+    def await_a_budget(self) -> None:
+        """a committee whose budget is being decided is not told to propose one"""
+        self.net.send("gov propose budget council 100alt --expires 90d", "nora")
+        council = self.net.node.get("committees?elected=1")["items"][0]["address"]
+        self.browser.open(f"{self.page}/#/committees/{council}", f"awaits proposal {POLL + 2}")
+        self.audit.inspect("budget-proposed")
+        assert "Propose a budget" not in self.browser.text()
+
 
 CHAPTERS = (
     Member.interrupt_joining,
     Member.find_account,
     Member.restore_wallet,
     Member.work_in_committees,
+    Member.pay_a_list,
+    Member.invite_from_the_budget,
+    Member.refund_the_budget,
+    Member.see_a_new_seat,
     Member.read_reply,
     Member.claim_refunds,
     Member.propose_a_delay,
+    Member.await_a_budget,
 )
 
 

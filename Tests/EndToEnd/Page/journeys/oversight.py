@@ -152,6 +152,10 @@ class Harbour(Story):
         """one objection proposes the suspension, and another joins it"""
         browser = self.browser
         browser.go(f"#/do/object?id={PAYROLL}", "this account has no voting power")
+        browser.go(f"#/committees/{self.board}", "Act as this committee")
+        browser.press("Act as this committee")
+        browser.wait("Accounts and tools")
+        browser.go(f"#/do/object?id={PAYROLL}", "To object as this committee, propose a suspension")
         self.act_as("dave")
         self.open("", "Pays 30 ALT")
         self.audit.inspect("oversight-home", "Object by")
@@ -236,6 +240,7 @@ class Harbour(Story):
         browser = self.browser
         self.act_as("dave")
         self.open(f"do/object?id={RAID}", "If its fee exceeds")
+        browser.wait("If you close this tab before it is sent, choose “Object” again")
         browser.run(INFLATE_FEE)
         browser.press("Sign and object")
         browser.wait("The fee is higher than you approved")

@@ -141,16 +141,17 @@ test('a payment that comes too early names the budget and the date', async () =>
   const { budgetShortfall } = await module('model/treasury/streams');
   const day = 86_400_000;
   const schedule = { amount: '100000000', startMs: 1, cliffMs: 1, endMs: 100 * day + 1 };
-  const text = (tokens, expiresMs = 200 * day) => {
+  const text = (tokens, expiresMs = 200 * day, delay = 0) => {
     const managed = { available: '5000000', expiresMs };
     const budget = { managed, schedule, claimed: '10000000', total: schedule.amount };
-    return budgetShortfall(budget, BigInt(tokens * 1e6), chain);
+    return budgetShortfall(budget, BigInt(tokens * 1e6), chain, delay);
   };
   assert.equal(text(5), null);
   assert.equal(
     text(20),
     `This budget has only 5 ALT available. You can pay 20 ALT from ${date(30 * day + 60_000)}.`,
   );
+  assert.match(text(20, 200 * day, day), /before its wait begins, so you can open one for 20 ALT/);
   assert.match(text(91), /Pay a smaller amount/);
   assert.match(text(20, 30 * day), /Pay a smaller amount/);
 
@@ -158,6 +159,29 @@ test('a payment that comes too early names the budget and the date', async () =>
   const facts = { stream: { value: '4' } };
   const problem = { code: 'stream.above_allowance', message: 'Stream 4 has only 5 ALT.', facts };
   assert.equal(explainShortfall(problem, []).message, 'Budget 4 has only 5 ALT.');
+  const other = { code: 'stream.not_manager', message: 'You do not manage stream 4.', facts };
+  assert.equal(explainShortfall(other, []).message, 'You do not manage budget 4.');
+});
+
+test('a motion’s failed dry run names the budget', async () => {
+  const { reviewMotion } = await module('components/motions');
+  const facts = { stream: { value: '4' } };
+  responses['motions/7/dry-run'] = {
+    code: 'stream.expired',
+    error: 'Stream 4 has expired.',
+    facts,
+  };
+  const actions = [{ type: 'payFromStream', stream: 4, to: payee, asset: 0, amount: '1' }];
+  const { rows } = await reviewMotion({ id: 7, committee: payee, title: 'May', actions });
+  assert.match(mainText(rows), /Budget 4 has expired/);
+});
+
+test('a payment to a budget’s account has one warning', async () => {
+  const { streamWarnings } = await module('components/recipients');
+  await (await module('model/text/labels')).loadLabels([account, payee]);
+  const text = (...all) => mainText(streamWarnings(all.map((recipient) => ({ recipient }))));
+  assert.equal(text(account, account).match(/not restore the allowance of budget 4/g).length, 1);
+  assert.equal(text(payee), '');
 });
 
 test('a vesting stream leads with its cliff until that has passed', async () => {

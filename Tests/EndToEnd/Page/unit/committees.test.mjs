@@ -545,6 +545,7 @@ test('the queue marks motions that cannot succeed, as unverified', async () => {
       history: { items: [] },
       account: { address: crew, balances: [] },
       streams: [],
+      proposed: [],
     };
     return mainText(screen.view({ data, query: new URLSearchParams() }));
   };
@@ -597,16 +598,19 @@ test('a motion explains withdrawal, and offers its link while open', () => {
 
 test('a committee without funds says so, and offers a budget while it can act', async () => {
   const screen = await module('screens/committee');
-  const page = (balances, changes) => {
+  const page = (balances, changes, proposed = []) => {
     const data = {
       committee: { address: crew, name: 'crew', members, threshold: 1, ...changes },
       queue: { motions: [] },
       history: { items: [] },
       account: { address: crew, balances },
       streams: [],
+      proposed,
     };
     return markup(screen.view({ data, query: new URLSearchParams() }));
   };
+  assert.doesNotMatch(page([], {}, [9]), /Propose a budget/);
+  assert.match(page([], {}, [9]), /budget awaits.*proposals\/9/s);
   assert.match(page([]), new RegExp(`has no funds.*propose/budget\\?manager=${crew}`, 's'));
   assert.doesNotMatch(page([{ amount: '1', symbol: 'alt', decimals: 6 }]), /has no funds/);
   for (const changes of [{ frozen: true }, { termEnded: true }])

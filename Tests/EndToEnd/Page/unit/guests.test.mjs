@@ -89,6 +89,23 @@ test('an unproven refund is invited again only by choice', async () => {
   assert.deepEqual(labels(rowsIn(await open(people, sender, [ann]))), ['Ann']);
 });
 
+test('a budget pays for each batch in the same transaction', async () => {
+  const { batchActions } = await module('model/bulk/sender');
+  const guests = Array(65).fill({ cells: [], amount: '2' });
+  const list = { sender, titles: [], notes: [], guests, expires: 1, budget: 3 };
+  const run = savedRun(await openInvitations(list, String));
+  const [first, second] = run.batches.map((batch) => batchActions(run, batch));
+  assert.deepEqual([first.length, second.length], [64, 3]);
+  assert.deepEqual(first[0], {
+    type: 'payFromStream',
+    stream: 3,
+    to: sender,
+    asset: 0,
+    amount: '126',
+  });
+  assert.equal(second[0].amount, '4');
+});
+
 test('only a refunded invitation is made again, with a new link', async () => {
   const people = [guest('Ann'), guest('Ben')];
   const [ann, ben] = rowsIn(await fund(people)).map(({ action }) => action.key);

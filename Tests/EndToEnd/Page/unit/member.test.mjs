@@ -231,6 +231,32 @@ test('a shortfall of another account or asset keeps the node’s explanation', (
     assert.equal(explainShortfall(problem, [erin.address, undefined]), problem);
 });
 
+test('a shortfall names unclaimed funds and a budget before it asks other members', async () => {
+  const { beginScreen, loadShown } = await module('model/text/labels');
+  const path = `accounts/${erin.address}`;
+  const hint = async (events, items) => {
+    responses[`${path}/history`] = { items: [{ events }] };
+    responses[`${path}/stake`] = { ...stake, claimable: '1' };
+    responses.streams = { items };
+    beginScreen();
+    explainShortfall(shortfall(erin.address), [erin.address]);
+    await loadShown();
+    return explainShortfall(shortfall(erin.address), [erin.address]).hint;
+  };
+  responses['gov/proposals/5'] = { id: 5, deposit: { refund: 'all' } };
+  responses['gov/proposals/5/deposits'] = { items: [{ account: erin.address, amount: units(30) }] };
+  const deposited = { type: 'deposited', proposal: 5, account: erin.address };
+  const managed = { manager: erin.address, milestones: [], available: units(70) };
+  assert.match(await hint([], []), /Ask another member/);
+  assert.match(
+    await hint([deposited], []),
+    /30(\.0+\d*)? ALT is unclaimed: claim it under “To do” on Home/,
+  );
+  const text = await hint([], [{ id: 2, asset: 0, claimable: '0', managed }]);
+  assert.match(text, /Budget 2 has 70 ALT available/);
+  assert.doesNotMatch(text, /Ask another member/);
+});
+
 test('an unaffordable proposal gets a review that explains why, and cannot be signed', async () => {
   const draft = { kind: 'text', title: 'Roof', body: '', actions: [], conditions: [] };
   globalThis.sessionStorage = { getItem: () => JSON.stringify(draft) };

@@ -184,6 +184,21 @@ test('a reply is unread until it is opened, answered or muted', async () => {
   assert.deepEqual(await unread(), [7]);
 });
 
+test('a comment on an open proposal is a reply to its proposer', async () => {
+  responses['gov/proposals/8'] = { id: 8 };
+  responses['gov/proposals/8/comments'] = {
+    items: [
+      { number: 2, author: contact, replyTo: 1 },
+      { number: 1, author: payee, replyTo: null },
+    ],
+  };
+  const unread = async (proposer, status) =>
+    (await unreadReplies(own, [], [{ id: 8, proposer, status }])).flatMap(({ numbers }) => numbers);
+  assert.deepEqual(await unread(own, 'voting'), [1]);
+  assert.deepEqual(await unread(own, 'executed'), []);
+  assert.deepEqual(await unread(payee, 'voting'), []);
+});
+
 test('refunds are one claim, for what the ledger pays', async () => {
   const events = ['all', 'fourFifths', 'held', 'none'].map((refund, id) => {
     responses[`gov/proposals/${id}`] = { id, deposit: { refund } };

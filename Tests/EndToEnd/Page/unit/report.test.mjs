@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { mainText, markup, module, responses } from '../support/app.mjs';
 
-const { loadReport, monthlyFlow } = await module('model/treasury/report');
+const { addCarriedReceipts, loadReport, monthlyFlow } = await module('model/treasury/report');
 const { isInCategory } = await module('model/treasury/statements');
 const { view } = await module('screens/report');
 
@@ -72,7 +72,53 @@ test('pages add up, and missing blocks are neither income nor spending', async (
   const text = markup(screen(await read())).replace(/(<[^>]*>|\s)+/g, ' ');
   assert.match(text, /Unverified.*lacks blocks 3 to 7/);
   assert.match(text, /740,993 Income 9 Fees 9 Spending −10 Wages −10 Unrecorded −1 .*740,991/);
-  assert.match(text, /Wages 20 10 2 8 50/);
+  assert.match(text, /Wages 20 10 50% 2 8/);
+});
+
+/** A budget of 100 paid 80, got them back and then paid its last 20. */
+function refunded(changes) {
+  const amounts = { opening: '0', closing: '80', returned: '0', otherReceipts: '80' };
+  const own = { ...budget, ...amounts, name: 'Budget 1: Wages', funding: '180', spending: '-100' };
+  return read((first, second) => {
+    first.categories[0] = line('income.receipt.1', 'Refunds', '9', '2026-12-20');
+    [first.budgets, second.budgets] = [[{ ...own, ...changes }], []];
+  });
+}
+const figures = (report) => markup(screen(report)).replace(/(<[^>]*>|\s)+/g, ' ');
+
+test('a refund does not raise a budget', async () => {
+  const text = figures(await refunded());
+  assert.match(text, /Income includes 9 ALT of refunds/);
+  assert.match(
+    text,
+    /do not restore its allowance.*Other receipts Balance .*Wages 100 100 100% 80 80/,
+  );
+  assert.doesNotMatch(figures(await read()), /receipts/);
+});
+
+test('a refund does not raise a budget in the next period either', async () => {
+  const carried = { opening: '100', funding: '0', otherReceipts: undefined, spending: '-20' };
+  const position = (balance) => ({ height: 1, balance, stake: '0' });
+  const items = [
+    ['100', '100', 'alth1treasury'],
+    ['-80', '20', 'payee'],
+    ['80', '100', 'payee'],
+  ].map(([amount, balance, counterparty]) => ({ ...position(balance), amount, counterparty }));
+  const text = async (missing) => {
+    responses['accounts/b/statement'] = ({ untilMs }) =>
+      untilMs === '7' && {
+        assets: [],
+        missing,
+        opening: position('0'),
+        closing: position('100'),
+        items,
+      };
+    const report = await refunded(carried);
+    await addCarriedReceipts(report, 0, 7);
+    return figures(report);
+  };
+  assert.match(await text([]), /Wages 20 20 100% 80 80/);
+  assert.match(await text([{ fromHeight: 1, toHeight: 2 }]), /Wages 100 20 – 80/);
 });
 
 test('a link selects only its own entries', async () => {

@@ -1,12 +1,13 @@
 // States a form's cost before the user fills it in, and explains a shortfall there and in reviews.
 
 import { atPrice, hasRule } from '../client/index.js';
-import { get } from '../model/node.js';
-import { chain, me, membershipIn, nativeOf, whoText } from '../model/session.js';
-import { duration } from '../model/text/format.js';
-import { labelOf } from '../model/text/labels.js';
+import { REFUNDS_MAX, depositRefund, depositedIn } from '../model/governance/governance.js';
+import { get, list } from '../model/node.js';
+import { chain, maturedStake, me, membershipIn, nativeOf, whoText } from '../model/session.js';
+import { capital, duration } from '../model/text/format.js';
+import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
 import { bold, caution, paragraph, small } from './parts.js';
-import { withoutStreamTransfers } from '../model/treasury/streams.js';
+import { nativeBudgets, withoutStreamTransfers } from '../model/treasury/streams.js';
 
 /** @typedef {Record<string, any>} Fields */
 /**
@@ -42,8 +43,42 @@ export const recordCost = (multiple, purpose) =>
     ? { text: `up to ${chain.exact(multiple * minimumBalance())} ${purpose}` }
     : {};
 
-const fundingAdvice = () => `Ask another member to send you ${chain.symbol}, or unbond any stake,
-  which takes at least ${duration(Number(chain.parameter('staking.unbonding')))}.`;
+/**
+ * The native tokens that an account can use although they are not in its balance. Unverified.
+ * @param {string} address
+ */
+async function otherFunds(address) {
+  const [history, stake, streams] = await Promise.all([
+    list(`accounts/${address}/history`, {}, 100),
+    get(`accounts/${address}/stake`, { limit: 100 }),
+    list('streams', { recipient: address }),
+  ]);
+  let claimable = BigInt(stake.claimable) + maturedStake(stake);
+  for (const stream of streams) claimable += stream.asset ? 0n : BigInt(stream.claimable);
+  for (const id of depositedIn(address, history).slice(0, REFUNDS_MAX))
+    claimable += await depositRefund(await get(`gov/proposals/${id}`), address, list);
+  return { claimable, budgets: nativeBudgets(address, streams) };
+}
+
+/**
+ * Prefers the account's own funds. They load in the background, and the screen then redraws.
+ * @type {(address: string, missing: bigint) => string}
+ */
+export function fundingAdvice(address, missing) {
+  const { claimable = 0n, budgets = [] } =
+    lookUp(`funds ${address}`, () => otherFunds(address)) ?? {};
+  if (claimable >= missing)
+    return `${chain.has(claimable)} is unclaimed: claim it under “To do” on Home.`;
+  const budget = budgets.find(({ managed }) => BigInt(managed?.available) >= missing);
+  if (budget) {
+    return `Budget ${budget.id} has ${chain.has(budget.managed?.available)} available: pay from the
+      budget, or pay this account from it first.`;
+  }
+  return membershipIn(address)
+    ? `Send the committee ${chain.symbol}, or propose a budget on its page.`
+    : `Ask another member to send you ${chain.symbol}, or unbond any stake, which takes at least
+      ${duration(Number(chain.parameter('staking.unbonding')))}.`;
+}
 
 /**
  * Loads in the background, so that a form neither waits for the balance nor fails without it.
@@ -79,9 +114,24 @@ export function costNotice(page, cost = {}) {
       balance < needed &&
       caution('care small', `You need about ${chain.lacks(needed - balance)} more.`, [
         !text && available,
-        ` ${fundingAdvice()} ${remedy}`,
+        ` ${fundingAdvice(String(payer), needed - balance)} ${remedy}`,
       ]),
   ];
+}
+
+/**
+ * The ledger's errors call every budget and grant a stream.
+ * @type {(problem: Fields) => Fields}
+ */
+export function withStreamKind(problem) {
+  const id = Number(problem.facts?.stream?.value);
+  if (!id) return problem;
+  lookUp(`streams${id}`, () => loadLabels([id]));
+  const kind = labelOf(id)?.kind ?? '';
+  if (!['budget', 'grant'].includes(kind)) return problem;
+  /** @param {string} word */
+  const noun = (word) => (word === 'Stream' ? capital(kind) : kind);
+  return { ...problem, message: problem.message.replace(/\bstream(?= \d+\b(?! is a))/i, noun) };
 }
 
 /**
@@ -90,17 +140,20 @@ export function costNotice(page, cost = {}) {
  */
 export function explainShortfall(problem, payers, remedy = '') {
   const { code, facts } = problem;
-  const { account, balance, needed, stream } = facts ?? {};
-  if (code === 'stream.above_allowance' && labelOf(Number(stream?.value))?.kind === 'budget')
-    return { ...problem, message: problem.message.replace(/\bStream\b/, 'Budget') };
+  const { account, balance, needed } = facts ?? {};
   const isFee = code === 'fee.cannot_pay';
   const isShort = isFee || code === 'bank.insufficient_funds';
-  if (!isShort || !account || !payers.includes(account.value) || needed.asset) return problem;
+  if (!isShort || !account || !payers.includes(account.value) || needed.asset)
+    return withStreamKind(problem);
   const missing = BigInt(needed.value) - BigInt(balance.value);
   const [price, available] = [chain.exact(needed.value), chain.exact(balance.value)];
+  // A committee's members pay its fees.
+  const feeRemark = membershipIn(account.value)
+    ? ', but it has only'
+    : '. The fee is set aside first, which leaves';
   const reason = isFee
     ? `The fee is at least ${price}, and ${available} is available.`
-    : `This needs ${price}. The fee is set aside first, which leaves ${available} available.`;
+    : `This needs ${price}${feeRemark} ${available} available.`;
   const reserve =
     !isFee && minimumBalance()
       ? `An account in use also keeps at least ${chain.exact(minimumBalance())}.`
@@ -108,7 +161,7 @@ export function explainShortfall(problem, payers, remedy = '') {
   return {
     code,
     message: `${whoText(account.value)} is about ${chain.lacks(missing)} short.`,
-    hint: `${reason} ${reserve} ${fundingAdvice()} ${remedy}`,
+    hint: `${reason} ${reserve} ${fundingAdvice(account.value, missing)} ${remedy}`,
   };
 }
 

@@ -5,9 +5,10 @@ import { afterWait } from '../model/governance/roles.js';
 import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
 import { date } from '../model/text/format.js';
+import { loadLabels } from '../model/text/labels.js';
 import { simulateMotion } from '../model/transactions/transaction.js';
 import { chain } from '../model/session.js';
-import { splitStorageCosts } from './costs.js';
+import { splitStorageCosts, withStreamKind } from './costs.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
 import { intents, labelledRanking, likenesses, paymentsIn } from './intents.js';
@@ -102,7 +103,8 @@ function describe(actions) {
 
 /** @type {(run: Fields, actions: Fields[]) => unknown} */
 function dryRunView(run, actions) {
-  if (run.code !== 'ok') return trouble({ ...run, message: run.error }, 'It cannot execute now.');
+  if (run.code !== 'ok')
+    return trouble(withStreamKind({ ...run, message: run.error }), 'It cannot execute now.');
   // The ledger refunds the deposit and ends the motion before it runs the actions.
   const start = [...run.events].findIndex(({ type }) => type === 'motionEnded') + 1;
   const events = paragraphs(withoutStreamTransfers(run.events.slice(start)).map(eventText));
@@ -150,16 +152,17 @@ async function rosterRows({ committee, actions }) {
 }
 
 /**
- * Loads the assets and contract code that the actions name.
+ * Loads the assets, streams and contract code that the actions name.
  * @param {Fields[]} actions
  */
 const learnNames = (actions) =>
-  Promise.all(
-    [...actions, ...actions.flatMap((each) => each.actions ?? [])].flatMap((each) => [
+  Promise.all([
+    loadLabels(actions.flatMap(({ stream }) => (stream ? Number(stream) : []))),
+    ...[...actions, ...actions.flatMap((each) => each.actions ?? [])].flatMap((each) => [
       learnCode(each),
       ...[each, ...(each.payments ?? [])].map(({ asset }) => asset && learnUnit(asset)),
     ]),
-  );
+  ]);
 
 /**
  * What an ended motion did, or would have done.

@@ -1,6 +1,7 @@
-// Warns voters about payments to contracts, which a plain transfer does not notify.
+// Warns about payments to contracts and to streams' accounts, which rarely do what the payer wants.
 
 import { get, list } from '../model/node.js';
+import { STREAM_KINDS, labelOf } from '../model/text/labels.js';
 import { caution, inFull, paragraphs } from './parts.js';
 
 /** With more recipients, listing all contracts takes fewer requests than querying each account. */
@@ -40,3 +41,24 @@ export async function contractWarning(decisions) {
     !isComplete && caution('care', 'Could not check whether any recipient is a contract.', risk),
   ];
 }
+
+/**
+ * Uses the labels that the screen has loaded for its payees. A motion's dry run has the same warning.
+ * @param {{recipient: string}[]} payments
+ */
+export const streamWarnings = (payments) =>
+  [...new Set(payments.map(({ recipient }) => recipient))].map((address) => {
+    const { kind = '', stream } = labelOf(address) ?? {};
+    if (!STREAM_KINDS.includes(kind)) return false;
+    return ['budget', 'grant'].includes(kind)
+      ? caution(
+          'care',
+          `This payment does not restore the allowance of ${kind} ${stream}.`,
+          `Its manager cannot spend these tokens. They go to the treasury when the ${kind} ends.`,
+        )
+      : caution(
+          'care',
+          `This pays the account of stream ${stream}.`,
+          'The tokens do not change its schedule, and do not return to you.',
+        );
+  });

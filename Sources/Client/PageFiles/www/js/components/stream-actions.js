@@ -3,7 +3,7 @@
 import { parsePositiveAmount } from '../client/index.js';
 import { chainNow } from '../model/clock.js';
 import { findPending, pendingMilestone } from '../model/governance/roles.js';
-import { canActAs, chain, me } from '../model/session.js';
+import { canActAs, chain, me, membershipIn } from '../model/session.js';
 import { asTyped, date, inUnits } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { budgetShortfall, milestonesOf, streamKind } from '../model/treasury/streams.js';
@@ -63,7 +63,8 @@ function paymentForm(stream, unit, page) {
   const submit = (typed) => {
     const to = isGrant ? recipient : readScalar({ type: 'account', required: true }, typed, 'to');
     const amount = parseField(typed, 'amount', parsePositiveAmount, unit);
-    const shortfall = !isGrant && budgetShortfall(stream, BigInt(amount), unit);
+    const delay = membershipIn(managed?.manager)?.delay;
+    const shortfall = !isGrant && budgetShortfall(stream, BigInt(amount), unit, delay);
     if (shortfall) throw new Mistake('amount', shortfall);
     const memo = String(typed.get('memo')).trim();
     const command = `stream pay ${id} ${to} ${asTyped(amount, unit)}`;

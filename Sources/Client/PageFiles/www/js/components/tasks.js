@@ -15,7 +15,9 @@ import {
   needsWait,
   pendingActions,
   pendingMilestone,
+  undecidedProposals,
 } from '../model/governance/roles.js';
+import { isNewSeat } from '../model/governance/seats.js';
 import { proven } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import {
@@ -91,21 +93,17 @@ async function loadWallet(owner, newest) {
     recovery: loadRecovery(owner),
     wards: wardsOf(recent),
     claims: claimsOf(address, recent, streams, proposals),
-    replies: unreadReplies(address, recent).catch(() => null),
+    replies: unreadReplies(address, recent, proposals).catch(() => null),
     milestones: streams.then((all) => dueMilestones(address, all)),
     stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
   });
 }
 
 /** The names of the committees whose members are being decided. */
-async function contestedCommittees() {
-  const statuses = ['draft', 'deposit', 'voting', 'queued'];
-  const lists = await Promise.all(statuses.map((status) => list('gov/proposals', { status }, 100)));
-  return lists
-    .flat()
-    .filter(({ status, deposit }) => status !== 'deposit' || deposit.missing === '0')
-    .flatMap(({ actions }) => [...actions].filter(isSeating).map(({ name }) => name));
-}
+const contestedCommittees = async () =>
+  (await undecidedProposals()).flatMap(({ actions }) =>
+    [...actions].filter(isSeating).map(({ name }) => name),
+  );
 
 /**
  * A member's committees whose term ends soon, or has just ended, without a membership vote.
@@ -288,6 +286,22 @@ function motionTasks({ owner: { address }, motions }) {
   });
 }
 
+/** @type {(agenda: Agenda) => Task[]} */
+const seatTasks = ({ owner }) =>
+  memberships
+    .filter((each) => each.member === owner.address && !each.termEnded && isNewSeat(each))
+    .map(({ address, appointed, termEndMs }) => [
+      appointed === false ? 'You were elected' : 'You were appointed',
+      [
+        'You have a seat on ',
+        who(address),
+        termEndMs != null && [' until ', sure(null, date(termEndMs))],
+        '.',
+      ],
+      'Open',
+      `committees/${address}`,
+    ]);
+
 /** @type {(committee: Fields) => Task} */
 const termTask = ({ address, name, appointed, termEnded, termEndMs }) => [
   termEnded ? 'Term has ended' : 'Term ends soon',
@@ -426,6 +440,7 @@ const TASK_KINDS = [
   ({ wallet }) => (wallet?.recovery ? [recoveryTask(wallet.recovery)] : []),
   voteTasks,
   motionTasks,
+  seatTasks,
   ({ terms }) => terms?.map(termTask) ?? [],
   milestoneTasks,
   ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),

@@ -3,15 +3,21 @@
 import { Problem, feeCeiling, toBase64, utf8, wire } from '../client/index.js';
 import { actionsOf, attemptOf, isInviting, isStarted, rowsOf } from '../model/bulk/journal.js';
 import { refuseRepeats, unfinishedBeside } from '../model/bulk/overlap.js';
-import { abandonAttempt, planBatch, runStatus, sendBatch } from '../model/bulk/sender.js';
+import {
+  abandonAttempt,
+  batchActions,
+  planBatch,
+  runStatus,
+  sendBatch,
+} from '../model/bulk/sender.js';
 import { lie, unitOf } from '../model/light/seal.js';
 import { writeCSV } from '../model/lists/csv.js';
 import { contact, get, pageProblem } from '../model/node.js';
-import { chain } from '../model/session.js';
+import { chain, membershipIn } from '../model/session.js';
 import { withStorageLock } from '../model/storage.js';
 import { exactDuration, inUnits } from '../model/text/format.js';
 import { loadLabels } from '../model/text/labels.js';
-import { explainShortfall, splitStorageCosts } from '../components/costs.js';
+import { explainShortfall, fundingAdvice, splitStorageCosts } from '../components/costs.js';
 import { budgetShortfall, totalAmount } from '../model/treasury/streams.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
@@ -47,7 +53,7 @@ import {
   whoAt,
   replacedKeyWarning,
 } from '../components/parts.js';
-import { contractWarning } from '../components/recipients.js';
+import { contractWarning, streamWarnings } from '../components/recipients.js';
 import { totals } from '../components/say.js';
 import { waitStanding, waitText } from '../components/waiting.js';
 
@@ -61,33 +67,36 @@ import { waitStanding, waitText } from '../components/waiting.js';
 
 const INVITATIONS_LISTED_MAX = 10;
 
+/** @type {(run: Run) => number | undefined} */
+const budgetOf = ({ budget, batches }) => budget ?? batches[0].rows[0].action.stream;
+
 /**
  * Each dry run covers one batch, so only the total shows whether the list would stop halfway.
  * @type {(sender: string, actions: Fields[], costs: bigint) => Promise<void>}
  */
 async function checkFunds(sender, actions, costs) {
-  if (actions[0].stream) return;
   for (const { asset, amount } of (await get(`accounts/${sender}`)).balances) {
     const needed =
       totalAmount(actions.filter((each) => (each.asset ?? 0) === asset)) + (asset ? 0n : costs);
     if (needed <= BigInt(amount)) continue;
     const unit = await unitOf(asset);
-    throw pageProblem(
+    const problem = pageProblem(
       'funds',
       `This list needs ${inUnits(needed, unit)}, but only ${inUnits(amount, unit)} is available.`,
     );
+    throw Object.assign(problem, { missing: !asset && needed - BigInt(amount) });
   }
 }
 
 /**
  * Precedes the dry runs, whose error does not say when the budget will have enough.
- * @param {Fields[]} actions
+ * @type {(run: Run, actions: Fields[]) => Promise<void>}
  */
-async function checkBudget(actions) {
-  if (!actions[0]?.stream) return;
-  const { stream, asset } = actions[0];
-  const budget = await get(`streams/${stream}`);
-  const shortfall = budgetShortfall(budget, totalAmount(actions), await unitOf(asset));
+async function checkBudget(run, actions) {
+  if (!budgetOf(run) || !actions.length) return;
+  const budget = await get(`streams/${budgetOf(run)}`);
+  const [unit, delay] = [await unitOf(budget.asset), membershipIn(run.sender)?.delay];
+  const shortfall = budgetShortfall(budget, totalAmount(actions), unit, delay);
   if (shortfall) throw pageProblem('funds', shortfall);
 }
 
@@ -95,7 +104,7 @@ async function checkBudget(actions) {
 async function dryRun(run, statuses) {
   const unsigned = run.batches.filter((_, at) => statuses[at].stage === 'unsigned');
   await withStorageLock(() => refuseRepeats(run, rowsOf(unsigned)));
-  await checkBudget(actionsOf(unsigned));
+  await checkBudget(run, actionsOf(unsigned));
   const plans = [];
   let [fee, ceiling, deposit] = [0n, 0n, 0n];
   for (const batch of unsigned) {
@@ -108,7 +117,8 @@ async function dryRun(run, statuses) {
   if (!unsigned.length) return { plans };
   const motions = plans.flatMap(({ motion }) => motion ?? []);
   // A committee's members pay the fees and balance deposits.
-  await checkFunds(run.sender, actionsOf(unsigned), motions.length ? 0n : fee + deposit);
+  if (!budgetOf(run))
+    await checkFunds(run.sender, actionsOf(unsigned), motions.length ? 0n : fee + deposit);
   const payments = paymentsIn(actionsOf(unsigned));
   return {
     plans,
@@ -126,7 +136,7 @@ async function dryRun(run, statuses) {
 /** @param {string} id */
 async function inspect(id) {
   const { run, statuses } = await runStatus(id);
-  await loadLabels(actionsOf(run.batches).flatMap(({ stream }) => stream ?? []));
+  await loadLabels([budgetOf(run) ?? []].flat());
   const review = await dryRun(run, statuses).catch((problem) => {
     if (!(problem instanceof Problem)) throw problem;
     return { problem, plans: [] };
@@ -268,6 +278,15 @@ const isSettled = ({ stage, motionStatus = 'executed' }) =>
  */
 const isQueued = ({ openMotion }) => Boolean(openMotion && waitStanding(openMotion));
 
+/**
+ * A committee's member pays the fees and deposits, so either account can be short.
+ * @type {(problem: Fields, run: Run) => Fields}
+ */
+const explained = (problem, { sender }) =>
+  problem.missing
+    ? { ...problem, message: problem.message, hint: fundingAdvice(sender, problem.missing) }
+    : explainShortfall(problem, [sender, membershipIn(sender)?.member]);
+
 /** @param {Page} page */
 function controls(page) {
   const {
@@ -290,7 +309,7 @@ function controls(page) {
   }
   if (problem) {
     return [
-      listTrouble(explainShortfall(problem, [run.sender])),
+      listTrouble(explained(problem, run)),
       html`<p><button class="button" @click="${() => inspectAgain(page)}"
         ?disabled="${state.progress}">${state.progress ?? 'Check again'}</button></p>`,
     ];
@@ -394,6 +413,29 @@ function sharedFiles({ run, statuses }) {
   );
 }
 
+/** @param {Run} run */
+function backLink(run) {
+  if (budgetOf(run)) return link(`streams/${budgetOf(run)}`, 'Back to the budget');
+  return membershipIn(run.sender)
+    ? link(`committees/${run.sender}`, 'Back to the committee')
+    : link('wallet', 'Back to the wallet');
+}
+
+/** @param {Data} data */
+function batchSections({ run, statuses }) {
+  // Invitations have no addresses to check.
+  const isFolded = isInviting(run) && rowsOf(run.batches).length > INVITATIONS_LISTED_MAX;
+  return run.batches.map((batch, at) => {
+    const rows = listed('payees', batch.rows, rowView);
+    return section(
+      `batch${at}`,
+      `Transaction ${at + 1} of ${statuses.length}`,
+      isFolded ? folded(`${batch.rows.length} invitations`, rows) : rows,
+      batchStatus(run, batch, statuses[at]),
+    );
+  });
+}
+
 /** @param {Page} page */
 export function view(page) {
   const { run, statuses, fee, deposit, warning, alike = [], motions = [] } = page.data;
@@ -401,7 +443,9 @@ export function view(page) {
   const actions = actionsOf(run.batches);
   const paid = actionsOf(run.batches.filter((_, at) => isSettled(statuses[at]))).length;
   const queued = actionsOf(run.batches.filter((_, at) => isQueued(statuses[at]))).length;
-  const { stream, expires } = actions[0];
+  const [{ expires }, stream] = [actions[0], budgetOf(run)];
+  // Payees come before the button that signs for them, but after a result or an error.
+  const isReview = !expires && page.data.plans.length > 0;
   const plural = actions.length === 1 ? '' : 's';
   return [
     column(
@@ -411,19 +455,22 @@ export function view(page) {
             '',
             link('invitations', 'Back to the invitations'),
           )
-        : heading(
-            `Send ${actions.length} payment${plural}`,
-            '',
-            link('wallet', 'Back to the wallet'),
-          ),
+        : heading(`Send ${actions.length} payment${plural}`, '', backLink(run)),
       warning,
+      isReview && !motions.length && streamWarnings(paymentsIn(actions)),
       otherRuns(page.data),
       terms([
         ['Total', bold(totals(actions)), run.notes.join(' ')],
         paid > 0 && ['Paid so far', `${paid} of ${actions.length} rows`],
         queued > 0 && ['Queued', `${queued} of ${actions.length} rows`],
-        stream && ['Paid from', link(`streams/${stream}`, streamName('Budget', stream))],
-        run.memo && ['Public note', userText(run.memo)],
+        stream && [
+          'Paid from',
+          link(`streams/${stream}`, streamName('Budget', stream)),
+          expires && 'Unused invitations are refunded to its manager, not to the budget.',
+        ],
+        run.memo
+          ? ['Public note', userText(run.memo)]
+          : motions.length === 1 && ['Motion title', userText(motions[0].title)],
         ...alike,
       ]),
       !expires && largestPayments(rowsOf(run.batches)),
@@ -443,6 +490,7 @@ export function view(page) {
         ],
       ]),
       expires && linkDownload(page),
+      isReview && batchSections(page.data),
       run.batches.length > 1 &&
         paid < actions.length &&
         small('If you are interrupted, continue in this browser: no other knows what is paid.'),
@@ -454,20 +502,10 @@ export function view(page) {
         `Details${fee ? ` and fees (at most ${chain.exact(fee)})` : ''}`,
         small('Names from your file stay in this browser. Only the addresses decide who is paid.'),
         run.batches.map((batch, at) =>
-          allFields(wire.actions, actionsOf([batch]), `All fields of transaction ${at + 1}`),
+          allFields(wire.actions, batchActions(run, batch), `All fields of transaction ${at + 1}`),
         ),
       ),
     ),
-    run.batches.map((batch, at) =>
-      section(
-        `batch${at}`,
-        `Transaction ${at + 1} of ${statuses.length}`,
-        // Invitations have no addresses to check.
-        expires && actions.length > INVITATIONS_LISTED_MAX
-          ? folded(`${batch.rows.length} invitations`, listed('payees', batch.rows, rowView))
-          : listed('payees', batch.rows, rowView),
-        batchStatus(run, batch, statuses[at]),
-      ),
-    ),
+    !isReview && batchSections(page.data),
   ];
 }

@@ -2,7 +2,8 @@
 
 import { checkStream, committees, hasOversight } from '../client/index.js';
 import { rightsOf } from '../model/accounts/authority.js';
-import { afterWait } from '../model/governance/roles.js';
+import { afterWait, undecidedProposals } from '../model/governance/roles.js';
+import { markSeatSeen } from '../model/governance/seats.js';
 import { committeeOf, proven, provenList } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import {
@@ -33,6 +34,7 @@ import {
   lookalikeWarning,
   mono,
   more,
+  numbered,
   paragraph,
   paragraphs,
   section,
@@ -45,13 +47,14 @@ import {
   who,
   whoAt,
 } from '../components/parts.js';
-import { trackName } from '../components/say.js';
+import { amountOf, series, trackName } from '../components/say.js';
 import { streamTable } from '../components/stream-table.js';
 import { requireCommittees } from '../components/unavailable.js';
 import { markedOnce, sure } from '../components/verification.js';
 import { waitStanding } from '../components/waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../model/treasury/streams.js').Stream} Stream */
 
 /** A full queue. */
 const MOTIONS_MAX = 256;
@@ -106,18 +109,36 @@ async function loadHistory(id, cursor) {
   return { items: motions.filter(({ status }) => status !== 'open'), next };
 }
 
+/** @param {Stream[]} streams */
+const budgetsIn = (streams) => streams.filter((stream) => streamKind(stream) === 'Budget');
+
+/**
+ * The undecided proposals that would give a committee its first budget. Unverified.
+ * @type {(id: string, streams: Stream[]) => Promise<number[]>}
+ */
+async function proposedBudgets(id, streams) {
+  if (budgetsIn(streams).length) return [];
+  /** @param {Fields} action */
+  const isOwn = ({ type, manager }) => type === 'budget' && manager === id;
+  const proposals = await undecidedProposals().catch(() => []);
+  return proposals.filter(({ actions }) => actions.some(isOwn)).map((each) => each.id);
+}
+
 /** @param {Fields} page */
 export function load({ id, query, recall }) {
   requireCommittees();
-  const fetchAll = () =>
-    gather({
+  const fetchAll = () => {
+    const streams = provenList('streams', { recipient: id }, 100, checkStream);
+    return gather({
       committee: committeeOf(id),
       queue: loadQueue(id),
       history: loadHistory(id, query.get('cursor')),
       account: rightsOf(id),
-      streams: provenList('streams', { recipient: id }, 100, checkStream),
-      own: learnCommittees(0),
+      streams,
+      proposed: streams.then((all) => proposedBudgets(id, all)),
+      own: learnCommittees(0).then(() => markSeatSeen(membershipIn(id))),
     });
+  };
   return recall('committee', fetchAll, 'gov');
 }
 
@@ -296,15 +317,30 @@ const budgetProposal = ({ address, frozen, termEnded, suspendedUntilMs }, tone) 
   !suspendedUntilMs &&
   link(`propose/budget?manager=${address}`, 'Propose a budget', tone);
 
+/** @param {Stream} budget */
+const availableIn = (budget) => sure(budget, amountOf(budget.managed?.available, budget.asset));
+
+/** @param {number[]} ids */
+const proposalLinks = (ids) => sure(null, series(ids.map((id) => numbered('proposal', id))));
+
 /** @param {Fields} data */
-function funds({ committee, account, streams }) {
+function funds({ committee, account, streams, proposed }) {
+  const available = budgetsIn(streams).map((each) => [
+    availableIn(each),
+    ' in ',
+    link(`streams/${each.id}`, `budget ${each.id}`),
+  ]);
   const balances = [...account.balances].map((each) => sure(account, inUnits(each.amount, each)));
   return section('funds', 'Funds and budgets', [
-    terms([['Balance', balances.length ? paragraphs(balances) : sure(account, chain.exact(0))]]),
+    terms([
+      ['Balance', balances.length ? paragraphs(balances) : sure(account, chain.exact(0))],
+      available.length > 0 && ['Available now', paragraphs(available)],
+      proposed.length > 0 && ['Proposed budget', proposalLinks(proposed)],
+    ]),
     streams.length > 0 && streamTable(streams),
     paragraph(
       [
-        budgetProposal(committee),
+        !proposed.length && budgetProposal(committee),
         link(`send?to=${account.address}`, 'Send it your own tokens'),
         link(`accounts/${account.address}`, 'Stake and activity'),
         link(`statements/${account.address}`, 'Statement'),
@@ -316,23 +352,31 @@ function funds({ committee, account, streams }) {
 
 /**
  * A budget is not part of the committee's balance, so the wallet's Send form cannot spend it.
- * @param {import('../model/treasury/streams.js').Stream[]} streams
+ * @param {Stream[]} streams
  */
 const budgetButtons = (streams) =>
-  streams
-    .filter((stream) => streamKind(stream) === 'Budget')
-    .map(({ id }) => {
-      const label = html`<span>Pay from ${streamName('Budget', id)}</span>`;
-      return paragraph(link(`streams/${id}`, label, 'button'));
-    });
+  budgetsIn(streams).map((budget) => {
+    const label = html`<span>Pay from ${streamName('Budget', budget.id)}</span>`;
+    return [
+      paragraph(link(`streams/${budget.id}`, label, 'button')),
+      small(['Available now: ', availableIn(budget)]),
+    ];
+  });
 
 /** @param {Fields} data */
-const noFundsNotice = ({ committee, account, streams }) =>
-  !account.balances.length &&
-  !budgetButtons(streams).length && [
+function noFundsNotice({ committee, account, streams, proposed }) {
+  if (account.balances.length || budgetsIn(streams).length) return false;
+  if (proposed.length)
+    return paragraph([
+      'This committee has no funds yet. Its budget awaits ',
+      proposalLinks(proposed),
+      '.',
+    ]);
+  return [
     paragraph('This committee has no funds to pay from. A vote can give it a treasury budget.'),
     paragraph(budgetProposal(committee, 'button')),
   ];
+}
 
 /** @param {Fields} committee */
 function inactivityNotice({ frozen, termEnded, elected, suspendedUntilMs }) {

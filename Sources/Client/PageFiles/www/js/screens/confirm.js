@@ -4,7 +4,9 @@ import { hasCrypto } from '../client/index.js';
 import { pageProblem } from '../model/node.js';
 import { me, refreshParameters } from '../model/session.js';
 import { html } from '../components/dom.js';
+import { paymentsIn } from '../components/intents.js';
 import { heading, link, nodeWarnings, terms } from '../components/parts.js';
+import { streamWarnings } from '../components/recipients.js';
 import { prepareReview, signingControls, signingDetails, signingRows } from './review.js';
 
 /**
@@ -40,6 +42,7 @@ export function view(page) {
   const dryRun = motion ?? (delegatesVotes && simulation);
   return html`<div class="narrow stack">${heading(deed.title, deed.lead, link(...deed.back))}
     ${deed.warning}${dryRun && nodeWarnings(dryRun)}
+    ${!motion && streamWarnings(paymentsIn(deed.actions ?? [deed.action].filter(Boolean)))}
     ${terms([...deed.terms, ...signingRows(page)])}
     ${signingControls(page)}
     ${state.notice && html`<div role="status">${state.notice}</div>`}

@@ -10,6 +10,7 @@ import { gather, get } from '../model/node.js';
 import { chain, me, whoText } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
 import { date, grouped } from '../model/text/format.js';
+import { budgetChoice, chosenBudget, loadBudgets } from '../components/budget-choice.js';
 import { costNotice } from '../components/costs.js';
 import { html } from '../components/dom.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
@@ -48,6 +49,7 @@ export function load({ recall }) {
     gather({
       open: provenList(`accounts/${me.address}/invitations`, {}, SHOWN_MAX, checkInvitation),
       ended: endedInvitations(me.address),
+      budgets: loadBudgets(me.address),
       records: loadRecords(),
     });
   return me && recall('invitations', fetchAll);
@@ -90,7 +92,8 @@ async function create(typed, element) {
   const expires = Number(typed.get('days')) * 86_400_000;
   const origin = { chain: chain.genesisHash, from: me.address, checkpoint };
   const trusted = typed.get('trusted')?.toString().split(',');
-  const id = await openInvitations({ ...list, sender: me.address, expires, trusted }, (secret) =>
+  const terms = { sender: me.address, expires, budget: chosenBudget(typed), trusted };
+  const id = await openInvitations({ ...list, ...terms }, (secret) =>
     invitationURL(location.origin + location.pathname, { ...origin, secret }),
   );
   location.hash = `#/bulk/${id}`;
@@ -98,22 +101,23 @@ async function create(typed, element) {
 
 /** @param {Fields} page */
 function creation(page) {
+  const { budgets = [] } = page.data;
+  const amount = BigInt(chain.parameter('staking.minDelegation'));
+  const cost = { amount, text: 'the amount of every invitation' };
   /** @type {(typed: FormData, element: HTMLFormElement) => Promise<void>} */
   const submit = (typed, element) =>
     reportingList(page, () =>
       reading(() => reportingOverlap(page, () => create(typed, element)))(typed, element),
     );
   return form(submit, 'Review invitations', [
-    costNotice(page, {
-      amount: BigInt(chain.parameter('staking.minDelegation')),
-      text: 'the amount of every invitation',
-    }),
+    costNotice(page, budgets.length ? {} : cost),
     location.protocol !== 'https:' &&
       caution(
         'care',
         `Links to ${location.host} work only on this computer.`,
         'To invite other people, open this app at its public HTTPS address.',
       ),
+    budgetChoice(budgets),
     field({
       name: 'amount',
       label: 'Amount per invitation',

@@ -282,10 +282,10 @@ export function view(page) {
     review?.largest,
     !page.state.step && !page.query.has('do') && objection(page.data),
     paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
-    deed && [terms(signingRows(page)), signingControls(page)],
+    deed && [review?.list, terms(signingRows(page)), signingControls(page)],
     otherSteps(page),
     terms(voteRows(record)),
     deed ? signingDetails(page, review?.details) : review && folded('Details', review.details),
-    review?.list,
+    !deed && review?.list,
   );
 }

@@ -6,7 +6,7 @@ import { openRun } from '../model/bulk/sender.js';
 import { provenStream, unitOf, verified } from '../model/light/seal.js';
 import { listNames, listPayments, listSummary, nativeAsset } from '../model/lists/entries.js';
 import { pageProblem } from '../model/node.js';
-import { actorFor, me } from '../model/session.js';
+import { actorFor, me, membershipIn } from '../model/session.js';
 import { loadRecords } from '../model/storage.js';
 import { costNotice } from '../components/costs.js';
 import { reportingOverlap } from '../components/earlier-lists.js';
@@ -63,7 +63,12 @@ export function view(page) {
     heading(
       'Pay a list',
       ['From ', who(account ?? sender), '.'],
-      stream ? link(`streams/${stream}`, 'Back to the budget') : link(single, 'Send one payment'),
+      stream
+        ? link(`streams/${stream}`, 'Back to the budget')
+        : [
+            membershipIn(sender) && link(`committees/${sender}`, 'Back to the committee'),
+            link(single, 'Send one payment'),
+          ],
     ),
     unfinishedRuns(sender),
     form(submit, 'Review payments', [

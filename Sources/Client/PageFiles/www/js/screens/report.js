@@ -3,7 +3,16 @@
 import { chainNow } from '../model/clock.js';
 import { unitOf } from '../model/light/seal.js';
 import { inUnits, percent } from '../model/text/format.js';
-import { linesOf, loadReport, monthEnd, monthlyFlow, total } from '../model/treasury/report.js';
+import {
+  addCarriedReceipts,
+  budgetSources,
+  hasAllowance,
+  linesOf,
+  loadReport,
+  monthEnd,
+  monthlyFlow,
+  total,
+} from '../model/treasury/report.js';
 import { CONSOLIDATED, periodOf, utcDay } from '../model/treasury/statements.js';
 import { cashFlowPlots } from '../components/cash-flow.js';
 import { html } from '../components/dom.js';
@@ -45,8 +54,12 @@ export async function load(page) {
   const { since, until, asset } = selection;
   try {
     const unit = await unitOf(asset);
-    const report = await loadReport(asset, periodOf(since, until), page.isOpen);
-    await learnSymbols(report.assets);
+    const period = periodOf(since, until);
+    const report = await loadReport(asset, period, page.isOpen);
+    await Promise.all([
+      learnSymbols(report.assets),
+      addCarriedReceipts(report, asset, period.sinceMs),
+    ]);
     return { selection, unit, report };
   } catch (problem) {
     return { selection, problem };
@@ -75,6 +88,7 @@ function summary(data) {
     const lines = linesOf(report, category).sort((a, b) => size(b) - size(a));
     return [totalRow(entriesLink(data, name, { category }), total(lines)), lines.map(lineRow)];
   };
+  const receipts = total(linesOf(report, 'income.receipt'));
   return section('summary', 'Income and spending', [
     ledger(
       ['Treasury and budgets', untranslated(unit.symbol.toUpperCase())],
@@ -86,6 +100,9 @@ function summary(data) {
         totalRow('Closing balance', report.closing.balance),
       ],
     ),
+    receipts > 0n &&
+      small(`Income includes ${inUnits(receipts, unit)} of refunds and other receipts of budgets.
+        Spending is shown before refunds.`),
     total(report.budgets, 'closing') > 0n &&
       small(`Budgets, grants and streams hold ${inUnits(total(report.budgets, 'closing'), unit)}
         of the closing balance.`),
@@ -96,23 +113,36 @@ function summary(data) {
 function budgets(data) {
   /** @type {Fields[]} */
   const lines = data.report.budgets;
+  const hasReceipts = lines.some((line) => budgetSources(line).receipts);
   /** @param {Fields} line */
-  const available = (line) => BigInt(line.opening) + line.funding;
+  const used = (line) => {
+    const { allowed, receipts } = budgetSources(line);
+    const isKnown =
+      !line.unrecorded && line.carriedReceipts !== null && (hasAllowance(line) || !receipts);
+    return isKnown ? percent(-line.spending, allowed) : '–';
+  };
   /** @type {Parameters<typeof table>[0]} */
   const columns = [
     ['Purpose', (line) => entriesLink(data, prose(line.name), {}, line.account)],
-    ['Budget', (line) => ledgerAmount(data, available(line)), 'n'],
+    ['Budget', (line) => ledgerAmount(data, budgetSources(line).allowed), 'n'],
     ['Spent', (line) => ledgerAmount(data, -BigInt(line.spending)), 'n'],
+    ['Used', used, 'n'],
   ];
+  if (hasReceipts)
+    columns.push([
+      'Other receipts',
+      (line) => ledgerAmount(data, budgetSources(line).receipts),
+      'n',
+    ]);
   if (lines.some((line) => line.returned))
     columns.push(['Returned', (line) => ledgerAmount(data, -BigInt(line.returned)), 'n']);
   if (lines.some((line) => line.unrecorded))
     columns.push(['Unrecorded', (line) => ledgerAmount(data, line.unrecorded), 'n']);
-  columns.push(
-    ['Remaining', (line) => ledgerAmount(data, line.closing), 'n'],
-    ['Used', (line) => (line.unrecorded ? '–' : percent(-line.spending, available(line))), 'n'],
-  );
-  const lead = small('A budget is the amount carried into this period, plus new funding.');
+  columns.push(['Balance', (line) => ledgerAmount(data, line.closing), 'n']);
+  const lead = small([
+    'A budget is the treasury’s funding that is new or carried into this period.',
+    hasReceipts && ' Other receipts, such as refunds, do not restore its allowance.',
+  ]);
   return section('budgets', 'Budget against actual', table(columns, lines), lead);
 }
 

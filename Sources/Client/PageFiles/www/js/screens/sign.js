@@ -233,11 +233,11 @@ export function view(page) {
       && ['Congestion', 'Blocks are full, and transactions with higher fees go first.'],
     ...preconditions(transaction, data),
     isDryRunShown && dryRun,
-  ]), motions.map(({ largest }) => largest),
+  ]), motions.map(({ largest, list }) => [largest, list]),
   ignored, failure, result ? receipt(result, { done: 'Transaction executed',
     next: [`accounts/${sender}`, 'See the account'] }) : acts(page),
   result && uploadReminder(actions, result),
-  terms(sets.map((set) => [set.role, signersShown(set, mark)])), motions.map((each) => each.list),
+  terms(sets.map((set) => [set.role, signersShown(set, mark)])),
   folded('Details', !isDryRunShown && terms([dryRun]), motions.map((each) => each.details),
     details, terminal('tx sign FILE --key KEY', 'tx submit FILE')));
 }

@@ -428,7 +428,8 @@ function followUpRow(others, { isWhole, transaction }) {
     ? [
         'Your vote',
         ['A second transaction votes Yes on ', targets, '.'],
-        `If its fee exceeds ${chain.exact(followUpCeiling(transaction))}, you review it first.`,
+        `If its fee exceeds ${chain.exact(followUpCeiling(transaction))}, you review it first. If
+        you close this tab before it is sent, choose “Object” again.`,
       ]
     : [
         'Your vote',
@@ -516,19 +517,22 @@ async function proposing(motion) {
 
 /** @param {{id?: string}} query */
 export async function object({ id = '' }) {
-  if (me.member) {
-    throw pageProblem(
-      'committee',
-      'A committee cannot object in one step.',
-      'Switch to your own account.',
-    );
-  }
   const motion = await verified(motionOf(id));
   if (!isObjectionable(motion)) {
     throw pageProblem(
       'not_waiting',
       `Motion ${motion.id} is not waiting for objections.`,
       motion.elected ? 'You can still propose to suspend its committee.' : '',
+    );
+  }
+  if (me.member) {
+    const steps = needsSuspension(motion.wait)
+      ? 'propose a suspension from the page of the motion’s committee, then vote Yes on it'
+      : `open a motion to vote Yes on proposal ${mainSuspension(motion.wait)}`;
+    throw pageProblem(
+      'committee',
+      'A committee cannot object in one step.',
+      `Switch to your own account. To object as this committee, ${steps}.`,
     );
   }
   const [review, unusual] = await Promise.all([

@@ -83,8 +83,9 @@ const rowOf = ({ cells, amount, person, label }, at, expires) => ({
  * The unfinished run that has exactly these people, amounts and lifetime, and still has its links.
  * A restart can change who is invited, so a new run then takes over the unfunded links.
  * @param {Map<BulkRow, Match[]>} matches
+ * @param {number} [budget]
  */
-function resumableRun(matches) {
+function resumableRun(matches, budget) {
   const [first] = matches.values();
   return first
     .map(({ run }) => run)
@@ -92,6 +93,7 @@ function resumableRun(matches) {
       (run) =>
         isUnfinished(run) &&
         !run.isInherited &&
+        run.budget === budget &&
         rowsOf(run.batches).length === matches.size &&
         [...matches].every(([{ action }, found]) =>
           found.some(
@@ -129,19 +131,23 @@ async function addLinks(rows, matches, linkTo) {
 /**
  * Records invitations for the guests whom this account has not invited yet, or whose invitations
  * were refunded.
- * @param {GuestList & {sender: string, expires: number, trusted?: string[]}} list `trusted` has the
- *   keys whose unproven refund the user accepts. Without it, such a refund is an error.
+ * @param {GuestList & {sender: string, expires: number, budget?: number, trusted?: string[]}} list
+ *   `trusted` has the keys whose unproven refund the user accepts. Without it, such a refund is an
+ *   error.
  * @param {(secret: string) => string} linkTo
  * @returns {Promise<string>} the run's ID
  */
-export const openInvitations = ({ sender, notes, titles, guests, expires, trusted }, linkTo) =>
+export const openInvitations = (
+  { sender, notes, titles, guests, expires, budget, trusted },
+  linkTo,
+) =>
   withStorageLock(async () => {
     const matches = await matchRows(
       guests.map((guest, at) => rowOf(guest, at, expires)),
       savedRuns().filter((run) => run.sender === sender && isInviting(run)),
     );
     const refunded = await refundedKeys(sender, matches, trusted);
-    const resumed = resumableRun(matches);
+    const resumed = resumableRun(matches, budget);
     if (resumed && !rowsOf(resumed.batches).some(({ action }) => refunded.has(action.key)))
       return resumed.id;
     const rows = [];
@@ -162,7 +168,7 @@ export const openInvitations = ({ sender, notes, titles, guests, expires, truste
     }
     await addLinks(rows, matches, linkTo);
     const header = [...titles, 'amount', 'link'];
-    const run = await newRun({ sender, memo: '', notes, titles: header, skipped, rows });
+    const run = await newRun({ sender, memo: '', notes, titles: header, skipped, budget, rows });
     // Reused links can repeat the ID of a run whose attempts must stay on record.
     if (savedRuns().some(({ id, batches }) => id === run.id && batches.some(isStarted)))
       run.id = toHex(random(32));

@@ -2,6 +2,7 @@
 // choosing the same file again resumes it. Callers that change a run hold the storage lock.
 
 import { readJournalFile, sha256, toHex, utf8 } from '../../client/index.js';
+import { chainNow } from '../clock.js';
 import { pageProblem } from '../node.js';
 import { chain, journalKeys } from '../session.js';
 import { readRecord, updateRecord } from '../storage.js';
@@ -42,11 +43,13 @@ import { readRecord, updateRecord } from '../storage.js';
  * @property {string[]} notes
  * @property {string[]} [titles] the header of the links file
  * @property {{label: string, run: string}[]} [skipped] people whom an earlier run invited
+ * @property {number} [budget] the budget that funds these invitations, instead of the balance
  * @property {number} [movedRows] how many rows later runs have taken over
  */
 /**
- * A run of release 0.3 has no `createdAtMs`.
- * @typedef {List & {id: string, batches: Batch[], createdAtMs?: number, isInherited?: boolean}} Run
+ * A run of release 0.3 has no `createdAtMs`, and one of release 0.5 or earlier no `day`.
+ * @typedef {List & {id: string, batches: Batch[], createdAtMs?: number, day?: string,
+ *   isInherited?: boolean}} Run
  */
 
 /** Matches `Limits.transactionActionsMax`. */
@@ -151,7 +154,9 @@ export async function newRun({ rows, ...list }) {
   return {
     ...list,
     createdAtMs: Date.now(),
+    day: new Date(chainNow()).toJSON().slice(0, 10),
     id: toHex(await sha256(utf8(JSON.stringify([list.sender, list.memo, actions])))),
-    batches: chunked(rows, BATCH_ROWS).map((part) => ({ rows: part })),
+    // The payment from a budget takes one action of each batch.
+    batches: chunked(rows, BATCH_ROWS - (list.budget ? 1 : 0)).map((part) => ({ rows: part })),
   };
 }

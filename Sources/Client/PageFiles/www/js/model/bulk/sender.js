@@ -11,7 +11,7 @@ import {
   withSignatures,
 } from '../../client/index.js';
 import { pageProblem } from '../node.js';
-import { chain } from '../session.js';
+import { chain, membershipIn } from '../session.js';
 import { withStorageLock } from '../storage.js';
 import {
   executeAtOnce,
@@ -20,9 +20,11 @@ import {
   resend,
   submit,
 } from '../transactions/transaction.js';
+import { totalAmount } from '../treasury/streams.js';
 import {
   actionsOf,
   attemptOf,
+  isInviting,
   isStarted,
   recordOutcome,
   newRun,
@@ -64,8 +66,32 @@ export const runStatus = (id) =>
     return { run, statuses };
   });
 
+/**
+ * Invitations are funded from the sender's balance, so a budget pays the sender first.
+ * @type {(run: Run, batch: Batch) => Fields[]}
+ */
+export function batchActions({ sender, budget }, batch) {
+  const actions = actionsOf([batch]);
+  if (!budget) return actions;
+  const amount = `${totalAmount(actions)}`;
+  return [{ type: 'payFromStream', stream: budget, to: sender, asset: 0, amount }, ...actions];
+}
+
+/**
+ * A committee's note is its motion's title. The default is dated, because a node takes a repeated
+ * title as a sign of a repeated payment. It never changes, so that all attempts match.
+ * @type {(run: Run, batch: Batch) => string}
+ */
+function memoOf(run, { rows }) {
+  const { sender, memo, day } = run;
+  if (memo || !day || !membershipIn(sender)) return memo;
+  const [verb, noun] = isInviting(run) ? ['Invite', 'member'] : ['Pay', 'recipient'];
+  return `${verb} ${rows.length} ${noun}${rows.length === 1 ? '' : 's'} (${day})`;
+}
+
 /** @type {(run: Run, batch: Batch) => Promise<Fields>} */
-export const planBatch = ({ sender, memo }, batch) => plan(sender, actionsOf([batch]), { memo });
+export const planBatch = (run, batch) =>
+  plan(run.sender, batchActions(run, batch), { memo: memoOf(run, batch) });
 
 const changedProblem = () =>
   pageProblem(
@@ -108,8 +134,8 @@ async function submitBatch(run, batch, reviewed) {
   }
   /** @param {Fields} fresh */
   const confirm = (fresh) => confirmBatch(fresh, reviewed);
-  return (await submit(run.sender, actionsOf([batch]), { memo: run.memo, confirm, journal }))
-    .result;
+  const options = { memo: memoOf(run, batch), confirm, journal };
+  return (await submit(run.sender, batchActions(run, batch), options)).result;
 }
 
 /** @param {Batch} batch */

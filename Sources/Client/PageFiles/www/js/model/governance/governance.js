@@ -162,6 +162,24 @@ export async function depositRefund(proposal, address, listDeposits) {
   return (own * fifths) / 5n + candidateRefund(proposal, address);
 }
 
+/**
+ * The proposals in an account's history that may owe it a refund.
+ * @type {(address: string, history: {events: Record<string, any>[]}[]) => number[]}
+ */
+export function depositedIn(address, history) {
+  const events = history
+    .flatMap((item) => item.events)
+    .filter(({ account, proposer, candidate }) => (account ?? proposer ?? candidate) === address);
+  /** @param {string[]} types */
+  const proposals = (...types) =>
+    events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal);
+  const claimed = proposals('depositClaimed');
+  const deposited = proposals('deposited', 'proposalSubmitted');
+  return [
+    ...new Set([...deposited.filter((id) => !claimed.includes(id)), ...proposals('nominated')]),
+  ];
+}
+
 /** How many refunds one transaction claims. */
 export const REFUNDS_MAX = 16;
 

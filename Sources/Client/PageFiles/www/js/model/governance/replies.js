@@ -1,4 +1,5 @@
-// Finds unread replies to an account's recent comments. Unverified, so no text is returned.
+// Finds unread replies to an account's recent comments and open proposals.
+// Unverified, so no text is returned.
 
 import { get, list } from '../node.js';
 import { chain, isMine } from '../session.js';
@@ -10,6 +11,7 @@ import { mutedAuthors } from './thread.js';
 
 const DISCUSSIONS_MAX = 5;
 const COMMENTS_MAX = 100;
+const OPEN_STATUSES = ['draft', 'deposit', 'voting'];
 
 /** @param {string} address its record has the newest reply that was read, by proposal */
 const recordOf = (address) => `replies.${chain.genesisHash}.${address}`;
@@ -18,8 +20,11 @@ const recordOf = (address) => `replies.${chain.genesisHash}.${address}`;
 export const markRead = (address, { proposal, numbers }) =>
   updateRecord(recordOf(address), (read) => ({ ...read, [proposal.id]: numbers[0] }));
 
-/** @type {(address: string, recent: Promise<Fields[]>) => Promise<Replies[]>} */
-export async function unreadReplies(address, recent) {
+/** @type {(address: string, recent: Promise<Fields[]>, newest?: Fields[]) => Promise<Replies[]>} */
+export async function unreadReplies(address, recent, newest = []) {
+  const proposed = newest
+    .filter(({ proposer, status }) => proposer === address && OPEN_STATUSES.includes(status))
+    .map(({ id }) => id);
   const posted = (await recent)
     .flatMap(({ events }) => events)
     .filter(({ type, author }) => type === 'commentPosted' && author === address);
@@ -30,12 +35,15 @@ export async function unreadReplies(address, recent) {
     const comments = await list(`gov/proposals/${id}/comments`, {}, COMMENTS_MAX);
     const answered = comments.filter(({ author }) => isMine(author)).map(({ replyTo }) => replyTo);
     const numbers = comments
-      .filter(({ replyTo, author }) => own.includes(replyTo) && !isMine(author))
-      .filter(({ number, author }) => !answered.includes(number) && !muted.has(author))
+      // A comment that replies to no other is addressed to the proposer.
+      .filter(({ replyTo }) => (replyTo ? own.includes(replyTo) : proposed.includes(id)))
+      .filter(({ author }) => !isMine(author) && !muted.has(author))
+      .filter(({ number }) => !answered.includes(number))
       .map(({ number }) => number)
       .filter((number) => number > (read[id] ?? 0));
     return numbers.length ? [{ proposal: await get(`gov/proposals/${id}`), numbers }] : [];
   };
-  const ids = [...new Set(posted.map(({ proposal }) => proposal))].slice(0, DISCUSSIONS_MAX);
+  const commented = [...new Set(posted.map(({ proposal }) => proposal))];
+  const ids = [...new Set([proposed, commented].flatMap((all) => all.slice(0, DISCUSSIONS_MAX)))];
   return (await Promise.all(ids.map(repliesIn))).flat();
 }

@@ -1,4 +1,4 @@
-// The open motions of a member's committees. Unverified.
+// The open motions and proposals that concern a member's committees. Unverified.
 
 import { get, list } from '../node.js';
 import { milestonesOf } from '../treasury/streams.js';
@@ -7,6 +7,15 @@ import { milestonesOf } from '../treasury/streams.js';
 
 /** @param {string} committee */
 const openMotions = (committee) => list(`committees/${committee}/motions`, { status: 'open' }, 100);
+
+/** @returns {Promise<Fields[]>} the proposals that may still execute and have their deposit */
+export async function undecidedProposals() {
+  const statuses = ['draft', 'deposit', 'voting', 'queued'];
+  const lists = await Promise.all(statuses.map((status) => list('gov/proposals', { status }, 100)));
+  return lists
+    .flat()
+    .filter(({ status, deposit }) => status !== 'deposit' || deposit.missing === '0');
+}
 
 /** @type {(member: string, trusted: Fields[]) => Promise<Fields[]>} */
 export async function motionsFor(member, trusted) {

@@ -1,7 +1,12 @@
 // Finds what awaits an account: claims, milestones, and key changes of the accounts that it guards.
 
 import { rightsOf } from '../accounts/authority.js';
-import { REFUNDS_MAX, candidateRefund, depositRefund } from '../governance/governance.js';
+import {
+  REFUNDS_MAX,
+  candidateRefund,
+  depositRefund,
+  depositedIn,
+} from '../governance/governance.js';
 import { get, list } from '../node.js';
 import { accounts, isMine } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
@@ -88,13 +93,7 @@ async function refundClaims(address, ids) {
  * @returns {Promise<Claim[]>}
  */
 export async function claimsOf(address, recent, streams, newest = []) {
-  const events = (await recent)
-    .flatMap((item) => item.events)
-    .filter(({ account, proposer, candidate }) => (account ?? proposer ?? candidate) === address);
-  /** @param {string[]} types */
-  const proposals = (...types) =>
-    new Set(events.filter(({ type }) => types.includes(type)).map(({ proposal }) => proposal));
-  const claimed = proposals('depositClaimed');
+  const deposited = depositedIn(address, await recent);
   const payable = (await streams).filter(({ claimable }) => claimable !== '0');
   await loadLabels(payable.map(({ id }) => id));
   /** @type {Claim[]} */
@@ -106,8 +105,7 @@ export async function claimsOf(address, recent, streams, newest = []) {
     stream: each.id,
   }));
   const refunds = await refundClaims(address, [
-    ...[...proposals('deposited', 'proposalSubmitted')].filter((id) => !claimed.has(id)),
-    ...proposals('nominated'),
+    ...deposited,
     ...newest.filter((each) => candidateRefund(each, address)).map(({ id }) => id),
   ]);
   return [...claims, ...refunds];

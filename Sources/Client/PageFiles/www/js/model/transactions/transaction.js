@@ -113,7 +113,7 @@ function listTitle(actions) {
 
 /** The plan's simulation gets the effects of the motion's actions, which need the review. */
 async function requestMotion({ address: committee, member }, actions, memo, feePayer) {
-  // Only a list without a note is signed with the default title.
+  // Only an earlier release's list without a note is signed with the default title.
   const title = memo || listTitle(actions);
   const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
   const [run, { threshold, delay }] =

@@ -2,13 +2,16 @@
 
 import { limitPages } from '../../client/index.js';
 import { get, pageProblem } from '../node.js';
-import { isInCategory, utcDay } from './statements.js';
+import { chain } from '../session.js';
+import { Statement, isInCategory, utcDay } from './statements.js';
 
 /** @typedef {Record<string, any>} Fields */
 
 const SIDES = ['income', 'spending', 'unrecorded'];
 const BUDGET_CHANGES = ['funding', 'spending', 'returned', 'unrecorded'];
 const CHART_MONTHS_MAX = 600;
+/** Of one budget's earlier entries, to stay within the node's rate limit. */
+const PAGES_MAX = 20;
 
 /** @type {(lines: Fields[], field?: string) => bigint} */
 export const total = (lines, field = 'amount') =>
@@ -29,7 +32,7 @@ function merge(pages, list, key, amounts) {
   for (const line of pages.flatMap((page) => page[list])) {
     const sum = { ...line, ...merged.get(line[key]), lastMs: line.lastMs };
     for (const name of amounts)
-      sum[name] = (merged.get(line[key])?.[name] ?? 0n) + BigInt(line[name]);
+      sum[name] = (merged.get(line[key])?.[name] ?? 0n) + BigInt(line[name] ?? 0);
     merged.set(line[key], sum);
   }
   return [...merged.values()];
@@ -73,7 +76,7 @@ export async function loadReport(asset, period, isWanted) {
     ...pages[0],
     categories: merge(pages, 'categories', 'category', ['amount']),
     months: merge(pages, 'months', 'month', SIDES),
-    budgets: merge(pages, 'budgets', 'stream', BUDGET_CHANGES),
+    budgets: merge(pages, 'budgets', 'stream', [...BUDGET_CHANGES, 'otherReceipts']),
   };
   if (!cursor && isBalanced(report)) return report;
   throw pageProblem(
@@ -81,6 +84,44 @@ export async function loadReport(asset, period, isWanted) {
     'This node’s report does not add up.',
     'Use another node, and tell this node’s operator.',
   );
+}
+
+/**
+ * Receipts stay in a budget or grant until it ends. Any other stream pays them to its recipient.
+ * @param {Fields} line
+ */
+export const hasAllowance = ({ name }) => /^(Budget|Grant) /.test(name);
+
+/** @param {Fields} entry of a stream's statement */
+const isReceipt = ({ amount, counterparty }) =>
+  BigInt(amount) > 0n && counterparty !== chain.treasury;
+
+/**
+ * Adds `carriedReceipts` to each budget: the part of its opening balance that did not come from
+ * the treasury. It is null if the node's records do not show it.
+ * @type {(report: Fields, asset: number, sinceMs?: number) => Promise<void>}
+ */
+export async function addCarriedReceipts({ budgets }, asset, sinceMs) {
+  /** @param {string} account */
+  const receiptsOf = async (account) => {
+    const earlier = await new Statement(account, asset, { untilMs: sinceMs }).read(PAGES_MAX);
+    if (!earlier.isComplete || earlier.missing.length) return null;
+    return total(earlier.items.filter(isReceipt));
+  };
+  for (const line of budgets.filter(hasAllowance))
+    line.carriedReceipts = BigInt(line.opening)
+      ? await receiptsOf(line.account).catch(() => null)
+      : 0n;
+}
+
+/**
+ * Separates what a vote allowed a budget to spend from tokens that it merely holds.
+ * @param {Fields} line
+ * @returns {{allowed: bigint, receipts: bigint}}
+ */
+export function budgetSources({ opening, funding, otherReceipts, carriedReceipts }) {
+  const receipts = BigInt(otherReceipts) + BigInt(carriedReceipts ?? 0);
+  return { allowed: BigInt(opening) + funding - receipts, receipts };
 }
 
 /**

@@ -15,6 +15,12 @@ export function streamKind({ managed, vesting }) {
   return vesting ? 'Vesting' : 'Stream';
 }
 
+/** @type {(manager: string, streams: Stream[]) => Stream[]} */
+export const nativeBudgets = (manager, streams) =>
+  streams.filter(
+    (each) => streamKind(each) === 'Budget' && !each.asset && each.managed?.manager === manager,
+  );
+
 /** @param {Fields[]} items */
 export const totalAmount = (items) => items.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 
@@ -33,17 +39,20 @@ function vestingTime({ amount, startMs, cliffMs, endMs }, wanted) {
  * @param {Stream} budget
  * @param {bigint} amount
  * @param {{symbol: string, decimals: number}} unit
+ * @param {number} [delay] how long the manager's motions wait
  */
-export function budgetShortfall({ managed, schedule, claimed, total }, amount, unit) {
+export function budgetShortfall({ managed, schedule, claimed, total }, amount, unit, delay) {
   if (amount <= BigInt(managed?.available)) return null;
   const wanted = BigInt(claimed) + amount;
   const now = `This budget has only ${inUnits(managed?.available, unit)} available.`;
   if (schedule.tranches || wanted > BigInt(total)) return `${now} Pay a smaller amount.`;
   // Dates show whole minutes.
   const fromMs = Math.ceil(vestingTime(schedule, wanted) / 60_000) * 60_000;
-  return fromMs < managed?.expiresMs
-    ? `${now} You can pay ${inUnits(amount, unit)} from ${date(fromMs)}.`
-    : `${now} Pay a smaller amount.`;
+  if (fromMs >= managed?.expiresMs) return `${now} Pay a smaller amount.`;
+  const later = `${inUnits(amount, unit)} from ${date(fromMs)}`;
+  return delay
+    ? `${now} A motion needs its funds before its wait begins, so you can open one for ${later}.`
+    : `${now} You can pay ${later}.`;
 }
 
 /**
