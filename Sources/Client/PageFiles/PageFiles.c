@@ -287,6 +287,9 @@ static const struct PageFile files[] = {
     {"js/model/accounts/staking.js", (const unsigned char[]){
 #embed "www/js/model/accounts/staking.js" suffix(, 0)
     }},
+    {"js/model/accounts/test-wallet.js", (const unsigned char[]){
+#embed "www/js/model/accounts/test-wallet.js" suffix(, 0)
+    }},
     {"js/model/bulk/guests.js", (const unsigned char[]){
 #embed "www/js/model/bulk/guests.js" suffix(, 0)
     }},
@@ -464,6 +467,9 @@ static const struct PageFile files[] = {
     {"js/screens/delegates.js", (const unsigned char[]){
 #embed "www/js/screens/delegates.js" suffix(, 0)
     }},
+    {"js/screens/deposit.js", (const unsigned char[]){
+#embed "www/js/screens/deposit.js" suffix(, 0)
+    }},
     {"js/screens/devnet.js", (const unsigned char[]){
 #embed "www/js/screens/devnet.js" suffix(, 0)
     }},
@@ -562,6 +568,9 @@ static const struct PageFile files[] = {
     }},
     {"js/screens/treasury.js", (const unsigned char[]){
 #embed "www/js/screens/treasury.js" suffix(, 0)
+    }},
+    {"js/screens/try.js", (const unsigned char[]){
+#embed "www/js/screens/try.js" suffix(, 0)
     }},
     {"js/screens/validators.js", (const unsigned char[]){
 #embed "www/js/screens/validators.js" suffix(, 0)

@@ -1,10 +1,11 @@
 """A failed load offers a reload, and the wallet can send by every supported route to a node.
 
-The chapters of names.py share this chain.
+The chapters of names.py and trial.py share this chain.
 $SCREENSHOTS may name a directory for pictures of each failure.
 """
 
 import names
+import trial
 from community import Story
 from harness.expect import wait_for
 from harness.nginx import start_nginx
@@ -100,10 +101,12 @@ def send_through_nginx(story: Story) -> None:
 
 
 def main() -> None:
-    with visit(rules="dev", is_cached=False) as (browser, net):
+    with visit("gov.textPeriod=10m", rules="dev", is_cached=False) as (browser, net):
         chapters = fail_to_load, send_directly, send_through_open, send_through_nginx
         long = {fail_to_load, send_directly, *names.LONG}
-        play((*names.CHAPTERS, *chapters), Story(browser, net), long=long)
+        story = Story(browser, net)
+        play((*names.CHAPTERS, *trial.CHAPTERS, *chapters), story, long=long)
+        play((trial.recreate_the_chain,), story)
     step("done")
 
 

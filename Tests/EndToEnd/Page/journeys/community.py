@@ -268,7 +268,7 @@ class Story:
         reloaded.set()
 
     def join(self, phone):
-        """a new member joins in five screens, reloading each"""
+        """a new member joins in three steps, reloading each screen"""
         browser = self.browser
         link = self.zoe["link"].replace(self.net.page, phone.address)
         secret = link[-64:]
@@ -300,12 +300,16 @@ class Story:
             browser.fill(f"Word {number}", words[int(number) - 1])
         browser.press("Confirm")
         browser.wait("Sign and join")
+        browser.wait("Join", ".steps [aria-current]")
+        assert not re.search("alth1|commission|double-sign", browser.text()), browser.text()
+        browser.screenshot("join-review")
+        browser.press("Let someone vote for you")
         browser.fill("Representative", "a")
         arrive("I vote for open accounts.")
         browser.wait("Public name\n“Zoë”")
         browser.press("Sign and join")
         arrive("You have staked")
-        browser.wait("after a warm-up of about 2 hours (from about")
+        browser.wait("You can vote from")
         assert len(set(screens)) == 5, screens
 
         self.member = browser.text(".terms .code")
@@ -324,7 +328,7 @@ class Story:
         """the new member learns what a poll costs, and proposes it"""
         browser = self.browser
         browser.press("Open the wallet")
-        self.see("wallet", "75 ALT of new stake votes after a warm-up")
+        self.see("wallet", "You can vote from")
         assert not re.search("Ed25519|Redelegate", browser.text()), browser.text()
         browser.go("#/propose/text", "Cost: a refundable deposit of 100 ALT")
         self.see("cost", "ALT more.")
@@ -366,8 +370,10 @@ class Story:
         browser.fill("Your name", "Other")
         browser.press("Accept with Zoë")
         browser.wait("This account keeps its profile")
+        browser.press("Validator and risks")
+        browser.wait("If the validator double-signs")
         browser.fill("Validator", "D")
-        browser.wait("You can stake later")
+        browser.wait("You stake nothing now")
         self.reload_while_sending(phone)
         browser.wait("The tokens are in your wallet. Stake them")
         assert self.get(f"accounts/{self.member}/profile")["name"] == "Zoë"
@@ -411,6 +417,13 @@ class Story:
         browser.go(f"#/accounts/{self.alice}", "Self-declared profile")
         self.see("account", "accepted invitation 1")
 
+    def try_after_opening_delay(self, phone):
+        """a test wallet waits for the warm-up, like any other"""
+        self.browser.open(f"{phone.address}/#/try")
+        self.browser.press("Create a test wallet")
+        self.see("try-warm-up", "althing devnet warp")
+        self.browser.wait("You can vote from")
+
 
 def tell():
     with visit(*SETTINGS) as (browser, net), Proxy(net.node) as phone:
@@ -425,6 +438,7 @@ def tell():
             story.pay_with_reload,
             story.choose_delegate,
             story.vote_beside_multisig,
+            story.try_after_opening_delay,
         )
         play(chapters, phone, long={story.open_other_links, story.pay_with_reload})
     step("done")

@@ -118,6 +118,8 @@ class Tour:
         member = newcomer.join(self.browser, self.net.invite(self.page), see)
         self.net.names[member] = newcomer.NAME
         see("You have staked")
+        self.go(f"proposals/{SPEND}")
+        self.audit.inspect("proposal-new-member", "Your stake is too new for this vote")
 
     def restore_wallet(self) -> None:
         self.go("wallet?new")
@@ -202,6 +204,7 @@ class Tour:
                 "search?q=nyb": "Nora Nyberg",
                 "network": "Protocol\nVersion 6",
                 "devnet": "only on a devnet",
+                "try": "only on a devnet",
                 "nowhere": "Page not found",
             }
         )
@@ -250,6 +253,7 @@ class Tour:
                 "do/return?validator=<v1>&epoch=0": "Rebond stake",
                 "do/collect": "of staking rewards",
                 "do/represent?topic=treasury&account=<paul>&weight=10000": "Paul Pereira",
+                f"deposit/{UNFUNDED}": "You can give a part",
                 f"do/deposit?id={UNFUNDED}": "Voting opens",
                 f"do/cancel?id={DRAFT}": "Withdraw your proposal",
                 f"do/rank?id={ELECTION}&ranks=1,2,3": "Vote by ranking",

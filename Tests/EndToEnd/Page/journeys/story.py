@@ -22,7 +22,7 @@ from proxy import Proxy
 
 NAME = "page.test"
 WARM_UP_DAYS = 7 if IS_LONG else 2  # Warping a day takes four epochs.
-WARM_UP = f"votes that open after a warm-up of about {WARM_UP_DAYS} days"
+WARM_UP = f"after a warm-up of {WARM_UP_DAYS} days"
 DESCRIPTIONS = """
 import('./js/model/light/seal.js')
   .then((seal) => arguments[0](Object.keys(seal.descriptions).length));
@@ -142,7 +142,14 @@ def warm_up(browser, net, earlier_poll):
         assert "If the deposit is incomplete" not in browser.text(), browser.text()
         net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
-    check_proposal(earlier_poll, "Your voting power\n\nNone", "polls that open from now on",
+    dates = set()
+    for path in "", "wallet", f"proposals/{earlier_poll}":
+        browser.open(f"{net.page}/#/{path}", "You can vote from")
+        browser.screenshot(f"warming-{path[:8]}")
+        dates.update(re.findall(r"You can vote from (?:about )?(\d+ \w+)", browser.text()))
+    assert len(dates) == 1 and "Stake for future" not in browser.text(), dates
+    check_proposal(earlier_poll, "Your voting power\n\nNone", "You can vote from",
+                   "it already counts in new polls",
                    WARM_UP, "can get a second call", "of the supply outside the treasury",
                    "No invitations are still open")
     check_proposal(propose(net, "text Later"), "Your voting power\n\n2,000 ALT")

@@ -34,7 +34,7 @@ test('new stake votes immediately only on a chain without a warm-up', () => {
   assert.equal(describe('0'), 'votes that open from now on');
   assert.equal(
     describe('604800000'),
-    `votes that open after a warm-up of about 7 days (from about ${date(new Date(2020, 0, 8, 12))})`,
+    `votes that open from about ${date(new Date(2020, 0, 8, 12))}, after a warm-up of 7 days`,
   );
 });
 

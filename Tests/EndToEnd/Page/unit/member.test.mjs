@@ -7,7 +7,8 @@ import { mainText, markup, module, responses } from '../support/app.mjs';
 import { accountProof } from '../support/prover.mjs';
 import { recorded } from '../support/recorded.mjs';
 
-const { invitationStake } = await module('model/accounts/joining');
+const { stakeAfterReserve } = await module('model/accounts/staking');
+const { warmingStake } = await module('model/governance/governance');
 const { renameKey } = await module('model/keys');
 const { dueMilestones } = await module('model/transactions/pending');
 const session = await module('model/session');
@@ -25,6 +26,9 @@ function useParameters(changes) {
     'fees.priceFloor': { numerator: 1, denominator: 1_000 },
     'gov.depositBase': units(100),
     'gov.textDeposit': '1',
+    'gov.spendSmallDeposit': '1',
+    'gov.spendMediumDeposit': '3',
+    'gov.peopleDeposit': '3',
     'staking.minDelegation': units(1),
     'staking.unbonding': 21 * 864e5,
     'staking.warmUp': 7 * 864e5,
@@ -38,21 +42,23 @@ await session.actAs('02'.repeat(32));
 const [erin, board] = session.accounts;
 test.beforeEach(() => useParameters());
 
-test('joining keeps enough for a poll, up to a quarter of the amount', () => {
+test('joining keeps enough for an ordinary proposal, up to a quarter of the amount', () => {
   const expensive = { 'fees.priceFloor': { numerator: 1, denominator: 10 } };
   for (const [amount, staked, changes] of [
-    [3_000, 2_898.9],
+    [3_000, 2_698.9],
+    [1_000, 750],
     [404.4, 303.3],
     [100, 75],
     [10.000003, 7.500003],
     [1.2, 1],
-    [1_000, 989.8, { 'gov.depositBase': units(10) }],
-    [3_000, 2_698.9, { 'gov.textDeposit': '3' }],
+    [1_000, 969.8, { 'gov.depositBase': units(10) }],
+    [3_000, 2_498.9, { 'gov.textDeposit': '5' }],
+    [3_000, 2_598.9, { 'gov.peopleDeposit': '4' }],
     [20, 10, expensive],
     [5, 1, expensive],
   ]) {
     useParameters(changes);
-    assert.equal(String(invitationStake({ amount: units(amount) })), units(staked));
+    assert.equal(String(stakeAfterReserve(units(amount))), units(staked));
   }
 });
 
@@ -174,18 +180,18 @@ test('a person without any stake is told once to get tokens, then to stake', () 
   assert.equal(beside({}), '');
 });
 
-test('the wallet mentions the warm-up only for new stake', () => {
-  const figures = (power) =>
-    mainText(
-      possessions({
-        account: holding(5),
-        stake: { ...stake, bonded: units(3_000), votingPower: units(power) },
-        representation: { topics: [] },
-      }),
-    );
+test('the wallet and Home give the voting date only for new stake', () => {
+  const start = { atMs: Date.now() + 864e5 };
+  function figures(power) {
+    const own = { ...stake, bonded: units(3_000), votingPower: units(power) };
+    const data = { account: holding(5), stake: own, representation: { topics: [] } };
+    return mainText(possessions({ ...data, start: warmingStake(own) && start }, true));
+  }
   assert.match(figures(1_000), /^Available5 ALT.*Staked3,000 ALT.*Voting power1,000 ALT/);
-  assert.match(figures(1_000), /2,000 ALT of new stake votes after a warm-up of 7 days/);
-  assert.doesNotMatch(figures(2_990), /warm-up|Unbonding/);
+  assert.match(figures(1_000), /2,000 ALT of new stake votes from \w/);
+  assert.doesNotMatch(figures(2_990), /vote from|votes from|Unbonding/);
+  assert.match(figures(0), /You can vote from \w/);
+  assert.match(tasks(agenda({ start })), /You can vote from \w/);
 });
 
 async function notice(account, cost) {

@@ -275,5 +275,26 @@ test('a guardian who is asked to restore a former key is warned', async (context
   assert.match(await warning(lost, [change]), /has used this key before.*Do not approve/);
   assert.match(await warning(me.address, []), /Do not approve/, 'no node can hide the first key');
   assert.match(await warning(lost, null), /cannot tell/);
+  assert.match(await warning(lost, Array(100).fill({ events: [] })), /cannot tell/, 'cut short');
+  assert.match(await warning(lost, [{ ...change, tx: 'pruned' }]), /cannot tell/);
   assert.equal(await warning(lost, []), '');
+});
+
+test('a tab that was opened before a recovery request refuses another key’s link', async () => {
+  const { transact } = await module('model/storage');
+  const { load } = await module('screens/recovery');
+  const [active, account] = [session.me.id, addressText(new Uint8Array(32).fill(9), 'alth')];
+  // Another tab's writes.
+  const id = await keepKey('elsewhere', new Uint8Array(32).fill(8));
+  const wallet = addressText(Buffer.from(id, 'hex'), 'alth');
+  for (const record of [
+    { id: 'recoveries', value: { [wallet]: account } },
+    { id: 'account', value: id },
+  ])
+    await transact('records', 'readwrite', (records) => records.put(record));
+  assert.equal(hasOtherRequest(account, key), false);
+  // The node knows no such account, but the guard has loaded by then.
+  await assert.rejects(load({ query: new URLSearchParams({ account, key }) }));
+  assert.equal(hasOtherRequest(account, key), true);
+  assert.equal(session.me.id, active);
 });

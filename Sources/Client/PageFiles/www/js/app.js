@@ -6,7 +6,8 @@ import { chainNow, syncClock } from './model/clock.js';
 import { date, duration, useReaderLocale } from './model/text/format.js';
 import { beginScreen, loadShown } from './model/text/labels.js';
 import { beginSeal, lie } from './model/light/seal.js';
-import { client, contact, follow, get, pageProblem } from './model/node.js';
+import { browserProblem, checkBrowser, client, contact, explained, follow, get, pageProblem }
+  from './model/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './model/refresh.js';
 import { accounts, actAs, begin, chain, community, me, nameOf, offeredMemberships,
   refreshActiveAccount, refreshParameters } from './model/session.js';
@@ -26,7 +27,8 @@ export const pages = {
   accounts: [null, 'account'], txs: [null, 'transaction'], epochs: [null, 'epoch'],
   keys: [null, 'keys'], bulk: [null, 'bulk'], statements: [null, 'statement'],
   ballots: [null, 'ballots'], committees: ['committees', 'committee'], motions: [null, 'motion'],
-  sent: [null, 'sent'], report: ['report'], recovery: ['recovery'],
+  sent: [null, 'sent'], report: ['report'], recovery: ['recovery'], try: ['try'],
+  deposit: [null, 'deposit'],
 };
 for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'contracts', 'leave',
   'wallet', 'send', 'represent', 'parameters', 'treasury', 'token', 'network', 'devnet',
@@ -45,9 +47,18 @@ let hasSession = false;
 /** The address picker's module, once a field has needed it. */
 let picker;
 
+/** @param {string} part of a path; a malformed one names nothing, and so leads to a message */
+function decodePart(part) {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part;
+  }
+}
+
 function parse(hash) {
   const [path, query] = hash.replace('#sign=', 'sign?file=').replace(/^#\/?/, '').split('?');
-  const [section = '', id] = path.split('/').map(decodeURIComponent);
+  const [section = '', id] = path.split('/').map(decodePart);
   return { section, id, path: hash.slice(2), query: new URLSearchParams(query) };
 }
 
@@ -134,7 +145,7 @@ async function open() {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
   }, 500);
   try {
-    if (!hasSession) await begin();
+    if (!hasSession) await checkBrowser().then(begin);
     hasSession = true;
     const name = showsRestart() ? 'restart' : pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
     const [module] = await Promise.all([importScreen(name), refreshActiveAccount(),
@@ -167,26 +178,37 @@ const mayBeTemporary = (error) => !(error instanceof Problem) || error.status ==
   || error.status >= 500 || ['node.unreachable', 'page.load_failed', 'client.load_failed']
     .includes(error.code);
 
+/** @param {Record<string, any>} own */
+function drawScreen(own) {
+  // Reused elements would keep the previous screen's typed or translated text.
+  const isFirstDraw = !own.isDrawn;
+  if (isFirstDraw) draw(places.main, null);
+  own.isDrawn = true;
+  draw(places.main, own.module.view(own));
+  if (isFirstDraw && !showsRestart()) restoreDraft(own);
+  picker?.redraw();
+  const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
+  document.title = `${title} · ${siteName()}`;
+  loadShown().then((hasLoaded) => hasLoaded && show(own));
+}
+
+/** @param {Error} error */
+function drawProblem(error) {
+  if (!(error instanceof Problem)) console.error(error);
+  document.title = siteName();
+  draw(places.main, [heading('Cannot load this page'), trouble(explained(error)),
+    mayBeTemporary(error) && paragraph(button('Reload', () => location.reload(), ''))]);
+}
+
 function show(own) {
   if (!own.isOpen() || own.isPreloading) return;
   own.wasOffline = contact.isLost;
-  if (own.problem) {
-    if (!(own.problem instanceof Problem)) console.error(own.problem);
-    document.title = siteName();
-    draw(places.main, [heading('Cannot load this page'), trouble(own.problem),
-      mayBeTemporary(own.problem) && paragraph(button('Reload', () => location.reload(), ''))]);
-  } else if (own.data !== undefined) {
-    // Reused elements would keep the previous screen's typed or translated text.
-    const isFirstDraw = !own.isDrawn;
-    if (isFirstDraw) draw(places.main, null);
-    own.isDrawn = true;
-    draw(places.main, own.module.view(own));
-    if (isFirstDraw && !showsRestart()) restoreDraft(own);
-    picker?.redraw();
-    const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
-    document.title = `${title} · ${siteName()}`;
-    loadShown().then((hasLoaded) => hasLoaded && show(own));
+  try {
+    if (!own.problem && own.data !== undefined) drawScreen(own);
+  } catch (error) {
+    own.problem = error;
   }
+  if (own.problem) drawProblem(own.problem);
   showFrame();
 }
 
@@ -201,7 +223,8 @@ async function refresh(own, topics = new Set()) {
     own.problem = null;
     show(own);
   } catch (error) {
-    if (!(error instanceof Problem)) console.error(error);
+    // The frame already says if the node is unreachable or lags.
+    if (!(error instanceof Problem)) reportError(error);
   }
   own.isAsking = false;
 }
@@ -264,7 +287,9 @@ function showFrame() {
   places.pulse.hidden = showsRestart();
   // Any text from the node could suggest a genesis hash.
   if (showsRestart()) {
-    for (const name of ['foot', 'notice']) draw(places[name], null);
+    draw(places.foot, null);
+    draw(places.notice, (browserProblem || visit.failure) && trouble(browserProblem
+      ?? pageProblem('unexpected', 'The app met an error.', 'Reload the page.')));
     return;
   }
   draw(places.switcher, me && switcher());
@@ -281,7 +306,8 @@ function showFrame() {
       Chain ${bdi(status.chainID)}, version ${status.version}.
       ${link('blocks', 'Explorer')}`]));
   }
-  draw(places.notice, [notice(isOld, age), visit.unsaved && trouble(visit.unsaved)]);
+  draw(places.notice, [notice(isOld, age), [...new Set([browserProblem, visit.failure])]
+    .map((problem) => problem && trouble(problem))]);
 }
 
 /** Matches `NodeStatus.lagMax`. */
@@ -358,17 +384,25 @@ for (const type of ['pointerdown', 'focusin']) {
 }
 places.switcher.addEventListener('keydown', ({ key }) => key === 'Escape' && closeSwitcher());
 
-// Any control that saves or loads something can fail, and not every screen has a place to say so.
-addEventListener('unhandledrejection', (event) => {
-  if (!['page.storage', 'client.load_failed'].includes(event.reason?.code)) return;
-  event.preventDefault();
-  visit.unsaved = event.reason;
+/**
+ * Any control can fail, and not every screen has a place to say so.
+ * @type {(event: Event, error: any) => void}
+ */
+function showFailure(event, error) {
+  // Wallet extensions inject scripts of their own, and the browser hides other origins' errors.
+  if (!visit || error == null || /extension:\/\//.test(error.stack)) return;
+  // An unexpected error stays in the console too.
+  if (error instanceof Problem) event.preventDefault();
+  const isNew = !visit.failure;
+  visit.failure = explained(error);
   showFrame();
-  places.notice.scrollIntoView();
-});
+  if (isNew) places.notice.scrollIntoView();
+}
+addEventListener('unhandledrejection', (event) => showFailure(event, event.reason));
+addEventListener('error', (event) => showFailure(event, event.error));
 for (const type of ['click', 'submit']) {
   places.main.addEventListener(type, ({ target }) => {
-    if (target.matches('button, form')) visit.unsaved = null;
+    if (target.matches('button, form')) visit.failure = null;
   });
 }
 

@@ -7,7 +7,7 @@ import { me } from '../model/session.js';
 /** A list, so that no screen with a recovery phrase or a password is stored by accident. */
 const SCREENS = [
   /^(send|token|validators|leave|move|represent|profile|payroll|invitations|committees)/,
-  /^(contracts|streams|proposals|keys)\/(?!use)/,
+  /^(contracts|streams|proposals|deposit|keys)\/(?!use)/,
   // A review's link must say what it signs, or its title and reason could reach another review.
   /^do\/[\w-]+\?/,
 ];
@@ -66,10 +66,13 @@ export function saveDraft({ draftKey: key, path, section, state }, { type, targe
 /**
  * Adds the query that a form was opened with, because its draft belongs to that link.
  * @param {string} path
+ * @param {string} [sender] a form that was left for another sender did not lead to this review
  */
-export function formPath(path) {
+export function formPath(path, sender) {
   const submitted = read('submitted').path;
-  return submitted?.startsWith(`${path}?`) ? submitted : path;
+  if (!submitted?.startsWith(`${path}?`)) return path;
+  const committee = new URLSearchParams(submitted.slice(path.length)).get('as');
+  return !committee || committee === sender ? submitted : path;
 }
 
 /**

@@ -53,6 +53,26 @@ const authority = (name, remark) => ({ signers, guardians }) =>
 const rosterRows = ({ members, threshold }) => [['Members', paragraphs(members.map(inFull))],
   ['Threshold', `${threshold} of ${members.length} must approve a motion.`]];
 
+/** @param {string[]} names */
+const topicsText = (names) => (Object.keys(topics).every((each) => names.includes(each))
+  ? 'All topics' : `Topic${names[1] ? 's' : ''}: ${names.map((each) => topics[each]).join('; ')}`);
+
+/**
+ * Consecutive delegations to the same representatives become one, with the `names` of its topics.
+ * @param {Record<string, any>[]} actions
+ */
+function mergeTopics(actions) {
+  const merged = [];
+  for (const action of actions) {
+    const last = merged.at(-1);
+    if (action.type !== 'setRepresentatives') merged.push(action);
+    else if (last?.type === action.type
+      && json(last.representatives) === json(action.representatives)) last.names.push(action.topic);
+    else merged.push({ ...action, names: [action.topic] });
+  }
+  return merged;
+}
+
 /** A sentence whose first word is the name of its row, or what gives the rows. */
 const words = {
   transfer: (each) => [['Sends', [sum(each), ' to ', inFull(each.to)]]],
@@ -70,9 +90,9 @@ const words = {
     each.reason && userText(each.reason)]],
   cancelProposal: 'Withdraws {proposal}',
   claimDeposit: 'Claims its deposit for {proposal}',
-  setRepresentatives: ({ topic, representatives: all }) => [['Delegates votes to', all.length
+  setRepresentatives: ({ names, representatives: all }) => [['Delegates votes to', all.length
     ? paragraphs(all.map(({ account, weight }) => [`${weight / 100}%: `, inFull(account)]))
-    : 'nobody', `Topic: ${topics[topic]}. Replaces all earlier representatives.`]],
+    : 'nobody', `${topicsText(names)}. Replaces all earlier representatives.`]],
   executeProposal: 'Retries the execution of {proposal}',
   signPetition: 'Petitions to {kind} {proposal}',
   claimStream: 'Claims the vested amount of {stream}',
@@ -153,7 +173,7 @@ const words = {
  * @param {Record<string, any>[]} actions
  * @param {Record<string, any>} [current] the sender's proven signers, which an action may keep
  */
-export const intents = (actions, current) => actions.flatMap((action) => {
+export const intents = (actions, current) => mergeTopics(actions).flatMap((action) => {
   const own = words[action.type];
   if (typeof own !== 'string') return own(action, current);
   const [, verb, rest] = /(\w+) (.*)/s.exec(own);

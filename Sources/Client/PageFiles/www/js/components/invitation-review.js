@@ -1,58 +1,103 @@
 // The terms that a new member reads before accepting an invitation.
 
-import { feeCeiling } from '../client/index.js';
-import { eligibleVotes } from '../model/governance/governance.js';
+import { feeCeiling, wire } from '../client/index.js';
+import { votingDate, votingStartText, warmUpText } from '../model/governance/governance.js';
 import { chain } from '../model/session.js';
 import { duration } from '../model/text/format.js';
 import { splitStorageCosts } from './costs.js';
-import { bold, inFull, terms, untranslated, userText } from './parts.js';
+import { allFields } from './details.js';
+import {
+  bold,
+  folded,
+  inFull,
+  note,
+  paragraph,
+  small,
+  terms,
+  untranslated,
+  userText,
+} from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
+/** @typedef {import('../model/governance/governance.js').VotingStart} VotingStart */
 
-/** @type {(invitation: Fields, planned: Fields, staking: Fields) => unknown} */
-export function acceptanceTerms(invitation, { transaction, simulation }, staking) {
-  /** @type {Fields[]} */
-  const actions = transaction.actions;
-  const stake = actions.find(({ type }) => type === 'delegate');
-  const representative = actions.at(-1)?.representatives?.[0].account;
-  const { deposit } = splitStorageCosts(simulation.events, transaction, chain);
-  const unbonding = duration(Number(chain.parameter('staking.unbonding')));
-  const profile = actions.find(({ type }) => type === 'setProfile');
-  const kept =
-    BigInt(invitation.amount) - BigInt(stake?.amount ?? 0) - deposit - feeCeiling(transaction);
+/** @type {(planned: Fields, type: string) => Fields | undefined} */
+const actionOf = ({ transaction }, type) =>
+  transaction?.actions.find((/** @type {Fields} */ each) => each.type === type);
+
+/** @type {(planned: Fields) => bigint} */
+const storageDeposit = ({ transaction, simulation }) =>
+  splitStorageCosts(simulation.events, transaction, chain).deposit;
+
+/** @type {(invitation: Fields, planned: Fields, start: VotingStart | null) => unknown} */
+export function acceptanceTerms(invitation, planned, start) {
+  const profile = actionOf(planned, 'setProfile');
+  const representative = actionOf(planned, 'setRepresentatives')?.representatives[0].account;
   return terms([
-    profile && [
-      'Public name',
-      untranslated(userText(profile.name)),
-      'You can change it later, but it stays in the chain’s history.',
-    ],
+    profile && ['Public name', untranslated(userText(profile.name))],
     ['You receive', bold(sure(invitation, chain.exact(invitation.amount)))],
-    stake
-      ? [
-          'You stake',
-          [chain.exact(stake.amount), ' with ', inFull(stake.validator)],
-          `Unbonding takes at least ${unbonding}. If the validator
-          double-signs, you can lose some or all of this stake.`,
-        ]
-      : ['You stake', 'Nothing', 'You need stake to vote. You can stake later.'],
-    stake &&
-      kept > 0n && [
-        'You keep',
-        `About ${chain.has(kept)}`,
-        'Unstaked, for fees, comments and proposal deposits.',
-      ],
-    stake && [
-      'Voting',
-      `Your stake counts in ${eligibleVotes(chain, /** @type {any} */ (staking))}.`,
+    actionOf(planned, 'delegate') && [
+      'You can vote',
+      bold(start ? sure(null, `from ${votingDate(start)}`) : 'in every new vote'),
+      start?.countsInPolls && 'And at once in new polls.',
     ],
     representative && [
       'Representative',
       inFull(representative),
       'On all topics, replacing any earlier choice. Your own vote overrides theirs.',
     ],
-    ['Fee', `${chain.exact(feeCeiling(transaction))} at most`, 'Paid from the invitation.'],
-    deposit > 0n && ['Storage deposit', chain.exact(deposit), 'Refundable.'],
-    ['Signing account', inFull(transaction.sender)],
   ]);
 }
+
+/** @type {(invitation: Fields, planned: Fields) => unknown} */
+export function stakeSummary(invitation, planned) {
+  const stake = actionOf(planned, 'delegate');
+  if (!stake) return paragraph('You stake nothing now, and cannot vote until you do.');
+  const costs = storageDeposit(planned) + feeCeiling(planned.transaction);
+  const kept = BigInt(invitation.amount) - BigInt(stake.amount) - costs;
+  return paragraph([
+    `To give you a vote, ${chain.exact(stake.amount)} is staked: it stays yours, but is locked and
+    at some risk.`,
+    kept > 0n && ` About ${chain.has(kept)} stays available for fees and proposals.`,
+  ]);
+}
+
+/** @param {Fields} planned */
+export function stakeTerms(planned) {
+  const stake = actionOf(planned, 'delegate');
+  const unbonding = duration(Number(chain.parameter('staking.unbonding')));
+  return (
+    stake &&
+    terms([
+      ['You stake', [chain.exact(stake.amount), ' with ', inFull(stake.validator)]],
+      ['Unbonding', `Getting your stake back takes at least ${unbonding}.`],
+      ['Slashing risk', 'If the validator double-signs, you can lose some or all of this stake.'],
+    ])
+  );
+}
+
+/** @param {Fields} planned */
+export function acceptanceDetails(planned) {
+  const { transaction } = planned;
+  const [fee, deposit] = [chain.exact(feeCeiling(transaction)), storageDeposit(planned)];
+  return folded(
+    `Details and fee (at most ${fee})`,
+    terms([
+      ['Fee', `${fee} at most`, 'Paid from the invitation.'],
+      deposit > 0n && ['Storage deposit', chain.exact(deposit), 'Refundable.'],
+      ['Signing account', inFull(transaction.sender)],
+    ]),
+    allFields(wire.actions, transaction.actions),
+  );
+}
+
+/** @param {VotingStart | null} start */
+export const votingNote = (start) =>
+  note(
+    '',
+    'check',
+    start
+      ? [paragraph(bold(sure(null, votingStartText(start)))), small(warmUpText(start))]
+      : paragraph(bold('You can vote in every vote that opens from now on.')),
+  );

@@ -8,7 +8,14 @@ import {
   rightsOf,
 } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
-import { candidacyOf, isSeating, stakeVotes } from '../model/governance/governance.js';
+import {
+  candidacyOf,
+  isSeating,
+  stakeVotes,
+  votingStart,
+  votingStartText,
+  warmUpText,
+} from '../model/governance/governance.js';
 import { markRead, unreadReplies } from '../model/governance/replies.js';
 import {
   motionsFor,
@@ -88,6 +95,8 @@ async function loadWallet(owner, newest) {
   const proposals = (await newest)?.items;
   const recent = list(`accounts/${address}/history`, {}, 100);
   const streams = list('streams', { recipient: address });
+  const path = `accounts/${address}/stake`;
+  const stake = proven(path, { limit: 100 }, check.about(address, check.stake));
   return gather({
     account: rightsOf(address),
     recovery: loadRecovery(owner),
@@ -95,7 +104,8 @@ async function loadWallet(owner, newest) {
     claims: claimsOf(address, recent, streams, proposals),
     replies: unreadReplies(address, recent, proposals).catch(() => null),
     milestones: streams.then((all) => dueMilestones(address, all)),
-    stake: proven(`accounts/${address}/stake`, { limit: 100 }, check.about(address, check.stake)),
+    stake,
+    start: stake.then((each) => (each.votingPower === '0' ? votingStart(each) : null)),
   });
 }
 
@@ -446,6 +456,10 @@ const TASK_KINDS = [
   ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),
   claimTasks,
   firstSteps,
+  ({ wallet }) =>
+    wallet?.start
+      ? [[votingStartText(wallet.start).slice(0, -1), warmUpText(wallet.start), 'Wallet', 'wallet']]
+      : [],
 ];
 
 /** @param {{owner: Fields, task: Task}} entry */

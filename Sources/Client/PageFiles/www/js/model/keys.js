@@ -1,7 +1,9 @@
 // The keys of this browser. WebCrypto holds them so that no script can read them, not even this
 // page's own: it can only ask for signatures.
 
-import { addressOfKey, fromHex, keyFor, keyFrom, random, toHex, utf8 } from '../client/index.js';
+import { addressOfKey, fromHex, keyFor, keyFrom, phrases, random, toHex, utf8 }
+  from '../client/index.js';
+import { pageProblem } from './node.js';
 import { storedKeys, transact } from './storage.js';
 
 const rounds = 1_000_000;
@@ -9,7 +11,6 @@ const rounds = 1_000_000;
 /** Whether this browser knows Ed25519 and keeps keys; some do neither in private windows. */
 export async function canKeepKeys() {
   try {
-    // WebKit rejects an all-zero seed (WebKit bug 307095).
     await keyFrom(new Uint8Array(32).fill(1));
     await storedKeys();
     return true;
@@ -21,10 +22,39 @@ export async function canKeepKeys() {
 /** @returns {Promise<boolean>} whether the browser may delete the stored keys without asking */
 export const mayEvictKeys = async () => !await navigator.storage?.persisted?.().catch(() => false);
 
-export async function keepKey(name, seed) {
-  const key = await keyFrom(seed);
+/**
+ * WebKitGTK rejects a seed whose first byte is zero (WebKit pull request 72772).
+ * @param {Uint8Array} seed
+ */
+const worksEverywhere = (seed) => seed[0] !== 0;
+
+/** @returns {Uint8Array} */
+export function newSeed() {
+  const seed = random(32);
+  return worksEverywhere(seed) ? seed : newSeed();
+}
+
+/** @returns {Promise<string[]>} */
+export async function newPhrase() {
+  const words = await phrases.newWords();
+  return worksEverywhere(await phrases.seedOf(words)) ? words : newPhrase();
+}
+
+/** @param {Uint8Array} seed */
+export const loadKey = (seed) => keyFrom(seed).catch((cause) => {
+  throw Object.assign(pageProblem('browser', 'This browser cannot load this key.',
+    'Use a current version of Chrome, Firefox or Safari.'), { cause });
+});
+
+/**
+ * @param {string} name
+ * @param {Uint8Array} seed
+ * @param {{testChain?: string}} [marks] the genesis hash of the only chain that may use the key
+ */
+export async function keepKey(name, seed, marks) {
+  const key = await loadKey(seed);
   const id = toHex(await addressOfKey(key.publicKey));
-  await renameKey({ id, ...key }, name);
+  await renameKey({ id, ...key, ...marks }, name);
   return id;
 }
 

@@ -1,6 +1,6 @@
 // The web app's client, which uses the node that this page came from, and its stream of events.
 
-import { Client, Problem, withJitter } from '../client/index.js';
+import { Client, Problem, hasCrypto, withJitter } from '../client/index.js';
 import { readRecord, updateRecord } from './storage.js';
 
 export const client = new Client({
@@ -22,6 +22,35 @@ export const { contact, getBytes } = client.node;
 
 export const pageProblem = (code, detail, hint) =>
   new Problem({ code: `page.${code}`, detail, hint });
+
+/** The first versions with Ed25519 in WebCrypto. `load-failure.js` and the manual list them too. */
+const UPDATE_ADVICE = 'Use Chrome or Edge 137, Firefox 129, Safari 17, or a later version.';
+/** Any valid point would do: this is the base point. */
+const PROBE_KEY = Uint8Array.from({ length: 32 }, (_, index) => (index ? 0x66 : 0x58));
+
+/** @type {Problem | null} set by `checkBrowser` */
+export let browserProblem = null;
+
+/** Without HTTPS, every browser lacks WebCrypto, and the screens say so instead. */
+export async function checkBrowser() {
+  const verifies = !hasCrypto
+    || await crypto.subtle.importKey('raw', PROBE_KEY, 'Ed25519', false, ['verify'])
+      .then(() => true, () => false);
+  if (verifies && 'canParse' in URL) return;
+  browserProblem = pageProblem('old_browser', 'This browser is too old for the app.',
+    `${verifies ? 'Some pages may fail.' : 'It cannot verify data or sign.'} ${UPDATE_ADVICE}`);
+}
+
+/**
+ * Words any error for the user. Nothing is known about what took effect before an unexpected one.
+ * @param {unknown} error
+ */
+export function explained(error) {
+  if (error instanceof Problem) return error;
+  return browserProblem ?? pageProblem('unexpected', 'The app met an unexpected error.',
+    `Reload the page. If you were sending a transaction, check your history before you repeat it.
+    If the error returns, try another browser and report it: ${String(error).slice(0, 200)}`);
+}
 
 /** Waits for several answers, and keeps their names. */
 export const gather = async (asked) => Object.fromEntries(await Promise.all(

@@ -261,17 +261,21 @@ export async function actorFor(as, recall = (_, ask) => ask()) {
 export const offeredMemberships = () =>
   memberships.filter(({ id, isActive, member }) => isMine(member) && (isActive || id === me.id));
 
-/** Reads the keys of this browser again, after one came or went. */
-export async function openAccounts() {
+/**
+ * Reads the keys of this browser again, after one came or went.
+ * @param {string} [chosen] the ID of the account to keep active, whatever another tab has chosen
+ */
+export async function openAccounts(chosen) {
   // Browsing works without storage. Whatever must be stored first fails later, with a message.
-  const [keys] = await Promise.all([hasCrypto ? storedKeys().catch(() => []) : [],
+  const [stored] = await Promise.all([hasCrypto ? storedKeys().catch(() => []) : [],
     loadRecords().catch(() => {})]);
+  const keys = stored.filter(({ testChain }) => !testChain || testChain === chain.genesisHash);
   accounts = keys.filter((key) => !key.credential).map((key) =>
     ({ ...key, address: addressText(fromHex(key.id), chain.prefix) }));
   keyring = keys.filter((key) => key.publicKey ?? key.credential).map((key) => ({ ...key,
     kind: key.credential ? 'passkey' : 'ed25519',
     publicKey: key.credential ? key.id.slice(8) : toHex(key.publicKey) }));
-  me = accountWith(readRecord('account'));
+  me = accountWith(chosen ?? readRecord('account'));
   given = new Map(Object.entries(book()));
   for (const { address, name } of accounts) given.set(address, name);
   nameIndex = null;

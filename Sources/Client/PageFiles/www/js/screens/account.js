@@ -4,7 +4,9 @@ import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText,
   from '../client/index.js';
 import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
-import { date, duration, inUnits } from '../model/text/format.js';
+import { votingDate, votingStart, votingStartText, warmingStake }
+  from '../model/governance/governance.js';
+import { date, inUnits } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { isProven, profileOf, proven, provenList } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
@@ -44,15 +46,17 @@ export function load({ id, query, recall, data }) {
     ? recall(id + JSON.stringify(authority), () => list(`${path}/history`, {}, 100)) : []));
   const streams = recall(`streams${id}`, () =>
     provenList('streams', { recipient: id }, 100, checkStream), 'gov');
+  const stake = proven(`${path}/stake`, { limit: 100 }, check.about(id, votingPower.stake));
   return gather({
-    account, recent, streams, staking: get('staking'),
+    start: stake.then((each) => warmingStake(each) > 0n
+      && recall(`start${id}`, () => votingStart(each))),
+    account, recent, streams, stake, staking: get('staking'),
     set: account.then((each) => ownersOf(each)),
     formerKeys: isMine(id) ? account.then((each) =>
       recall(`former${id}${JSON.stringify(each.authority)}`, () => formerKeyUses(each))) : [],
     watched: id === me?.address ? recall(`others${id}`, () => watched(id, recent)) : [],
     claims: id === me?.address
       ? recall(`claims${id}`, () => claimsOf(id, recent, streams).catch(() => null)) : [],
-    stake: proven(`${path}/stake`, { limit: 100 }, check.about(id, votingPower.stake)),
     representation: proven(`${path}/representatives`, {},
       check.about(id, votingPower.representatives)),
     profile: hasCommunity(chain) && recall(`profile${id}`, () => profileOf(id)),
@@ -66,13 +70,12 @@ export function load({ id, query, recall, data }) {
 export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
-/** @param {{stake: Record<string, any>, representation: {topics: {received: string}[]}}} data */
-function powerRemark({ stake: { bonded, votingPower: power }, representation }) {
-  const warmUpMs = Number(chain.parameter('staking.warmUp'));
-  const warming = BigInt(bonded) - BigInt(power);
-  // Reinvested rewards are always warming up, so a small difference is not worth a mention.
-  if (warmUpMs && warming > BigInt(bonded) / 20n) {
-    return `${chain.staked(warming)} of new stake votes after a warm-up of ${duration(warmUpMs)}`;
+/** @type {(data: Record<string, any>, mine: boolean) => unknown} */
+function powerRemark({ stake, start, representation }, mine) {
+  const power = stake.votingPower;
+  if (start) {
+    return sure(null, mine && power === '0' ? votingStartText(start)
+      : `${chain.staked(warmingStake(stake))} of new stake votes from ${votingDate(start)}`);
   }
   if (representation.topics.some(({ received }) => received !== '0')) return 'Plus delegated votes';
   return power === '0' ? 'Only staked tokens vote' : 'In a vote that opens now';
@@ -90,7 +93,7 @@ export function possessions(data, mine) {
     ['Available', sure(account, chain.has(nativeOf(account))), 'To send or stake'],
     ['Staked', sure(stake, chain.staked(stake.bonded)),
       ['Earns ', link(`accounts/${account.address}?kind=rewards`, 'rewards')]],
-    ['Voting power', surePower(stake, chain.staked(stake.votingPower)), powerRemark(data)],
+    ['Voting power', surePower(stake, chain.staked(stake.votingPower)), powerRemark(data, mine)],
     stake.unbonding !== '0' && ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     stake.claimable !== '0' && ['Staking rewards', sure(stake, chain.has(stake.claimable)),
@@ -269,7 +272,7 @@ export function view(page, wallet) {
     && paragraph([link('send', 'Send', 'button'), link('validators', 'Add stake', 'button plain')],
       'row')}${possessions(data, mine)}${formerKeyWarning(data.formerKeys)}
       ${wallet?.notices}
-      ${mine && account.exists && !module && !guardians && set.keys.length < 2
+      ${mine && account.exists && !module && !me.testChain && !guardians && set.keys.length < 2
         && html`<p class="soft">One key
         controls this account. ${link('keys/change', 'Add a second key')} or
         ${link('keys/guardians', 'set guardians')}.</p>`}</div>

@@ -398,19 +398,28 @@ export function comment() {
 const settledByTally = `settled by the current tally, as in a failed vote: a fifth goes to the
   treasury if the quorum is not met, and heavy opposition burns them.`;
 
-export const deposit = about('addDeposit', async ({
-  id, track, actions, discussion, deposit: { missing },
-}) => ({
-  title: `Deposit ${chain.exact(missing)}`, fields: { amount: missing },
-  terms: [['Voting opens', isSuspension({ actions }) ? 'At once'
-    : `As soon as a voting slot is free${discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
-    (await openingNotices({ track, actions })).delay]],
-  after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
-    hasRule(chain, 'settlesCancelledVotes') && !isSuspension({ actions })
-    && `If the proposer cancels the vote, deposits are ${settledByTally}`],
-  discussion && ['Withdrawal', 'Withdrawing the draft costs a fifth of its deposit.']],
-  command: `gov deposit ${id} ${chain.typed(missing)}`, done: 'Deposit added',
-}));
+/** Without an amount, the link offers all that is missing. */
+export const deposit = about('addDeposit', async (proposal, { amount: text }) => {
+  const { id, track, actions, discussion } = proposal;
+  const missing = BigInt(proposal.deposit.missing);
+  const amount = text == null ? missing
+    : BigInt(parseQuery('amount', text, parsePositiveAmount, chain));
+  return {
+    ...text != null && { back: [`deposit/${id}`, 'Back to the form'] },
+    title: `Deposit ${chain.exact(amount)}`, fields: { amount },
+    terms: [amount < missing
+      ? ['Still missing', chain.exact(missing - amount), 'Voting opens once others have added it.']
+      : ['Voting opens', isSuspension({ actions }) ? 'At once' : `As soon as a voting slot is free${
+        discussion ? ` after ${date(discussion.untilMs)}` : ''}`,
+      (await openingNotices({ track, actions })).delay]],
+    after: [['Refund', `${refund} If voting never opens, you can claim your deposit.`,
+      hasRule(chain, 'settlesCancelledVotes') && !isSuspension({ actions })
+      && `If the proposer cancels the vote, deposits are ${settledByTally}`],
+    discussion && ['Withdrawal', 'Withdrawing the draft costs a fifth of its deposit.']],
+    command: `gov deposit ${id} ${chain.typed(amount)}`, done: 'Deposit added',
+    remedy: 'Or go back and contribute a part.',
+  };
+});
 
 const claimDeposit = about('claimDeposit', (proposal) => ({
   title: 'Claim your deposit refund', ...becomesFree, command: `gov claim ${proposal.id}`,

@@ -7,8 +7,9 @@ import {
   listDelegates,
   representEverywhere,
 } from '../model/governance/delegates.js';
+import { votingStart, votingStartText, warmingStake } from '../model/governance/governance.js';
 import { profileOf } from '../model/light/seal.js';
-import { gather, list } from '../model/node.js';
+import { gather, get, list } from '../model/node.js';
 import { chain, me, nameOf, whoText } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { handOver } from '../components/forms.js';
@@ -38,9 +39,30 @@ import { sure } from '../components/verification.js';
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('../model/governance/delegates.js').Delegate} Delegate */
 
-/** Each entry takes two requests. */
+/** Each entry takes up to three requests. */
 const PAGE_SIZE = 10;
 const VOTES_SHOWN = 5;
+
+/**
+ * The directory counts all bonded stake, even if it cannot vote yet.
+ * @param {string} address
+ */
+async function loadWarming(address) {
+  if (!Number(chain.parameter('staking.warmUp'))) return { amount: 0n };
+  const stake = await get(`accounts/${address}/stake`, { limit: 1 });
+  const isNew = stake.votingPower === '0';
+  const start = isNew && address === me?.address && (await votingStart(stake));
+  return { amount: warmingStake(stake), isNew, start };
+}
+
+/** @param {Delegate & Fields} delegate */
+function powerText(delegate) {
+  const { amount, isNew, start } = delegate.warming;
+  if (start) return sure(null, votingStartText(start).slice(0, -1));
+  if (amount && isNew) return 'New stake is warming up';
+  const power = delegatePower(delegate) - amount;
+  return ['Votes with ', sure(null, chain.staked(power > 0n ? power : 0n))];
+}
 
 /** @param {Fields} page */
 export async function load({ query, data }) {
@@ -61,6 +83,7 @@ export async function load({ query, data }) {
       gather({
         ...each,
         profile: profileOf(each.address),
+        warming: loadWarming(each.address),
         votes: list(`accounts/${each.address}/votes`, {}, VOTES_SHOWN),
       }),
     ),
@@ -103,7 +126,7 @@ function entry(delegate) {
     column(
       statement && html`<figure class="said">${statement}</figure>`,
       folded(
-        html`<span>Votes with ${sure(null, chain.staked(delegatePower(delegate)))}: details</span>`,
+        html`<span>${powerText(delegate)}: details</span>`,
         html`<div class="stack"><h3>Recent votes</h3>
           ${votes.length ? votes.map(voteLine) : paragraph('None yet')}
           ${paragraph(link(`accounts/${address}?kind=votes`, 'Voting history'))}

@@ -1,4 +1,4 @@
-// Accepts an invitation in five screens: welcome, recovery phrase, confirmation, review and result.
+// Accepts an invitation in three steps: a name, a recovery phrase with its confirmation, and joining.
 // The tab's session storage keeps the progress across reloads. It holds the phrase until that is
 // confirmed, and the link until it is used.
 
@@ -14,13 +14,13 @@ import {
   wire,
 } from '../client/index.js';
 import { findInvitation, parseInvitation } from '../model/accounts/invitations.js';
-import { invitationStake, planAcceptance } from '../model/accounts/joining.js';
-import { validatorsWithCapacity } from '../model/accounts/staking.js';
+import { planAcceptance } from '../model/accounts/joining.js';
+import { isSound, stakeAfterReserve, validatorsWithCapacity } from '../model/accounts/staking.js';
 import { listDelegates } from '../model/governance/delegates.js';
-import { futureVotes } from '../model/governance/governance.js';
-import { canKeepKeys, keepKey } from '../model/keys.js';
+import { votingStart, warmUpEnd } from '../model/governance/governance.js';
+import { canKeepKeys, keepKey, newPhrase } from '../model/keys.js';
 import { lie, profileOf, verified } from '../model/light/seal.js';
-import { client, get, pageProblem } from '../model/node.js';
+import { browserProblem, client, explained, get, pageProblem } from '../model/node.js';
 import {
   accounts,
   actAs,
@@ -32,9 +32,14 @@ import {
   learnValidators,
   me,
 } from '../model/session.js';
-import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { acceptanceTerms } from '../components/invitation-review.js';
+import {
+  acceptanceDetails,
+  acceptanceTerms,
+  stakeSummary,
+  stakeTerms,
+  votingNote,
+} from '../components/invitation-review.js';
 import {
   bdi,
   button,
@@ -44,7 +49,6 @@ import {
   heading,
   inFull,
   link,
-  note,
   paragraph,
   select,
   small,
@@ -98,7 +102,7 @@ export async function load(page) {
   if (!(await canKeepKeys()))
     return {
       problem: {
-        message: 'This browser cannot store keys.',
+        message: browserProblem?.message ?? 'This browser cannot store keys.',
         hint: 'Open the link in an up-to-date browser, outside private browsing.',
       },
     };
@@ -122,7 +126,8 @@ function asProblem(problem) {
 /** @returns {Promise<Fields>} */
 async function loadStep() {
   const progress = savedProgress();
-  if (['phrase', 'confirm', 'done'].includes(progress.step)) return progress;
+  if (['phrase', 'confirm'].includes(progress.step)) return progress;
+  if (progress.step === 'done') return { ...progress, ...(await loadMembership(progress)) };
   const invite = parseInvitation(new URLSearchParams(progress.query));
   // Verification starts once the user has agreed to the link's checkpoint.
   const { invitation, ending } = await findInvitation(invite, progress.step === 'review');
@@ -141,7 +146,10 @@ async function loadStep() {
  */
 async function finishIfProven({ unsigned }) {
   const transaction = decoded(wire.transaction, unsigned, chain.prefix);
-  if ((await client.transactions.outcomeOf({ transaction })).state === 'succeeded') return finish();
+  if ((await client.transactions.outcomeOf({ transaction })).state === 'succeeded') {
+    finish();
+    return loadStep();
+  }
   const detail = 'The node reports that you have accepted this invitation, but gives no proof.';
   throw pageProblem('unverified', detail, 'Keep the link, and check your wallet’s balance.');
 }
@@ -172,9 +180,9 @@ async function loadReview({
   representative,
   validator: chosen,
 }) {
-  const [all, staking] = await Promise.all([learnValidators(), get('staking')]);
+  const [all, start] = await Promise.all([learnValidators(), warmUpEnd()]);
   directory ??= await listDelegates();
-  const validators = validatorsWithCapacity(all, invitationStake(invitation));
+  const validators = validatorsWithCapacity(all, stakeAfterReserve(invitation.amount));
   const isOffered = chosen === '' || validators.some(({ operator }) => operator === chosen);
   const validator = isOffered ? chosen : (validators[0]?.operator ?? '');
   saveProgress({ ...savedProgress(), validator });
@@ -187,8 +195,17 @@ async function loadReview({
     validator,
     representative,
   }).catch(asProblem);
-  return { validators, validator, name, staking, planned };
+  return { validators, validator, name, start, planned };
 }
+
+/**
+ * Never throws: the account has joined, whether or not the node responds now.
+ * @param {Fields} progress
+ */
+const loadMembership = ({ account }) =>
+  get(`accounts/${account}/stake`)
+    .then(async (stake) => ({ hasStake: stake.bonded !== '0', start: await votingStart(stake) }))
+    .catch(() => ({}));
 
 function finish() {
   const { account, outcome } = savedProgress();
@@ -207,7 +224,9 @@ function advance(page, task) {
       const change = await task();
       saveProgress({ ...savedProgress(), ...change });
     } catch (error) {
-      page.set(asProblem(error));
+      // The buttons must work again, whatever went wrong.
+      if (!(error instanceof Problem)) console.error(error);
+      page.set({ problem: explained(error) });
     }
     page.data = await loadStep().catch(asProblem);
     if (page.state.turn === turn) page.set({ turn: null });
@@ -226,6 +245,12 @@ const stepButton = (
   tone,
 ) => html`<button class="button ${tone}" type="button" @click="${() => advance(page, task)}"
     ?disabled="${page.state.turn || lie}">${text}</button>`;
+
+/** @param {number} current */
+const progressSteps = (current) =>
+  html`<ol class="steps" aria-label="Step ${current + 1} of 3">${['Name', 'Phrase', 'Join'].map(
+    (name, index) => html`<li aria-current="${index === current && 'step'}">${name}</li>`,
+  )}</ol>`;
 
 /** @param {string} [value] */
 const nameField = (value) =>
@@ -252,14 +277,16 @@ function welcome(page) {
     if (account) return { step: 'review', account };
     return {
       step: 'phrase',
-      words: savedProgress().words ?? (await phrases.newWords()),
+      words: savedProgress().words ?? (await newPhrase()),
       positions: positionsToConfirm(),
     };
   };
   return [
     heading(
       ['Join ', bdi(communityName())],
-      `You are invited, with ${chain.exact(invitation.amount)} to stake and vote.`,
+      `You are invited to become a member, and receive ${chain.exact(invitation.amount)}.`,
+      '',
+      progressSteps(0),
     ),
     profileStatement(community),
     terms([
@@ -296,7 +323,7 @@ function welcome(page) {
 
 /** @param {Fields} page */
 const phrase = (page) => [
-  heading('Write down your recovery phrase', '', 'Step 2 of 5'),
+  heading('Write down your recovery phrase', '', '', progressSteps(1)),
   paragraph(`Only these 24 words, in this order, can restore your account. Never share them, not
     even with the person who invited you.`),
   phraseList(page.data.words),
@@ -327,7 +354,8 @@ function confirm(page) {
     heading(
       'Confirm your recovery phrase',
       'Enter these three words from your written copy.',
-      'Step 3 of 5',
+      '',
+      progressSteps(1),
     ),
     form(
       submit,
@@ -345,9 +373,8 @@ async function accept({ invite, invitation, account, name, validator, representa
   async function confirm(fresh) {
     if (fresh.transaction.maxFee > feeCeiling(planned.transaction))
       throw pageProblem('fee_rose', 'The fee has risen.', 'Check the review again.');
-    const votes = await futureVotes();
     const outcome = validator
-      ? `You have staked ${chain.exact(invitationStake(invitation))}. It counts in ${votes}.`
+      ? `You have staked ${chain.exact(stakeAfterReserve(invitation.amount))}.`
       : 'The tokens are in your wallet. Stake them to vote.';
     saveProgress({ ...savedProgress(), outcome, unsigned: toHex(wire.bytesOf(fresh.transaction)) });
     await actAs(toHex(addressBytes(account)));
@@ -362,53 +389,71 @@ async function accept({ invite, invitation, account, name, validator, representa
 function refusal({ message, hint, code, facts }, name) {
   const advice =
     code === 'gov.paused' && facts?.module?.value === 'staking'
-      ? 'To join now, choose “Do not stake now” under Validator, and stake after the pause.'
+      ? 'To join now, choose “Do not stake now” under “Validator and risks”, and stake after the pause.'
       : `Try other choices${name ? ', or go back and clear your name' : ''}. ${hint ?? ''}`;
   return trouble({ message, code, hint: advice }, 'Nothing was signed.');
 }
 
+/**
+ * A fold that opens if its content needs attention, and never closes under the user's hands.
+ * @type {(page: Fields, title: string, needsAttention: unknown, content: unknown[]) => unknown}
+ */
+function choice({ state }, title, needsAttention, content) {
+  state[title] ||= Boolean(needsAttention);
+  return html`<details class="terminal" ?open="${state[title]}"><summary>${title}</summary>
+    <div class="stack">${content}</div></details>`;
+}
+
+/** @type {(page: Fields) => (event: {target: HTMLSelectElement}) => void} */
+const choose =
+  (page) =>
+  ({ target: { id, value } }) =>
+    advance(page, () => ({ [id]: value }));
+
 /** @param {Fields} page */
-function review(page) {
-  const {
-    invitation,
-    planned,
-    staking,
-    validators,
-    validator,
-    account,
-    name,
-    typedName,
-    representative = '',
-  } = page.data;
-  const delegates = (directory ?? []).filter(({ address }) => address !== account);
-  const chosen = delegates.find(({ address }) => address === representative);
-  /** @param {{target: HTMLSelectElement}} event */
-  const change = ({ target: { id, value } }) => advance(page, () => ({ [id]: value }));
-  return [
-    heading('Review and join', '', 'Step 4 of 5'),
-    select(
-      'validator',
-      'Validator',
-      [...validators.map(validatorChoice), ['', 'Do not stake now']],
-      validator,
-      change,
-    ),
+function validatorFold(page) {
+  const { validators, validator, planned } = page.data;
+  const chosen = validators.find((/** @type {Fields} */ each) => each.operator === validator);
+  const options = [...validators.map(validatorChoice), ['', 'Do not stake now']];
+  const isDoubtful = chosen && !isSound(chosen);
+  return choice(page, 'Validator and risks', planned.problem || !chosen || isDoubtful, [
+    select('validator', 'Validator', options, validator, choose(page)),
     small(
       validators.length
-        ? 'Validators run the network and cannot spend your stake. You can switch later.'
+        ? `Validators run the network and cannot spend your stake. The app suggests a small and
+          reliable one, and you can switch later.`
         : 'No validator has capacity for this stake right now.',
     ),
-    delegates.length > 0 && [
-      select(
-        'representative',
-        'Representative (optional)',
-        [['', 'None'], ...delegates.map(delegateOption)],
-        representative,
-        change,
+    isDoubtful &&
+      paragraph(
+        'This validator is inactive, misses blocks, has an offence or resembles another.',
+        'care',
       ),
+    stakeTerms(planned),
+  ]);
+}
+
+/** @param {Fields} page */
+function representativeFold(page) {
+  const { account, representative = '' } = page.data;
+  const delegates = (directory ?? []).filter(({ address }) => address !== account);
+  const chosen = delegates.find(({ address }) => address === representative);
+  const options = [['', 'None'], ...delegates.map(delegateOption)];
+  return (
+    delegates.length > 0 &&
+    choice(page, 'Let someone vote for you', representative, [
+      select('representative', 'Representative (optional)', options, representative, choose(page)),
       small('Votes for you whenever you do not. Names are self-declared, so check the address.'),
       chosen && profileCard(chosen.address, chosen.profile),
-    ],
+    ])
+  );
+}
+
+/** @param {Fields} page */
+function review(page) {
+  const { invitation, planned, start, name, typedName } = page.data;
+  return [
+    heading('Review and join', '', '', progressSteps(2)),
     typedName &&
       !name &&
       paragraph(
@@ -416,7 +461,9 @@ function review(page) {
       ),
     planned.problem
       ? refusal(planned.problem, name)
-      : acceptanceTerms(invitation, planned, staking),
+      : [acceptanceTerms(invitation, planned, start), stakeSummary(invitation, planned)],
+    validatorFold(page),
+    representativeFold(page),
     paragraph(
       [
         !planned.problem &&
@@ -427,14 +474,15 @@ function review(page) {
       ],
       'row',
     ),
-    planned.transaction && allFields(wire.actions, planned.transaction.actions),
+    planned.transaction && acceptanceDetails(planned),
   ];
 }
 
 /** @param {Fields} page */
-const done = ({ data: { account, outcome } }) => [
+const done = ({ data: { account, outcome, hasStake, start } }) => [
   heading(['Welcome to ', bdi(communityName())]),
-  note('', 'check', paragraph(outcome)),
+  hasStake && votingNote(start),
+  paragraph(outcome),
   terms([['Your address', inFull(account), 'Share it to receive tokens.']]),
   paragraph(
     [link('', 'Go to Home', 'button'), link('wallet', 'Open the wallet', 'button plain')],

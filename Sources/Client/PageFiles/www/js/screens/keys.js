@@ -74,12 +74,17 @@ async function signersFrom(values) {
  * An unreadable history must not keep a guardian from helping, so it only warns.
  * @type {(account: object, set: {keys: {publicKey: string}[]}) => Promise<string[] | false>}
  */
-const usedKeyRisk = (account, { keys }) =>
-  Promise.all(keys.map(({ publicKey }) => isUsedKey(account, publicKey))).then(
-    (used) => used.includes(true) && ['bad', 'This account has used this key before.',
-      'A thief may have it. Do not approve. Ask the owner in person for a key from a new wallet.'],
-    () => ['care', 'This node cannot tell whether the account has used this key before.',
-      'Confirm with the owner in person that the key is new.']);
+async function usedKeyRisk(account, { keys }) {
+  const used = await Promise.all(keys.map(({ publicKey }) =>
+    isUsedKey(account, publicKey).catch(() => null)));
+  if (used.includes(true)) {
+    return ['bad', 'This account has used this key before.',
+      'A thief may have it. Do not approve. Ask the owner in person for a key from a new wallet.'];
+  }
+  return used.includes(null) && ['care',
+    'This node cannot tell whether the account has used this key before.',
+    'Confirm with the owner in person that the key is new.'];
+}
 
 /**
  * Each has its `fields`, what they have at `first`, and the `deed` that follows from them.

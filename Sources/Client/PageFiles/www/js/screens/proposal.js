@@ -5,9 +5,10 @@ import { held } from '../model/governance/attachments.js';
 import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { date, duration, left, ratioPercent } from '../model/text/format.js';
-import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, futureVotes, isLive,
+import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isLive,
   isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
-  petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
+  petitionNeeded, votingStart, votingStartText, warmUpEnd, warmUpText, withdrawalCost }
+  from '../model/governance/governance.js';
 import { gather, get } from '../model/node.js';
 import { listBallots, provenProposal, provenWeight } from '../model/governance/proposals.js';
 import { ballotCacheMs } from '../model/refresh.js';
@@ -59,6 +60,17 @@ async function cachedBallots(state, limit, proposal, weight) {
   return state.ballots.items;
 }
 
+/**
+ * When an account without power in this vote can take part in others.
+ * @param {string} voter
+ */
+async function outlookOf(voter) {
+  const stake = await get(`accounts/${voter}/stake`);
+  const hasStake = stake.bonded !== '0';
+  return { hasStake, start: await (hasStake ? stake.votingPower === '0' && votingStart(stake)
+    : warmUpEnd()) };
+}
+
 export function load({ id, query, recall, state }) {
   state.thread ??= new Thread();
   state.ballotsMax ??= BALLOTS_PER_PAGE;
@@ -69,8 +81,7 @@ export function load({ id, query, recall, state }) {
     const weight = me && provenWeight(id, voter);
     const data = await gather({
       proposal, ballotsMax, voter, weight,
-      // Only explains why an account cannot vote.
-      laterVotes: weight?.then(({ power }) => power === '0' && futureVotes()),
+      outlook: weight?.then(({ power }) => power === '0' && recall('outlook', () => outlookOf(voter))),
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
       opening: proposal.then(openingNotices),
@@ -370,7 +381,11 @@ const powerTitle = (voter) =>
   (voter === me.address && !me.member ? 'Your voting power' : ['Voting power of ', who(voter)]);
 
 /** Why somebody without a key, or without stake, cannot vote. */
-function bystander({ proposal, voter, weight, laterVotes }) {
+function bystander({ voter, weight, outlook }) {
+  if (!me && hasCrypto && chain.kind === 'dev') {
+    return weighs('Your vote', 'You need a wallet', 'This is a devnet, so a test wallet will do.',
+      link('try', 'Get a test wallet', 'button'));
+  }
   if (!me) {
     return weighs('Your vote', 'You need a wallet', hasCrypto
       ? 'Setup takes about three minutes.' : 'Voting needs HTTPS.',
@@ -378,10 +393,16 @@ function bystander({ proposal, voter, weight, laterVotes }) {
   }
   if (canCastBallot(weight)) return null;
   if (exclusionText(weight)) return weighs(powerTitle(voter), 'None', exclusionText(weight));
-  return weighs(powerTitle(voter), 'None', html`${who(voter)} had no stake at this
-    vote’s snapshot, block ${proposal.snapshot}. New stake counts in
-    ${laterVotes}.`,
-  link('validators', 'Stake for future votes', 'button plain'));
+  const { hasStake, start } = outlook;
+  if (!hasStake) {
+    return weighs(powerTitle(voter), 'None', `Only tokens that were staked before this vote opened
+      count. ${start ? warmUpText(start) : ''}`,
+    link('validators', 'Stake for future votes', 'button plain'));
+  }
+  return weighs(powerTitle(voter), 'None', start
+    ? [bold(sure(null, votingStartText(start))), ` ${warmUpText(start)}`]
+    : 'Your stake is too new for this vote. It counts in votes that open from now on.',
+  me.testChain && link('try', 'Find a vote for your test wallet', 'button plain'));
 }
 
 /** Prefers the proven ballot list to the account's summary, which older chains cannot prove. */
@@ -419,7 +440,7 @@ function deeds({ proposal, ownDeposit, canReopen }) {
       `Until ${date(proposal.discussion.revisableUntilMs)}. Revisions left:
       ${REVISIONS_MAX - proposal.revisions.count}.`],
     (status === 'deposit' || isOwnDraft) && deposit.missing !== '0'
-      && ['Add to the deposit', 'do/deposit', refund],
+      && ['Add to the deposit', `deposit/${id}`, refund],
     status === 'queued' && failure && ['Retry execution', 'do/execute', 'You pay the gas fee.'],
     canReopen && petition('reopen'),
     petition('cancel'),
@@ -430,7 +451,7 @@ function deeds({ proposal, ownDeposit, canReopen }) {
     isOwnDraft && [proposal.election ? 'Cancel the election' : 'Withdraw draft', 'do/cancel',
       withdrawalCost(chain, proposal)],
   ].filter(Boolean).map(([text, path, remark, query]) => html`<div>
-    ${link(asked(path, { ...query, id }), text, 'button plain')}
+    ${link(path.startsWith('deposit') ? path : asked(path, { ...query, id }), text, 'button plain')}
     ${small(remark)}</div>`);
 }
 

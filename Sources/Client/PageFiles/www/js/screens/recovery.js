@@ -12,7 +12,15 @@ import {
 } from '../model/accounts/authority.js';
 import { verified } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
-import { accounts, chain, isMine, keyring, me, personalAddress } from '../model/session.js';
+import {
+  accounts,
+  chain,
+  isMine,
+  keyring,
+  me,
+  openAccounts,
+  personalAddress,
+} from '../model/session.js';
 import { Mistake, inputs, read, reading } from '../components/forms.js';
 import {
   asked,
@@ -73,6 +81,8 @@ export const hasOtherRequest = (address, key) =>
 /** @param {Fields} page */
 export async function load({ query, recall }) {
   if (!query.has('key')) return null;
+  // Another tab may have created a wallet and made a request since this one was opened.
+  await openAccounts(me?.id);
   const [address, key] = ['account', 'key'].map((name) => query.get(name)?.toLowerCase() ?? '');
   if (!addressBytes(address, chain.prefix) || !/^[\da-f]{64}$/.test(key))
     throw problem('This recovery link is invalid.', 'Ask the owner to send it again.');
@@ -108,6 +118,7 @@ export async function load({ query, recall }) {
 export async function askGuardians(account) {
   if (!account.guardians)
     throw new Mistake('0.account', 'This account has no guardians. Check its address.');
+  await openAccounts(me.id);
   if (![undefined, account.address].includes(requestedRecovery(me.address))) {
     throw new Mistake(
       '0.account',

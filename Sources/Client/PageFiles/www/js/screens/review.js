@@ -63,7 +63,7 @@ function shownActions({ data: { deed, motion }, state }) {
 export async function prepareReview(outline, query) {
   const deed = { back: ['wallet', 'Back to the wallet'], next: ['wallet', 'Open the wallet'],
     ...outline, feePayer: accounts.find(({ id }) => id === query.get('payer'))?.address };
-  deed.back = [formPath(deed.back[0]), deed.back[1]];
+  deed.back = [formPath(deed.back[0], deed.sender), deed.back[1]];
   // Without its terms, the transaction must not be signable even if a second dry run succeeds.
   if (deed.problem) return { deed, problem: deed.problem };
   // The cost is that of the longest reason and title, so that none makes it higher.

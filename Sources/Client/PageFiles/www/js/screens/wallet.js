@@ -4,9 +4,10 @@
 
 import { fromHex, hasCrypto, phrases, short } from '../client/index.js';
 import { isKeyReplaced, rightsOf } from '../model/accounts/authority.js';
-import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, renameKey, sealed, unsealed }
+import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, newPhrase, renameKey, sealed, unsealed }
   from '../model/keys.js';
-import { accounts, actAs, keyring, me, nativeOf, openAccounts } from '../model/session.js';
+import { browserProblem } from '../model/node.js';
+import { accounts, actAs, chain, keyring, me, nativeOf, openAccounts } from '../model/session.js';
 import { html } from '../components/dom.js';
 import { asked, bdi, button, caution, copy, field, folded, foldedSection, form, heading, icon,
   identicon, link, listed, paragraph, save, section, shell, small, soft, trouble }
@@ -33,8 +34,8 @@ export async function load(page) {
 const apiPort = location.port || 7070;
 
 const cannot = () => (hasCrypto
-  ? heading('Wallet unavailable', `This browser cannot store keys. Update it, or leave private
-    browsing.`)
+  ? heading('Wallet unavailable', browserProblem?.message
+    ?? 'This browser cannot store keys. Allow site data, or leave private browsing.')
   : [heading('The wallet needs HTTPS', `Browsers disable signing and verification over plain HTTP,
     because anyone on the network could alter the app. You can still browse the chain.`),
   section('instead', 'What you can do', [paragraph('Ask the node’s operator for an HTTPS address.'),
@@ -54,13 +55,13 @@ function settings(page) {
       <p class="code" translate="no">${short(address)}</p>
       ${id === me.id ? html`<span class="soft">Active</span>`
         : button('Switch', () => change(actAs(id)), 'plain slim')}`)}
-    ${!me.member
+    ${!me.member && !me.testChain
       && account.nameForm(me.address, 'Rename', (name) => change(renameKey(me, name || me.name)))}
     <p class="row">${account.links({ 'wallet?new': 'Add a wallet',
       'keys/use': 'Add an existing account',
     discover: 'Find my accounts', 'keys/group': 'Create a multisig', sign: 'Sign a file',
     book: 'Address book', recovery: 'Ask your guardians' })}
-      ${!me.member && button('Remove this wallet', () => (me.publicKey
+      ${!me.member && button('Remove this wallet', () => (me.publicKey && !me.testChain
     ? page.set({ isForgetting: true }) : change(forgetKey(me.id))), 'plain slim')}</p>
     ${page.state.isForgetting && caution('care', 'Have you saved the recovery phrase?',
       `Without the phrase or a backup file, you permanently lose the key of ${me.name}, for every
@@ -77,6 +78,9 @@ const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
   'This browser may delete your wallet.', `Safari does so after 7 days without a visit. Keep your
   recovery phrase and account addresses on paper.`);
 
+const testWalletNotice = () => caution('care small', 'This is a test wallet.', [
+  'It has no recovery phrase and works only on this devnet. ', link('try', 'Find a vote'), '.']);
+
 export function view(page) {
   const { canKeep, own, found } = page.data;
   if (!canKeep) return cannot();
@@ -84,7 +88,7 @@ export function view(page) {
   // Third parties can trigger this notice, so it only comes first if the account looks empty.
   const [notice, isEmpty] = [discoveryNotice(found), nativeOf(own.account) === '0'];
   return account.view({ ...page, id: me.address, data: own }, {
-    notices: [isEmpty && notice, evictionWarning(page)],
+    notices: [isEmpty && notice, me.testChain ? testWalletNotice() : evictionWarning(page)],
     settings: [settings(page), !isEmpty && notice] });
 }
 
@@ -102,7 +106,7 @@ async function keep(page, name, seed) {
     const suggested = !name && await suggestedName(me.address);
     if (suggested) await renameKey(me, suggested).then(() => openAccounts());
   } catch (problem) {
-    if (problem.code !== 'page.storage') throw problem;
+    if (!['page.storage', 'page.browser'].includes(problem.code)) throw problem;
     page.set({ wrong: { storage: problem } });
     document.getElementById('result')?.focus();
     return;
@@ -120,7 +124,7 @@ const naming = (value) =>
 /** No page protects from the node that serves it, and nobody should find that out too late. */
 function trust(page) {
   const start = async () =>
-    go(page, 'write', { words: await phrases.newWords(), asked: positionsToConfirm() });
+    go(page, 'write', { words: await newPhrase(), asked: positionsToConfirm() });
   return html`${isOwnMachine
     ? html`<p>${icon('check')} This app is served from your own computer.</p>`
     : caution('care', `The operator of ${location.host} could alter this app and steal your
@@ -130,7 +134,9 @@ function trust(page) {
       shell('althing keys new wallet'))}
     <p class="row">${button('Create a wallet', start, '')}
       ${button('Restore a wallet', () => go(page, 'open'))}
-      ${link('keys/use', 'Add an existing account', 'button plain')}</p>`;
+      ${link('keys/use', 'Add an existing account', 'button plain')}</p>
+    ${chain.kind === 'dev' && paragraph(['This is a devnet, so you can also ',
+    link('try', 'get a test wallet'), ' without a recovery phrase.'])}`;
 }
 
 function write(page) {

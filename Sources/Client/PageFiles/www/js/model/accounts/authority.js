@@ -146,7 +146,8 @@ const KEY_CHANGES = /^(accountCreated|authority(Planned|Changed)|recoveryAgreed)
 /**
  * Whether an account has or had this key as a signer or session key. A thief may have such a key,
  * so nobody must vouch for it. The past comes from the node's history, which is unverified.
- * @type {(account: Fields, publicKey: string) => Promise<boolean>}
+ * @type {(account: Fields, publicKey: string) => Promise<boolean | null>} null if that history
+ *   is cut short, which a thief can cause with many key changes
  */
 export async function isUsedKey({ address, authority, sessions, recovery }, publicKey) {
   /** @param {unknown} value */
@@ -169,7 +170,9 @@ export async function isUsedKey({ address, authority, sessions, recovery }, publ
         if (problem.status !== 404) throw problem;
       }),
     );
-  return namesKey((await Promise.all(changes)).map((each) => each?.actions));
+  const transactions = await Promise.all(changes);
+  if (namesKey(transactions.map((each) => each?.actions))) return true;
+  return history.length < KEY_HISTORY_MAX && transactions.every(Boolean) ? false : null;
 }
 
 /**

@@ -1,13 +1,7 @@
 // Invitation links and their status.
 
-import {
-  addressBytes,
-  checkInvitation,
-  fromHex,
-  keyFrom,
-  same,
-  toHex,
-} from '../../client/index.js';
+import { addressBytes, checkInvitation, fromHex, same, toHex } from '../../client/index.js';
+import { loadKey } from '../keys.js';
 import { proven } from '../light/seal.js';
 import { client, get, list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
@@ -59,7 +53,7 @@ export function parseInvitation(query) {
 
 /** @param {string} secret */
 export async function invitationKey(secret) {
-  const { publicKey, privateKey } = await keyFrom(fromHex(secret));
+  const { publicKey, privateKey } = await loadKey(fromHex(secret));
   return { kind: 'ed25519', publicKey: toHex(publicKey), privateKey };
 }
 

@@ -1,38 +1,15 @@
 // The transaction that accepts an invitation.
 
-import { INVITATION_MODULE, addressText, atPrice, numberedAccount } from '../../client/index.js';
+import { INVITATION_MODULE, addressText, numberedAccount } from '../../client/index.js';
 import { representEverywhere } from '../governance/delegates.js';
-import { commentCharge } from '../governance/governance.js';
 import { pageProblem } from '../node.js';
 import { chain, keyring } from '../session.js';
 import { plan, submit } from '../transactions/transaction.js';
 import { invitationKey } from './invitations.js';
+import { stakeAfterReserve } from './staking.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {import('./invitations.js').Link} Link */
-
-/** Enough for several hundred votes. */
-const RESERVE_GAS = 100_000_000;
-const RESERVE_COMMENTS = 100n;
-
-/**
- * A member keeps enough for fees, comments and a poll's deposit, up to a quarter of the amount.
- * `althing invite accept` follows the same rule.
- * @param {Fields} invitation
- */
-export function invitationStake({ amount }) {
-  const [minimum, base, factor] = [
-    'staking.minDelegation',
-    'gov.depositBase',
-    'gov.textDeposit',
-  ].map((name) => BigInt(chain.parameter(name)));
-  const fees = atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
-  const wanted = fees + RESERVE_COMMENTS * commentCharge(1) + base * factor;
-  const quarter = BigInt(amount) / 4n;
-  const affordable = wanted < quarter ? wanted : quarter;
-  const rest = BigInt(amount) - (affordable > fees ? affordable : fees);
-  return rest > minimum ? rest : minimum;
-}
 
 /**
  * @param {Link} link
@@ -56,7 +33,8 @@ export async function planAcceptance(
   /** @type {Fields[]} */
   const actions = [{ type: 'acceptInvitation', invitation: invitation.id }];
   if (name) actions.push({ type: 'setProfile', name, statement: '', link: '' });
-  if (validator) actions.push({ type: 'delegate', validator, amount: invitationStake(invitation) });
+  if (validator)
+    actions.push({ type: 'delegate', validator, amount: stakeAfterReserve(invitation.amount) });
   if (representative) actions.push(...representEverywhere(representative));
   const options = { feePayer, payerKey: key.publicKey, keys, mayShare: false, confirm };
   return (confirm ? submit : plan)(account, actions, options).catch((problem) => {

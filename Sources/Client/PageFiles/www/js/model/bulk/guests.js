@@ -2,6 +2,7 @@
 
 import { random, toHex } from '../../client/index.js';
 import { invitationKey } from '../accounts/invitations.js';
+import { newSeed } from '../keys.js';
 import { client, list, pageProblem } from '../node.js';
 import { chain } from '../session.js';
 import { withStorageLock } from '../storage.js';
@@ -120,7 +121,7 @@ async function addLinks(rows, matches, linkTo) {
     const earlier = matches
       .get(row)
       ?.findLast((each) => !each.isSigned && each.row.cells && !used.has(each.row.action.key))?.row;
-    const secret = toHex(random(32));
+    const secret = toHex(newSeed());
     row.action.key = earlier?.action.key ?? (await invitationKey(secret)).publicKey;
     const link = earlier?.cells?.at(-1) ?? linkTo(secret);
     row.cells = [...(row.cells ?? []), chain.exact(row.action.amount), link];

@@ -2,9 +2,9 @@
 
 import { hasCommunity, hasOversight, hasRule } from '../../client/index.js';
 import { chainNow } from '../clock.js';
-import { get } from '../node.js';
+import { get, list } from '../node.js';
 import { chain } from '../session.js';
-import { date, duration } from '../text/format.js';
+import { date, day, duration } from '../text/format.js';
 
 /** @typedef {{code?: string | null, facts?: Record<string, {value: string}> | null}} Step */
 
@@ -30,9 +30,30 @@ export function outflowWaitEnd({ history }) {
   return step?.code === 'gov.outflow_wait' ? Number(step.facts?.until?.value) || null : null;
 }
 
+const BONDING_EVENTS = ['delegated', 'unbondingCancelled', 'validatorCreated'];
+
+/** @typedef {{atMs: number, isEstimate?: boolean, countsInPolls?: boolean}} VotingStart */
+
 /**
- * Describes the votes in which a change of stake or representatives counts. The warm-up is
- * approximate because it starts at the end of the current epoch.
+ * A warm-up starts when its epoch ends. That estimate drifts, so it gives only the day.
+ * @param {VotingStart} start
+ */
+export function votingDate({ atMs, isEstimate }) {
+  if (!isEstimate) return date(atMs);
+  return atMs - chainNow() > 2 * 86_400_000 ? day(atMs) : `about ${date(atMs)}`;
+}
+
+/** @param {VotingStart} start */
+export const votingStartText = (start) => `You can vote from ${votingDate(start)}.`;
+
+/** @param {VotingStart} start */
+export const warmUpText = ({ countsInPolls }) =>
+  `New stake counts in votes that open after a warm-up of ${duration(
+    Number(chain.parameter('staking.warmUp')),
+  )}.${countsInPolls ? ' While the chain is new, it already counts in new polls.' : ''}`;
+
+/**
+ * Describes the votes in which a change of stake or representatives counts.
  * @param {{parameter: (name: string) => unknown}} chain
  * @param {{nextElection: {expected: {atMs: number}}}} staking
  * @returns {string}
@@ -40,21 +61,69 @@ export function outflowWaitEnd({ history }) {
 export function eligibleVotes(chain, { nextElection }) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
   if (!warmUpMs) return 'votes that open from now on';
-  const from = date(nextElection.expected.atMs + warmUpMs);
-  return `votes that open after a warm-up of about ${duration(warmUpMs)} (from about ${from})`;
+  const from = votingDate({ atMs: nextElection.expected.atMs + warmUpMs, isEstimate: true });
+  return `votes that open from ${from}, after a warm-up of ${duration(warmUpMs)}`;
+}
+
+/** Polls skip the warm-up during a new chain's opening delay. */
+async function pollsCountNewStake() {
+  if (!hasOversight(chain) || !Number(chain.parameter('staking.warmUp'))) return false;
+  return (await get('gov/opening-delay').catch(() => null))?.end?.atMs > chainNow();
 }
 
 /**
- * Like `eligibleVotes`, with the polls that count new stake during a new chain's opening delay.
+ * Like `eligibleVotes`, with the polls that count new stake at once.
  * @param {Parameters<typeof eligibleVotes>[1]} [staking]
  */
 export async function futureVotes(staking) {
   const votes = eligibleVotes(chain, staking ?? (await get('staking')));
-  if (!hasOversight(chain) || !Number(chain.parameter('staking.warmUp'))) return votes;
-  const delay = await get('gov/opening-delay').catch(() => null);
-  return delay?.end?.atMs > chainNow()
+  return (await pollsCountNewStake())
     ? `polls that open from now on, and in other ${votes}`
     : votes;
+}
+
+/**
+ * When stake that was bonded at a height, by default now, starts to vote. Unverified.
+ * @type {(height?: number) => Promise<VotingStart | null>} null on a chain without a warm-up
+ */
+export async function warmUpEnd(height = Infinity) {
+  const warmUpMs = Number(chain.parameter('staking.warmUp'));
+  if (!warmUpMs) return null;
+  const [staking, countsInPolls] = await Promise.all([get('staking'), pollsCountNewStake()]);
+  const epoch =
+    height < staking.firstHeight &&
+    (await get(`blocks/${height}`)
+      .then((block) => get(`epochs/${block.epoch}`))
+      .catch(() => null));
+  // If the node has pruned the block, the current epoch gives the latest possible date.
+  const endMs = epoch?.endTime ? Date.parse(epoch.endTime) : null;
+  const atMs = (endMs ?? staking.nextElection.expected.atMs) + warmUpMs;
+  return { atMs, isEstimate: !endMs, countsInPolls };
+}
+
+/**
+ * The part of an account's stake that cannot vote yet. Reinvested rewards are always warming up,
+ * so a small difference does not count.
+ * @param {Record<string, any>} stake
+ */
+export function warmingStake({ bonded, votingPower = bonded }) {
+  const warming = BigInt(bonded) - BigInt(votingPower);
+  return Number(chain.parameter('staking.warmUp')) && warming > BigInt(bonded) / 20n ? warming : 0n;
+}
+
+/**
+ * When an account can first vote or, if it already can, when all of its new stake counts.
+ * @type {(stake: Record<string, any>) => Promise<VotingStart | null>} null if nothing warms up
+ */
+export async function votingStart(stake) {
+  if (!warmingStake(stake)) return null;
+  const history = await list(`accounts/${stake.address}/history`, { kind: 'stake' }, 100);
+  /** @param {Record<string, any>} event */
+  const isBonding = ({ type }) => BONDING_EVENTS.includes(type);
+  const bondings = history.filter(
+    ({ height, events }) => height > stake.snapshot && events.some(isBonding),
+  );
+  return warmUpEnd(bondings.at(stake.votingPower === '0' ? -1 : 0)?.height);
 }
 
 /**
@@ -283,6 +352,22 @@ export const isRevisable = ({ status, discussion, revisions, election }) =>
 export function depositTopUp(required, deposited, isMinimum) {
   const target = isMinimum ? (required + 4n) / 5n : required;
   return target > deposited ? target - deposited : 0n;
+}
+
+/** Matches `Governance.depositorsMax`. */
+const DEPOSITORS_MAX = 64n;
+
+/**
+ * The smallest contribution to an incomplete deposit (“Deposits” in the manual).
+ * @type {(deposit: Fields, hasDeposited: boolean) => bigint}
+ */
+export function contributionMin(deposit, hasDeposited) {
+  const missing = BigInt(deposit.missing);
+  const part = (BigInt(deposit.required) + DEPOSITORS_MAX - 1n) / DEPOSITORS_MAX;
+  const free = DEPOSITORS_MAX - BigInt(deposit.depositors);
+  const share = hasDeposited || free <= 0n ? 0n : (missing + free - 1n) / free;
+  const least = part < missing ? part : missing;
+  return share > least ? share : least;
 }
 
 /**

@@ -3,7 +3,7 @@
 import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
   numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
 import { inUnits } from '../text/format.js';
-import { client, get, list, pageProblem } from '../node.js';
+import { browserProblem, client, get, list, pageProblem } from '../node.js';
 import { chain, whoText } from '../session.js';
 
 /**
@@ -63,7 +63,7 @@ async function judge(answer, compare, page) {
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...inOwnWords(error), ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
-      : 'The proof has an unsupported format.';
+      : browserProblem?.message ?? 'The proof has an unsupported format.';
     mark(answer, 'failed');
   }
 }

@@ -91,6 +91,9 @@ const away = (time) => Math.abs(time - chainNow());
 /** `28 December, 14:52`, in the browser's locale; with its year if that is half a year away. */
 export const date = (time) => (away(time) > 180 * 86_400_000 ? far : near)(time);
 
+/** `28 December` */
+export const day = writer({ hour: undefined, minute: undefined });
+
 /** What is soon over needs its seconds. */
 export const moment = (time) => (away(time) > 3_600_000 ? date : withSeconds)(time);
 
