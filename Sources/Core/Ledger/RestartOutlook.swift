@@ -35,10 +35,7 @@ public struct RestartOutlook: Sendable {
             return amount > .zero ? (validator, amount) : nil
         }
         let bonded = removed.reduce(0) { $0 + Staking.bonded(with: $1, in: state).value }
-        // Stake that is unbonding from a jailed validator can be restaked at once.
-        let unbonding = returning.flatMap {
-            state.entries(in: .buckets(of: $0, from: .zero), limit: .max)
-        }.reduce(UInt64(0)) { $0 + UInt64(State.decode($1.value, as: ShareRecord.self).amount) }
+        let unbonding = Self.restakable(from: removed, retired: restart.retired, in: state)
         let excluded = movedStake.reduce(bonded + unbonding - selfBonds(restart.retired)) {
             $0 + $1.amount.value
         }
@@ -64,5 +61,22 @@ public struct RestartOutlook: Sendable {
             }
         }
         (blockedTracks, blockedTracksLater) = (blocked(total), blocked(later))
+    }
+
+    /// Unbonding stake that can be restaked at once: at an excluded validator, or at the validator
+    /// to which it moved from a removed one.
+    private static func restakable(from removed: [Address], retired: [Address], in state: State)
+        -> UInt64
+    {
+        let epoch = Epochs.current(in: state).lowered(by: 1)
+        var buckets = Set<BucketID>()
+        for validator in removed {
+            let own = state.entries(in: .buckets(of: validator, from: .zero), limit: .max)
+            buckets.formUnion(own.compactMap { BucketID(bucketKey: $0.key) })
+            let moved = state.entries(in: .bucketsOfOrigin(validator, since: epoch), limit: .max)
+            buckets.formUnion(moved.map { State.decode($0.value, as: BucketID.self) })
+        }
+        return buckets.filter { !retired.contains($0.validator) }
+            .reduce(0) { $0 + UInt64(Staking.bucket($1, in: state)?.amount ?? 0) }
     }
 }

@@ -187,7 +187,8 @@ import Testing
         #expect(MovedStake(from: [hostile], in: State(over: net.chain.state)).positions.isEmpty)
     }
 
-    @Test func `unbonding stake that could return is part of the halt warning`() throws {
+    @Test(arguments: [false, true])
+    func `unbonding stake that could return is part of the halt warning`(isMoved: Bool) throws {
         let hostile = Community.operators[0]
         let net = try Mainnet(age: 1) { genesis in
             genesis.delegations = [
@@ -195,7 +196,14 @@ import Testing
                     delegator: Mainnet.alice, validator: hostile, amount: .whole(600_000))
             ]
         }
-        try net.send(.staking(.undelegate(from: .pool(hostile), amount: .all)))
+        var place = StakePlace.pool(hostile)
+        if isMoved {
+            try net.send(
+                .staking(.redelegate(from: place, to: Community.operators[1], amount: .all)))
+            let moved = MovedStake(from: [hostile], in: State(over: net.chain.state))
+            place = .lot(try #require(moved.positions.first).lot)
+        }
+        try net.send(.staking(.undelegate(from: place, amount: .all)))
         let old = net.chain.state
         try restart(net, without: [hostile])
         let outlook = RestartOutlook(try #require(net.chain.genesis.continuation), over: old)
