@@ -12,22 +12,13 @@ import Testing
     }
 
     @Test func `each line of a multi-line text wraps separately`() {
-        let text = "create an account\n  key        alice\n\n  key        bob and carol"
         #expect(
-            FittedText.lines(text, width: 26) == [
-                "create an account", "  key        alice", "", "  key        bob and carol",
-            ])
-        #expect(
-            FittedText.lines("review\nkey  one two three", width: 12) == [
-                "review", "key  one two", "     three",
+            FittedText.lines("review\n\n  one two three", width: 12) == [
+                "review", "", "  one two", "  three",
             ])
     }
 
-    @Test func `a long line goes on behind its label, between words`() {
-        #expect(
-            FittedText.lines("next      the vote opens in the next block", width: 26) == [
-                "next      the vote opens", "          in the next", "          block",
-            ])
+    @Test func `a long line continues between words`() {
         #expect(
             FittedText.lines("hint: give another name", width: 14) == [
                 "hint: give", "another name",
@@ -42,9 +33,9 @@ import Testing
     }
 
     @Test func `a command is never broken`() {
-        let line = "next      8 ALT to alice, by: althing gov claim 1 --from alice"
+        let line = "8 ALT to alice, by: althing gov claim 1 --from alice"
         let lines = FittedText.lines(line, width: 30)
-        #expect(lines.last == "          althing gov claim 1 --from alice")
+        #expect(lines.last == "althing gov claim 1 --from alice")
         #expect(
             FittedText.words(of: "see `althing gov params` or ask")
                 == ["see", "`althing gov params`", "or", "ask"])

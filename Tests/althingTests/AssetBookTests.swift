@@ -54,7 +54,7 @@ import Testing
             #"{"conditions": [{"type": "treasuryAtLeast", "asset": 1200, "amount": "150"}]}"#)
         let view = ProposalView(chain: chain, names: NameBook([:]), book: AssetBook(chain))
         let lines = try await view.knowing(proposal, client).actionLines(proposal)
-        #expect(lines == ["only if   the treasury has at least 1.5 LATE-1200"])
+        #expect(lines.rendered == ["only if  the treasury has at least 1.5 LATE-1200"])
         #expect(node.requests == ["GET /v1/assets/1200"])
     }
 

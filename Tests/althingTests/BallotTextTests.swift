@@ -19,6 +19,7 @@ import Testing
     @Test(arguments: [
         ("yes=60,5%,no=39,5%", "use a decimal point, as in yes=60.5%,no=39.5%"),
         ("yes=60,no=40", "write 60%"), ("yess", "did you mean `yes`?"),
+        ("1", "for a ranked proposal, use --rank; for an election, --for"),
     ])
     func `a near miss gets what to type`(_ text: String, _ hint: String) {
         let error = #expect(throws: CommandError.self) { _ = try BallotText.parse(text) }

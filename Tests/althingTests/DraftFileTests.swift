@@ -324,10 +324,10 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                     {"type": "pause", "module": "assets", "duration": 60000}
                     """))
         #expect(
-            lines == [
-                "action    spend 5 ALT from the treasury to bob (\(bob))",
-                "action    set a.b: 1h → 2h", "action    mint 1.5 GOLD for bob (\(bob))",
-                "action    pause assets for 1m", "only if   the treasury has at least 1 GOLD",
+            lines.rendered == [
+                "pays     5 ALT from the treasury to bob (\(bob))", "action   set a.b: 1h → 2h",
+                "action   mint 1.5 GOLD for bob (\(bob))", "action   pause assets for 1m",
+                "only if  the treasury has at least 1 GOLD",
             ])
     }
 
@@ -349,7 +349,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                 "\"status\": \"voting\", \"dryRun\": \(run)",
                 actions: #"{"type": "createAsset", "symbol": "seat", "decimals": 1}"#))
         #expect(
-            lines == [
+            lines.rendered == [
                 "would do  balance of bob: 0 SEAT → 5.5 SEAT (+5.5 SEAT)",
                 "would do  supply of GOLD: 1 GOLD → 0.5 GOLD (−0.5 GOLD)",
             ])
@@ -414,10 +414,12 @@ private func book(_ chain: ChainInfo) -> AssetBook {
     @Test func `a long text hides neither the count nor what comes next`() throws {
         let proposal = try ended(
             "voting", yes: 100, no: 200, veto: 0, body: #"# Why\r\n\r\n* first\r\n* second\r\n"#)
-        let lines = try view().lines(proposal, voters: ["bob"])
+        let lines = try
+            (view().lines(proposal) + NextText(view: view(), voters: ["bob"]).lines(proposal))
+            .rendered
         let body = try #require(lines.firstIndex(of: "  > * first"))
         #expect(lines[body...].prefix(3) == ["  > * first", "  > * second", ""])
-        let count = try #require(lines.firstIndex { $0.hasPrefix("quorum") })
+        let count = try #require(lines.firstIndex { $0.hasPrefix("turnout") })
         #expect(body < count)
         #expect(lines.last?.hasSuffix(": althing gov vote 3 yes --from bob") == true)
     }
@@ -425,22 +427,22 @@ private func book(_ chain: ChainInfo) -> AssetBook {
     @Test func `a memo is shown as text, and as digits where it is none`() throws {
         let view = TransactionView(chain: try TestChain.info())
         let text: TransactionJSON = try Sample.value(#"{"memo": "6869", "memoText": "hi"}"#)
-        #expect(view.lines(text).contains("memo      hi"))
-        #expect(view.lines(try Sample.value(#"{"memo": "ff"}"#)).contains("memo      ff"))
+        #expect(view.lines(text).rendered.contains("memo    hi"))
+        #expect(view.lines(try Sample.value(#"{"memo": "ff"}"#)).rendered.contains("memo    ff"))
     }
 
     @Test func `why a vote failed is said in words`() throws {
         let view = try view()
         #expect(
             view.outcome(try ended("rejected", yes: 100, no: 50, veto: 0)) == [
-                "REJECTED in block 9: 15.00 % of the voting power voted; 20.00 % is required"
+                "REJECTED in block 9: 15% of the voting power voted; 20% is required"
             ])
         #expect(
             view.why(try ended("rejected", yes: 100, no: 200, veto: 0))
-                == "33.33 % of non-abstaining votes were yes; more than 55.00 % is required")
+                == "33.33% of non-abstaining votes were yes; more than 55% is required")
         #expect(
             view.why(try ended("vetoed", yes: 100, no: 0, veto: 200))
-                == "66.66 % of non-abstaining votes were vetoes; the limit is 33.33 %")
+                == "66.66% of non-abstaining votes were vetoes; the limit is 33.33%")
         #expect(view.why(try ended("cancelled", yes: 0, no: 0, veto: 0)) == nil)
     }
 
@@ -449,10 +451,20 @@ private func book(_ chain: ChainInfo) -> AssetBook {
         let count = VoteCount(proposal.tally, total: Amount(1_000))
         // (100 + x)·100 > 55·(300 + x)
         #expect(count.missingYes == Amount(145))
-        let lines = NextText(view: try view()).lines(proposal)
-        #expect(
-            lines.first
-                == "currently failing (approve); it needs 0.000145 ALT more in Yes votes")
+        let lines = NextText(view: try view()).lines(proposal).rendered
+        #expect(lines.first == "to pass, it needs 0.000145 ALT more in Yes votes")
+    }
+
+    @Test func `nobody who has voted is told to vote`() throws {
+        let proposal = try ended("voting", yes: 100, no: 200, veto: 0)
+        let next = NextText(view: try view(), voters: ["bob"], hasVoted: true)
+        #expect(!next.lines(proposal).rendered.joined().contains("gov vote"))
+    }
+
+    @Test func `a fully funded proposal is not listed as needing a deposit`() throws {
+        let waiting = try proposal(
+            #""status": "deposit", "deposit": {"sum": "5", "required": "5", "missing": "0"}"#)
+        #expect(try view().line(waiting) == "waiting for its vote to open")
     }
 
     @Test func `an end that was moved is said`() throws {
@@ -465,10 +477,11 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                     "hardEndsAtMs": \(hardEnd),
                     "rules": {"period": 5000, "confirm": 600, "delay": 1000},
                     "totalPower": "10", "tally": {"passing": true}
-                    """))
+                    """)
+            ).rendered
         }
         #expect(try lines(end: 6_000).count == 1)
-        #expect(try lines(end: 6_001).last?.contains("voting was extended") == true)
+        #expect(try lines(end: 6_001).first?.contains("voting was extended") == true)
         // The chain stood still for two seconds: nobody moved anything.
         #expect(try lines(end: 8_000, hardEnd: 11_000).count == 1)
     }
@@ -484,17 +497,17 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                 try proposal(
                     """
                     "id": 3, "status": "executed", "deposit": {"sum": "1", "refund": "\(refund)"}
-                    """), depositors: depositors)
+                    """), depositors: depositors
+            ).rendered
         }
         let left = [try part(2_000_000)]
-        let claim = "bob (\(bob.prefix(13))…\(bob.suffix(6))), by: althing gov claim 3 --from bob"
-        #expect(try lines("all", left) == ["the deposit is refundable: 2 ALT to \(claim)"])
+        let claim = ": althing gov claim 3 --from bob"
+        #expect(try lines("all", left) == ["to refund the deposit, 2 ALT to bob" + claim])
         #expect(try lines("all", []) == [])
         #expect(try lines("none", left) == ["the deposit is forfeited"])
         #expect(
             try lines("fourFifths", left) == [
-                "80 % of the deposit is refundable, because the quorum was not met: "
-                    + "1.6 ALT to "
+                "to refund the deposit, 1.6 ALT to bob (80%, because the quorum was not met)"
                     + claim
             ])
         // The ledger rounds what is lost up.

@@ -71,14 +71,14 @@ import Texts
              "rules": {"period": 604800000, "delay": 172800000},
              "deposit": {"sum": "5", "required": "5", "missing": "0"}}
             """)
-        let lines = view.preview(proposal, EarliestVote(treasury: opening))
+        let lines = view.review(proposal, deposit: "5 ALT", EarliestVote(treasury: opening))
         #expect(
-            lines.contains {
+            lines.renderedVerbosely.contains {
                 $0.contains("until about 2990-01-08 00:00:00 UTC and 2990-01-10 00:00:00 UTC")
             })
-        #expect(lines.last?.contains("opens about 2990-01-01 00:00:00 UTC, in") == true)
-        let present = view.preview(proposal)
         #expect(
-            present.last == "  next         the vote opens in the next block if a slot is free")
+            lines.rendered.contains { $0.contains(/^opens +about 2990-01-01 00:00:00 UTC, in/) })
+        let present = view.review(proposal, deposit: "5 ALT").rendered
+        #expect(!present.contains { $0.hasPrefix("opens") })
     }
 }

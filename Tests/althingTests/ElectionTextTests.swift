@@ -78,9 +78,9 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
             [Sample.value(all(for: "d"))],
             by: [Sample.value(#"{"power": "30", "cappedPower": null, \#(source)}"#)],
             on: election([100, 100, 90, 40]))
-        #expect(lines.contains("gains a seat candidate 4, d"))
-        #expect(lines.contains("loses a seat candidate 3, c"))
-        #expect(lines.contains { $0.contains("you back fewer than the 2 members") })
+        #expect(lines.rendered.contains("seat gained  candidate 4, d"))
+        #expect(lines.rendered.contains("seat lost    candidate 3, c"))
+        #expect(lines.rendered.contains { $0.contains("you back fewer than the 2 members") })
     }
 
     @Test(arguments: [
@@ -90,14 +90,14 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
         ([500, 1, 1, 0], "nobody is seated"),
     ])
     func `the standings disclose ties and empty seats`(votes: [Int], text: String) throws {
-        #expect(try view().standingLines(election(votes)).contains { $0.contains(text) })
+        #expect(try view().standingLines(election(votes)).rendered.contains { $0.contains(text) })
     }
 
     @Test(arguments: [([50, 50, 0], true), ([50, 50, 50], false), ([500, 1, 1], false)])
     func `empty seats that force unanimity get a warning`(votes: [Int], warns: Bool) throws {
         let (shown, proposal) = try (view(), election(votes))
         for lines in [shown.standingLines(proposal), shown.ballotLines([], by: [], on: proposal)] {
-            #expect(lines.joined().contains("every member must approve") == warns)
+            #expect(lines.rendered.joined().contains("every member must approve") == warns)
         }
     }
 
@@ -111,7 +111,7 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
             of: ElectionJSON.self)
         shown.committees[AddressJSON("a")] = try Sample.value(
             #"{"threshold": \#(threshold), "seats": \#(seats)}"#, of: CommitteeJSON.self)
-        #expect(shown.restructuringLines(proposal).joined().contains("vote No") == warns)
+        #expect(shown.restructuringLines(proposal).rendered.joined().contains("vote No") == warns)
     }
 
     @Test func `the deposit follows the committee's strictest track`() throws {
@@ -128,7 +128,7 @@ private func address(_ number: UInt8) -> Address { Address([UInt8](repeating: nu
 
     @Test func `a statement cannot imitate another candidate`() throws {
         let lines = try view().candidateLines(election([0], statement: #"x\ncandidate 2  b"#))
-        #expect(lines == ["candidate 1  a", "  > x candidate 2 b"])
+        #expect(lines.rendered == ["candidate  1  a", "  > x candidate 2 b"])
     }
 
     @Test(arguments: ["a", "b"])

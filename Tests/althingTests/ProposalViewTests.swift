@@ -41,7 +41,8 @@ import Testing
         let weights = try await OwnWeights(
             try Sample.value(#"{"isReceipt": true}"#), ModuleID.treasury.address.text(),
             try Client(base: node.address), try TestChain.info(), home: "/nowhere/at/all")
-        #expect(weights.lines.isEmpty)
+        let view = ProposalView(try TestChain.info(), home: "/nowhere/at/all")
+        #expect(weights.lines(view, isDetailed: true).isEmpty)
         #expect(node.requests.isEmpty)
     }
 
@@ -52,7 +53,7 @@ import Testing
             let bars = VoteCount(
                 try tally(yes: yes, no: no, abstain: abstain, met: false), total: Amount(1_000)
             ).bars
-            #expect(bars.map(\.name) == ["quorum", "approve", "min yes", "no veto"])
+            #expect(bars.map(\.kind) == [.quorum, .approval, .support, .veto])
             for (more, passes) in [(UInt64(0), true), (1, false)] {
                 let missing = bars[1].missing?.value ?? 0
                 guard missing >= more, missing > 0 else { continue }
@@ -65,22 +66,21 @@ import Testing
         }
     }
 
-    @Test func `a bar is filled by the part and marks the line`() throws {
+    @Test func `a threshold gives its share and its limit`() throws {
         let bars = VoteCount(
             try tally(yes: 300, no: 100, abstain: 100, veto: 100, met: true), total: Amount(1_000)
         ).bars
-        let line = bars[0].line { "\($0)" }
-        #expect(line == "quorum    [######|###########............] 60.00 % of 20.00 %, met")
-        #expect(bars[1].line { "\($0)" }.contains("60.00 % of 55.00 %"))
+        #expect(bars[0].text == "60% of the voting power voted; 20% is required")
+        #expect(bars[1].text == "60% of non-abstaining votes were yes; more than 55% is required")
         let empty = VoteCount(try tally(yes: 0, no: 0, abstain: 0, met: false), total: .zero).bars
-        #expect(empty[0].line { "\($0)" }.contains("0.00 %"))
+        #expect(empty[0].found == "0%")
     }
 
     @Test func `a body cannot imitate the action lines`() throws {
         let forged = "action    spend 5 ALT"
         let body = "\(forged)\\n\(String(repeating: "x", count: 76))\(forged)"
         let view = ProposalView(try TestChain.info(), home: "/nowhere/at/all")
-        let lines = view.lines(try Sample.value(#"{"body": "\#(body)"}"#))
+        let lines = view.lines(try Sample.value(#"{"body": "\#(body)"}"#)).rendered
         #expect(lines.filter { $0.contains(forged) } == ["  > " + forged, "  > " + forged])
     }
 

@@ -113,7 +113,7 @@ import Testing
 
     @Test(
         arguments: [
-            ("5%", 500), ("2.5%", 250), ("0%", 0), ("100%", 10_000), ("1/20", 500), ("0.01%", 1),
+            ("5%", 500), ("2.5 %", 250), ("0%", 0), ("100%", 10_000), ("1/20", 500), ("0.01%", 1),
         ] as [(String, UInt16)])
     func `a commission is written as a part`(_ text: String, _ points: UInt16) throws {
         #expect(try PercentText.basisPoints(text, "--commission") == points)
@@ -131,8 +131,8 @@ import Testing
             PercentText.print(basisPoints: UInt64($0))
         }
         #expect(
-            texts == ["0 %", "0.01 %", "0.1 %", "0.5 %", "5 %", "2.5 %", "2.05 %", "100 %"])
-        #expect(PercentText.print(1, of: 3) == "33.33 %")
+            texts == ["0%", "0.01%", "0.1%", "0.5%", "5%", "2.5%", "2.05%", "100%"])
+        #expect(PercentText.print(1, of: 3) == "33.33%")
         #expect(PercentText.print(1, of: 0) == "-")
         #expect(PercentText.print(nil, of: 3) == "-")
     }
@@ -186,9 +186,9 @@ import Testing
             try validator("b", "leaving", seat: seat), try validator("c", "jailed", seat: "null"),
         ]
         let alone = ValidatorCommand.Leave.warnings(own, among: [own] + others)
-        #expect(alone.first?.contains("only validator") == true)
+        #expect(alone.first?.value.contains("only validator") == true)
         let another = try validator("d", "candidate", seat: seat)
-        #expect(ValidatorCommand.Leave.warnings(own, among: [own, another] + others) == [])
+        #expect(ValidatorCommand.Leave.warnings(own, among: [own, another] + others).isEmpty)
     }
 
     @Test func `what happened is told in sentences`() throws {
@@ -202,7 +202,7 @@ import Testing
         let result: TransactionJSON = try Sample.value("{\"events\": \(events)}")
         let report = StakeReport(chain: try TestChain.info(), book: try Self.book())
         #expect(
-            report.lines(result) == [
+            report.lines(result).renderedVerbosely == [
                 "delegated 12.5 ALT to olga",
                 "0.000001 ALT start unbonding from olga at the end of epoch 7",
             ])

@@ -26,52 +26,60 @@ extension GenesisCommand {
             defer { warnOfOutdatedLinks(genesis) }
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
-            Console.write("chain       \(genesis.chainID) (\(genesis.kind.name))")
+            var lines = [Line.field("chain", "\(genesis.chainID) (\(genesis.kind.name))")]
             if !genesis.community.name.isEmpty {
-                show("community   \(printable(genesis.community.name))")
+                lines.append(.field("community", printable(genesis.community.name)))
             }
             let rehearsal = genesis.parameters.isRehearsal ? ", mainnet rules" : ""
-            Console.write("rules       version \(genesis.revision.name)\(rehearsal)")
-            Console.write("starts      \(TimeText.print(genesis.time))")
+            lines += [
+                .field("rules", "version \(genesis.revision.name)\(rehearsal)"),
+                .field("starts", TimeText.print(genesis.time)),
+            ]
+            let hash = Line.field("hash", "\(genesis.hash)")
             if let old = genesis.continuation {
-                Console.write("continues   \(old.genesisHash)")
-                Console.write("after       block \(old.height), with its full state")
-                genesis.restartSummary.forEach(Console.write)
-                return Console.write("hash        \(genesis.hash)")
+                lines += [
+                    .field("continues", "\(old.genesisHash)"),
+                    .field("after", "block \(old.height), with its full state"),
+                ]
+                return Console.write(lines + genesis.restartSummary + [hash])
             }
-            Console.write("accounts    \(genesis.accounts.count)")
             let advice = GenesisAdvice(genesis)
-            let tolerance = FaultTolerance(powers: (genesis.bonds ?? []).map(\.value))
-            Console.write("validators  \(genesis.validators.count), of which \(tolerance)")
-            for line in advice.validatorLines { show("            \(line)") }
-            if let supply = genesis.supply {
-                Console.write("supply      \(genesis.print(supply))")
-                for part in advice.supplyParts { show("            \(part)") }
-            }
-            for line in genesis.committeeSummaries.flatMap(\.lines) { show(line) }
-            let electorate = Electorate(genesis)
-            show("voters      \(electorate.summary)")
-            if !genesis.invitations.isEmpty {
-                show("invitations \(electorate.invitationSummary)")
-            }
-            show("unstaked    \(electorate.unstakedSummary)")
-            if genesis.revision >= .two {
-                let room = genesis.print(genesis.stakeCapacity)
-                show("capacity    the validators have room for \(room) more stake")
-            }
-            for line in Self.firstVotes(of: genesis) { show(line) }
-            show("turnout     \(advice.turnout)")
-            for line in electorate.trackTable { Console.write("            \(line)") }
-            let risk = genesis.treasuryRisk(stake: (genesis.bonds ?? []).clampedSum, "at launch")
-            show("risk        " + risk)
-            Console.write("hash        \(genesis.hash)")
+            Console.write(
+                lines + holders(of: genesis, advice) + voters(of: genesis, advice) + [hash])
             for warning in advice.warnings {
                 Console.note("warning: " + warning)
             }
         }
 
-        private func show(_ line: String) {
-            FittedText.lines(line, width: Console.outputWidth).forEach(Console.write)
+        private func holders(of genesis: Genesis, _ advice: GenesisAdvice) -> [Line] {
+            let tolerance = FaultTolerance(powers: (genesis.bonds ?? []).map(\.value))
+            var lines: [Line] = [
+                .field("accounts", "\(genesis.accounts.count)"),
+                .field("validators", "\(genesis.validators.count), of which \(tolerance)"),
+            ]
+            lines += advice.validatorLines.map(Line.more)
+            if let supply = genesis.supply {
+                lines +=
+                    [.field("supply", genesis.print(supply))] + advice.supplyParts.map(Line.more)
+            }
+            return lines + genesis.committeeSummaries.flatMap(\.lines)
+        }
+
+        private func voters(of genesis: Genesis, _ advice: GenesisAdvice) -> [Line] {
+            let electorate = Electorate(genesis)
+            var lines = [Line.field("voters", electorate.summary)]
+            if !genesis.invitations.isEmpty {
+                lines.append(.field("invitations", electorate.invitationSummary))
+            }
+            lines.append(.field("unstaked", electorate.unstakedSummary))
+            if genesis.revision >= .two {
+                let room = genesis.print(genesis.stakeCapacity)
+                lines.append(.field("capacity", "the validators have room for \(room) more stake"))
+            }
+            lines += Self.firstVotes(of: genesis) + [.field("turnout", advice.turnout)]
+            lines += electorate.trackTable.map(Line.more)
+            let risk = genesis.treasuryRisk(stake: (genesis.bonds ?? []).clampedSum, "at launch")
+            return lines + [.field("risk", risk)]
         }
 
         /// Only the coordinator has the links file, so its absence is no fault.
@@ -93,7 +101,7 @@ extension GenesisCommand {
         }
 
         /// The earliest dates, if the chain starts on time.
-        static func firstVotes(of genesis: Genesis) -> [String] {
+        static func firstVotes(of genesis: Genesis) -> [Line] {
             let late = Track.allCases.filter { $0.waitsForWarmUp(genesis.revision) }
             guard genesis.parameters.warmUp > 0, !late.isEmpty else { return [] }
             let early = Track.allCases.filter { !late.contains($0) }
@@ -103,9 +111,9 @@ extension GenesisCommand {
                 ? ", or if transfers, staking or streams are paused" : ""
             func names(_ tracks: [Track]) -> String { tracks.map(\.name).joined(separator: ", ") }
             return [
-                "first votes \(names(early)): from the start",
-                "            \(names(late)): one epoch after \(TimeText.print(date))",
-                "            later if the chain starts late\(pauses)",
+                .field("first votes", "\(names(early)): from the start"),
+                .more("\(names(late)): one epoch after \(TimeText.print(date))"),
+                .more("later if the chain starts late\(pauses)"),
             ]
         }
 

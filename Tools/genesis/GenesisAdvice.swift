@@ -260,7 +260,7 @@ struct GenesisAdvice {
 
     private func percent(_ part: UInt64, of whole: UInt64) -> String {
         let tenths = multiplyDividingDown(part, 1_000, by: whole) ?? 0
-        return "\(tenths / 10).\(tenths % 10) %"
+        return "\(tenths / 10).\(tenths % 10)%"
     }
 }
 

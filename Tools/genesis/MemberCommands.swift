@@ -74,7 +74,7 @@ extension GenesisCommand {
             try links?.save(for: genesis)
             (list.summary.dropFirst(options.quiet ? 1 : 0) + notes).forEach(Console.note)
             links?.warnings(for: genesis).forEach(Console.note)
-            try options.write(genesis, lines.joined(separator: "\n"))
+            try options.write(genesis, Renderer().render(lines).joined(separator: "\n"))
         }
 
         func readList(required: [ListColumn] = [.address, .amount]) throws -> AccountList {
@@ -96,7 +96,7 @@ extension GenesisCommand {
 
         /// Writes no file.
         func add(_ list: AccountList, to genesis: inout Genesis) throws
-            -> (links: GenesisLinks?, lines: [String], notes: [String])
+            -> (links: GenesisLinks?, lines: [Line], notes: [String])
         {
             let members = try members(in: list, genesis)
             let guests = try guests(in: list, genesis)
@@ -115,7 +115,9 @@ extension GenesisCommand {
             ListAliases(list).warn { funded.contains($0) }
             try genesis.add(members, from: list)
             var lines = Self.summary(of: members, genesis)
-            if replaced > 0 { lines.append("replaced  the earlier balance of \(replaced) of them") }
+            if replaced > 0 {
+                lines.append(.field("replaced", "the earlier balance of \(replaced) of them"))
+            }
             if let inviter, reserve > .zero {
                 let address = try keystore.address(of: inviter, prefix: genesis.prefix).address
                 // Otherwise each repeated import would add the reserve again.
@@ -125,7 +127,8 @@ extension GenesisCommand {
                         hint: "add a row for it, which also funds its fees", exit: .notFound)
                 }
                 genesis.credit([address], reserve)
-                lines.append("\(inviter) also holds \(genesis.print(reserve)) for invitations")
+                lines.append(
+                    .text("\(inviter) also holds \(genesis.print(reserve)) for invitations"))
             } else if !guests.isEmpty {
                 try checkArePeople(guests, beside: members.map(\.total), in: list)
                 let added = links?.invite(guests, to: genesis, lifetime: lifetime) ?? []
@@ -199,18 +202,20 @@ extension GenesisCommand {
             }
         }
 
-        private static func summary(of members: [MemberAllocation], _ genesis: Genesis) -> [String]
-        {
+        private static func summary(of members: [MemberAllocation], _ genesis: Genesis) -> [Line] {
             let parts = [
                 ("imported", members.map(\.total)),
-                ("staked  ", members.map(\.stake).filter { $0 > .zero }),
-                ("vesting ", members.compactMap(\.vesting?.plan.amount)),
+                ("staked", members.map(\.stake).filter { $0 > .zero }),
+                ("vesting", members.compactMap(\.vesting?.plan.amount)),
             ]
             let totals = parts.map {
-                "\($0)  \(genesis.print($1.clampedSum)) for \($1.count) "
-                    + ($1.count == 1 ? "account" : "accounts")
+                Line.field(
+                    $0,
+                    "\(genesis.print($1.clampedSum)) for \($1.count) "
+                        + ($1.count == 1 ? "account" : "accounts"))
             }
-            return totals + members.map(\.total).extremes(genesis.print).map { "accounts  " + $0 }
+            return totals
+                + members.map(\.total).extremes(genesis.print).map { Line.field("accounts", $0) }
         }
     }
 

@@ -43,7 +43,7 @@ public struct ContactsCommand: ParsableCommand {
             }
             try keystore.contacts.add(contact)
             output.show(JSON.object(["name": .string(name), "address": .string(text)]), id: text) {
-                ["Added the contact \(name) (\(text))."]
+                [.sentence("Added the contact \(name) (\(text)).")]
             }
         }
     }

@@ -86,9 +86,8 @@ struct VerifyMessage: ParsableCommand {
         try output.deliver(
             JSON.object(["address": .string(address), "valid": .bool(true)]), id: address,
             fields: [("valid", "yes"), ("address", address)])
-        output.note([
-            "this only verifies the key; query a node to see whether it still controls the account"
-        ])
+        output.note(
+            "this only verifies the key; query a node to see whether it still controls the account")
     }
 
     private func signerKey() throws -> PublicKey {

@@ -42,6 +42,8 @@ package final class ClientOptions: ParsableArguments {
 
     package var quiet: Bool { output.quiet }
 
+    package var verbose: Bool { output.verbose }
+
     var requiresProofs: Bool { verify == true || checkpoint != nil || witness != nil }
 
     /// - Parameters:
@@ -192,7 +194,9 @@ package final class WriteOptions: ParsableArguments {
     }
 
     /// Writes lines for the person, unless only the id is wanted.
-    package func note(_ lines: [String]) { client.output.note(lines) }
+    package func note(_ lines: [Line]) { client.output.note(lines) }
+
+    package func note(_ text: String...) { note(text.map(Line.text)) }
 
     /// The flag's, or the profile's.
     package func from() throws -> String {

@@ -13,8 +13,12 @@ public enum Console {
     /// A result that cannot be written ends the command with an error that repeats a short line, so
     /// that no hash is lost. A reader that left ends it without a word.
     public static func write(_ line: String) {
+        writeRendered(printable(line, keeping: ["\n", "\t"]))
+    }
+
+    static func writeRendered(_ line: String) {
         do throws(CommandError) {
-            try deliver(line)
+            try deliverRendered(line)
         } catch {
             guard error.exit != .readerLeft else { end(error) }
             let lost = line.utf8.count <= 200 ? "; the result was: \(line)" : ""
@@ -27,7 +31,11 @@ public enum Console {
     ///
     /// - Throws: `output.write`; with the exit code `readerLeft` if nobody reads any more.
     public static func deliver(_ line: String) throws(CommandError) {
-        let code = writeAll(printable(line, keeping: ["\n", "\t"]) + "\n", to: STDOUT_FILENO)
+        try deliverRendered(printable(line, keeping: ["\n", "\t"]))
+    }
+
+    static func deliverRendered(_ line: String) throws(CommandError) {
+        let code = writeAll(line + "\n", to: STDOUT_FILENO)
         guard code != 0 else { return }
         guard code != EPIPE else { throw readerLeft }
         throw CommandError(

@@ -1,45 +1,53 @@
 import Foundation
 
-/// Text for a terminal that breaks between words, never within one.
+/// Text for a terminal that breaks between words.
 ///
-/// A number stays with its unit, and a command whole on its line: a command that was broken could
-/// not be pasted, and a terminal puts one together again that it broke itself.
+/// A number stays with its unit. A command, an address or a hash stays on one line, because it
+/// could not be pasted otherwise; a terminal rejoins a line that it wrapped itself.
 public enum FittedText {
-    /// A line as several that fit, the later ones below where its text began: behind its label if
-    /// it has one.
+    /// Continuation lines keep the first line's indentation.
     ///
     /// - Parameter width: the columns of the terminal; nil for no limit.
     public static func lines(_ line: String, width: Int?) -> [String] {
         guard let width, line.columnCount > width else { return [line] }
-        let parts = line.split(separator: "\n", omittingEmptySubsequences: false)
-        guard parts.count == 1 else { return parts.flatMap { lines(String($0), width: width) } }
-        let indent = indentation(of: line, most: width / 2)
-        let start = line.index(line.startIndex, offsetBy: indent)
-        let rows = wrapped(String(line[start...]), width: width - indent)
-        let gap = String(repeating: " ", count: indent)
-        return rows.enumerated().map { index, row in
-            (index == 0 ? String(line[..<start]) : gap) + row
+        return line.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
+            let margin = String(
+                repeating: " ", count: min(width / 2, part.prefix { $0 == " " }.count))
+            return lines(
+                String(part.dropFirst(margin.count)), after: margin, indent: margin.count,
+                width: width)
         }
     }
 
-    /// Where the text of a line begins: behind its first gap of two spaces or more.
-    private static func indentation(of line: String, most: Int) -> Int {
-        let characters = Array(line.prefix(most + 1))
-        let label = characters.firstIndex { $0 != " " } ?? 0
-        for index in label..<characters.count
-        where index + 1 < characters.count && characters[index] == " "
-            && characters[index + 1] == " "
-        {
-            return characters[index...].firstIndex { $0 != " " } ?? label
+    /// Text that starts after `label`, and continues at `indent`.
+    static func lines(_ text: String, after label: String, indent: Int, width: Int?) -> [String] {
+        let width = width ?? .max
+        var rows = text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
+            let room = width - max(indent, label.columnCount)
+            return part.columnCount <= room ? [String(part)] : wrapped(String(part), width: room)
+        }[...]
+        // A row that cannot break moves left as far as it must, but never up to the labels.
+        func margin(for row: String) -> Int {
+            let spare = width - row.columnCount
+            return spare >= indent || spare < min(indent, 4) ? indent : spare
         }
-        return label
+        let isMoved = rows.first.map { margin(for: $0) < indent } ?? false
+        let first =
+            isMoved
+            ? String(label.reversed().drop { $0 == " " }.reversed())
+            : label + (rows.popFirst() ?? "")
+        return (isMoved && first.isEmpty ? [] : [first])
+            + rows.map { String(repeating: " ", count: margin(for: $0)) + $0 }
     }
 
-    /// Rows of whole words; one that is wider than a row stands alone.
+    /// Rows of whole words. Only what users paste may be wider than a row.
     static func wrapped(_ text: String, width: Int) -> [String] {
         var rows: [String] = []
         var row = ""
-        for word in words(of: text) {
+        let pieces = words(of: text).flatMap { word in
+            word.columnCount <= width || isPasted(word) ? [word] : broken(word, width: width)
+        }
+        for word in pieces {
             if row.isEmpty {
                 row = word
             } else if row.columnCount + 1 + word.columnCount <= width {
@@ -50,6 +58,39 @@ public enum FittedText {
             }
         }
         return rows + [row]
+    }
+
+    /// Rows that never exceed the width, broken at spaces where possible. A character outside ASCII
+    /// counts as two columns, because terminals disagree about many.
+    static func broken(_ text: String, width: Int) -> [String] {
+        var (rows, rest) = ([String](), text[...])
+        repeat {
+            var count = 0
+            var row = rest.prefix {
+                count += $0.isASCII ? 1 : 2
+                return count <= max(2, width)
+            }
+            let space = row.endIndex < rest.endIndex ? row.lastIndex(of: " ") : nil
+            if let space { row = row[..<space] }
+            rows.append(String(row))
+            rest = rest[row.endIndex...].dropFirst(space == nil ? 0 : 1)
+        } while !rest.isEmpty
+        return rows
+    }
+
+    /// A command, or one word such as an address, a hash, a path or a URL.
+    private static func isPasted(_ word: String) -> Bool {
+        guard word.contains(where: \.isWhitespace) else {
+            return word.contains("/") || word.allSatisfy(\.isASCII)
+        }
+        let isCommand = word.contains("`") || isProgram(String(word.prefix { $0 != " " }))
+        // Wide gaps could imitate a field where the terminal wraps the line.
+        return isCommand && !word.contains(/\s\s/)
+    }
+
+    /// The programs that hints name.
+    private static func isProgram(_ word: String) -> Bool {
+        ["althing", Shell.program, "chmod", "chown", "mv", "rm", "timedatectl"].contains(word)
     }
 
     /// What must not be broken: words, numbers with what follows them, and commands, which stand in
@@ -66,18 +107,20 @@ public enum FittedText {
                 words[words.count - 1] += " " + part
             } else {
                 words.append(part)
-                isCommand = part == "althing" || part == Shell.program
+                isCommand = isProgram(part)
                 numberParts = 0
             }
             if part.count(where: { $0 == "`" }) % 2 == 1 { isQuoted.toggle() }
             let isNumber = part.first?.isNumber == true && part.last?.isPunctuation == false
-            numberParts = isNumber ? numberParts + 1 : 0
+            // A group of digits continues its number.
+            let isGroup = numberParts > 0 && part.prefix(while: \.isDigit).count == 3
+            numberParts = isNumber ? numberParts + (isGroup ? 0 : 1) : 0
         }
         return words
     }
 }
 
-extension String {
+extension StringProtocol {
     /// How many columns of a terminal the text takes: East Asian characters and emoji take two.
     public var columnCount: Int {
         reduce(0) { sum, character in
@@ -85,17 +128,17 @@ extension String {
             let isWide =
                 scalar.properties.isEmojiPresentation
                 || character.unicodeScalars.contains("\u{FE0F}")
-                || String.wide.contains { $0.contains(scalar.value) }
+                || wideBlocks.contains { $0.contains(scalar.value) }
             return sum + (isWide ? 2 : 1)
         }
     }
-
-    /// The blocks that UAX 11 calls wide, as far as people write with them.
-    private static let wide: [ClosedRange<UInt32>] = [
-        0x1100...0x115F, 0x2E80...0x303E, 0x3041...0xA4CF, 0xAC00...0xD7A3, 0xF900...0xFAFF,
-        0xFE30...0xFE6F, 0xFF00...0xFF60, 0xFFE0...0xFFE6, 0x20000...0x3FFFD,
-    ]
 }
+
+/// The blocks that UAX 11 calls wide, as far as people write with them.
+private let wideBlocks: [ClosedRange<UInt32>] = [
+    0x1100...0x115F, 0x2E80...0x303E, 0x3041...0xA4CF, 0xAC00...0xD7A3, 0xF900...0xFAFF,
+    0xFE30...0xFE6F, 0xFF00...0xFF60, 0xFFE0...0xFFE6, 0x20000...0x3FFFD,
+]
 
 extension Console {
     /// How wide standard output is; nil if it is no terminal: a script that searches lines finds
@@ -113,9 +156,10 @@ extension Console {
         columns.flatMap { Int($0) }.flatMap { $0 >= 20 ? $0 : nil } ?? 80
     }
 
-    private static func width(of descriptor: Int32) -> Int? {
+    /// A terminal that reports no usable size is taken for a standard one.
+    private static func width(of descriptor: Int32) -> Int {
         var size = winsize()
-        guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col >= 20 else { return nil }
+        guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col >= 20 else { return 80 }
         return Int(size.ws_col)
     }
 }

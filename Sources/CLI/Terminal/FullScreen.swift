@@ -7,10 +7,15 @@ public struct Span: Equatable, Sendable {
         case plain = ""
         case strong = "1"
         case good = "32"
+        case caution = "33"
         case bad = "1;31"
         case faint = "2"
         /// Light on dark, or dark on light: the other way round than the rest.
         case title = "7"
+
+        func applied(to text: String) -> String {
+            self == .plain ? text : "\u{1B}[\(rawValue)m\(text)\u{1B}[0m"
+        }
     }
 
     public let text: String
@@ -53,9 +58,7 @@ public struct FullScreen: ~Copyable {
     public static var isThere: Bool { Console.isOutputTerminal && Console.isInputTerminal }
 
     public init() {
-        let environment = ProcessInfo.processInfo.environment
-        // Source: https://no-color.org
-        hasColour = environment["NO_COLOR"] ?? "" == "" && environment["TERM"] != "dumb"
+        hasColour = Console.allowsColour
         var settings = termios()
         tcgetattr(STDIN_FILENO, &settings)
         before = settings
@@ -124,9 +127,7 @@ public struct FullScreen: ~Copyable {
         for span in spans where left > 0 {
             let text = printable(span.text).cut(to: left)
             left -= text.columnCount
-            row +=
-                hasColour && span.style != .plain
-                ? "\u{1B}[\(span.style.rawValue)m\(text)\u{1B}[0m" : text
+            row += hasColour ? span.style.applied(to: text) : text
         }
         return row
     }

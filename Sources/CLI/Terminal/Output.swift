@@ -18,35 +18,55 @@ public struct OutputOptions: ParsableArguments, Sendable {
     @Flag(name: .shortAndLong, help: "Print only the id.")
     public var quiet = false
 
+    @Flag(help: "Show the details that the short form leaves out.")
+    public var verbose = false
+
     public init() {}
 
     public var format: OutputFormat { output ?? .automatic }
 
-    /// Prints one value: its id, its fields in a table, or one line of JSON.
+    /// Outside a review, a reader gets rounded amounts; `--verbose` and pipes get exact ones.
+    public var roundsAmounts: Bool { Console.isOutputTerminal && !verbose }
+
+    public func rounded(_ amount: String) -> String {
+        roundsAmounts ? RoundedAmount.print(amount) : amount
+    }
+
+    /// Prints one value: its id, a view, or one line of JSON.
+    ///
+    /// - Parameter earlier: lines that were shown before, whose label column continues.
     public func show(
-        _ value: some JSONConvertible, id: String? = nil, table: () -> [String]
+        _ value: some JSONConvertible, id: String? = nil, after earlier: [Line] = [],
+        view: () -> [Line]
     ) {
-        lines(of: value, id: id, table: table).forEach(Console.write)
+        if let text = scriptText(of: value, id: id) { return Console.write(text) }
+        Console.write(view(), after: earlier, isVerbose: verbose)
     }
 
     /// Prints a list: ids, a table, or one line of JSON for each.
+    ///
+    /// - Parameter verboseHeader: further columns, which only `--verbose` shows.
     public func show<Value: JSONConvertible>(
-        list: [Value], id: (Value) -> String, header: [String], row: (Value) -> [String]
+        list: [Value], id: (Value) -> String, header: [String], verboseHeader: [String] = [],
+        row: (Value) -> [String]
     ) {
         guard !quiet else { return list.map(id).forEach(Console.write) }
         switch format {
         case .json: list.map(\.json.compact).forEach(Console.write)
         case .table where list.isEmpty: Console.note("No results.")
         case .table:
-            TextTable(header, rows: list.map(row)).lines(width: Console.tableWidth)
-                .forEach(Console.write)
+            let header = header + (verbose ? verboseHeader : [])
+            let rows = list.map { Array(row($0).prefix(header.count)) }
+            Console.write([.table(TextTable(header, rows: rows))])
         }
     }
 
-    /// Writes lines for the person, unless only the id is wanted.
-    public func note(_ lines: [String]) {
-        if !quiet { lines.forEach(Console.note) }
+    /// Writes a view for the person, unless only the id is wanted.
+    public func note(_ lines: [Line], after earlier: [Line] = []) {
+        if !quiet { Console.note(lines, after: earlier, isVerbose: verbose) }
     }
+
+    public func note(_ text: String...) { note(text.map(Line.text)) }
 
     /// Prints one value that must not appear elsewhere, or must not be lost.
     ///
@@ -54,20 +74,15 @@ public struct OutputOptions: ParsableArguments, Sendable {
     public func deliver(
         _ value: some JSONConvertible, id: String, fields: [(name: String, value: String)]
     ) throws(CommandError) {
-        let table = TextTable(rows: fields.map { [$0.name, $0.value] })
-        for line in lines(of: value, id: id, table: { table.lines(width: Console.tableWidth) }) {
-            try Console.deliver(line)
+        if let text = scriptText(of: value, id: id) { return try Console.deliver(text) }
+        let renderer = Console.renderer(columns: Console.outputWidth, isVerbose: verbose)
+        for row in renderer.render(fields.map { Line.field($0.name, $0.value) }) {
+            try Console.deliverRendered(row)
         }
     }
 
-    private func lines(
-        of value: some JSONConvertible, id: String?, table: () -> [String]
-    ) -> [String] {
-        if quiet, let id { return [id] }
-        switch format {
-        case .json: return [value.json.compact]
-        case .table:
-            return table().flatMap { FittedText.lines($0, width: Console.outputWidth) }
-        }
+    private func scriptText(of value: some JSONConvertible, id: String?) -> String? {
+        if quiet, let id { return id }
+        return format == .json ? value.json.compact : nil
     }
 }

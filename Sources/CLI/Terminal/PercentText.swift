@@ -5,7 +5,7 @@ import Texts
 public enum PercentText {
     /// Basis points from `5%`, `2.5 %` or `1/20`.
     public static func basisPoints(_ text: String, _ name: String) throws -> UInt16 {
-        // As it is printed, with a space.
+        // The API prints it with a space.
         guard let ratio = try? RatioText.parse(text.trimmingInvisible.replacing(" %", with: "%"))
         else {
             throw CommandError(
@@ -24,12 +24,12 @@ public enum PercentText {
         return UInt16(points)
     }
 
-    /// `5 %`, `2.5 %`, `0.01 %`.
+    /// `5%`, `2.5%`, `0.01%`.
     public static func print(basisPoints points: some BinaryInteger) -> String {
         let (whole, rest) = points.quotientAndRemainder(dividingBy: 100)
-        guard rest > 0 else { return "\(whole) %" }
+        guard rest > 0 else { return "\(whole)%" }
         let digits = rest % 10 == 0 ? "\(rest / 10)" : (rest < 10 ? "0\(rest)" : "\(rest)")
-        return "\(whole).\(digits) %"
+        return "\(whole).\(digits)%"
     }
 
     /// A share of a sum; `-` of nothing.

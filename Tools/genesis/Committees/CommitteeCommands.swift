@@ -71,7 +71,8 @@ extension GenesisCommand {
             }
             try genesis.checkSizes()
             let summary = CommitteeSummary(entry, in: genesis)
-            try options.write(genesis.sorted, summary.lines.joined(separator: "\n"))
+            try options.write(
+                genesis.sorted, Renderer().render(summary.lines).joined(separator: "\n"))
             for warning in summary.warnings { Console.note("warning: " + warning) }
         }
     }

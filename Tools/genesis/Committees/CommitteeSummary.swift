@@ -39,18 +39,16 @@ struct CommitteeSummary {
         entry.term == 0 ? nil : TimeText.print(genesis.time.advanced(by: entry.term))
     }
 
-    var lines: [String] {
+    var lines: [Line] {
         let roster = entry.roster
         let term = termEnd.map { "\(DurationText.print(entry.term)), until \($0)" }
-        let details =
-            [
-                "address  \(text(entry.committee))", "term     \(term ?? "unlimited")",
-                "funds    \(genesis.print(funds))",
-                "election quorum \(quorum) (\(tracks.map(\.name).joined(separator: " and ")))",
-            ] + roster.members.map { "member   \(text($0))" }
+        let approvals = "\(roster.threshold) of \(roster.members.count) must approve"
+        let rules = tracks.map(\.name).joined(separator: " and ")
         return [
-            "committee   \(entry.name): \(roster.threshold) of \(roster.members.count) must approve"
-        ] + details.map { "            " + $0 }
+            .field("committee", "\(entry.name): \(approvals)"), .more(text(entry.committee)),
+            .field("term", term ?? "unlimited"), .field("funds", genesis.print(funds)),
+            .field("election", "quorum \(quorum) (\(rules))"),
+        ] + roster.members.map { .field("member", text($0)) }
     }
 
     var json: JSON {

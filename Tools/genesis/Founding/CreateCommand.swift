@@ -103,7 +103,7 @@ extension GenesisCommand {
         {
             try save(plan, answers)
             plan.list.summary.forEach(Console.note)
-            show(plan.explanation)
+            Console.write(plan.explanation)
             review(genesis, plan)
             plan.majorityWarning.map(Console.note)
             let advice = GenesisAdvice(genesis)
@@ -193,7 +193,9 @@ extension GenesisCommand {
             let names = genesis.validators.map {
                 ", \(printable($0.moniker)) (\($0.commissionText) commission)"
             }.sorted()
-            show(["entries     \(names.count) of \(plan.validators)" + names.joined()])
+            Console.write([
+                .field("entries", "\(names.count) of \(plan.validators)" + names.joined())
+            ])
             // A self-bond is new tokens, and its operator chooses the amount.
             for entry in genesis.validators where entry.selfBond != plan.selfBond {
                 Console.note(
@@ -208,8 +210,7 @@ extension GenesisCommand {
         }
 
         private func show(_ lines: [String]) {
-            lines.flatMap { FittedText.lines($0, width: Console.outputWidth) }
-                .forEach(Console.write)
+            Console.write(lines.map(Line.text))
         }
     }
 }

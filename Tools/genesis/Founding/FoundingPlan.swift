@@ -124,7 +124,7 @@ struct FoundingPlan {
             + "accept and stake; to avoid this, add more members' addresses to the list"
     }
 
-    var explanation: [String] {
+    var explanation: [Line] {
         func needed(_ track: Track) -> String {
             let row = draft.parameters.row(track)
             let ratio = row.quorum.maximum(row.minYes)
@@ -137,19 +137,29 @@ struct FoundingPlan {
         let held = amounts.clampedSum.advanced(by: bonds.value)
         let extremes = amounts.extremes(draft.print).map { "; " + $0 }.joined()
         return [
-            "chain       \(draft.chainID) (\(draft.kind.name)), from \(TimeText.print(draft.time))",
-            "members     \(amounts.count), of whom \(invited) by invitation, hold "
-                + draft.print(amounts.clampedSum) + extremes,
-            "treasury    \(draft.print(draft.treasury.map(\.amount).clampedSum))",
-            "self-bonds  Each operator gets \(draft.print(selfBond)) of new stake. Together they "
-                + "have \(PercentText.print(bonds.value, of: held.value)) of the votes if members "
-                + "stake everything, and more until then." + bondRisk(of: held),
-            "deposits    Proposing locks \(deposit(.text)) for a poll, and "
-                + "\(deposit(.constitution)) for a change to the voting rules.",
-            "quorums     \(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
-                + "on a large spend and \(needed(.constitution)) to change the voting rules. An "
-                + "emergency action needs \(needed(.fast)).",
-            "risk        " + draft.treasuryRisk(stake: held, "if members stake everything"),
+            .field(
+                "chain", "\(draft.chainID) (\(draft.kind.name)), from \(TimeText.print(draft.time))"
+            ),
+            .field(
+                "members",
+                "\(amounts.count), of whom \(invited) by invitation, hold "
+                    + draft.print(amounts.clampedSum) + extremes),
+            .field("treasury", draft.print(draft.treasury.map(\.amount).clampedSum)),
+            .field(
+                "self-bonds",
+                "Each operator gets \(draft.print(selfBond)) of new stake. Together they "
+                    + "have \(PercentText.print(bonds.value, of: held.value)) of the votes if members "
+                    + "stake everything, and more until then." + bondRisk(of: held)),
+            .field(
+                "deposits",
+                "Proposing locks \(deposit(.text)) for a poll, and "
+                    + "\(deposit(.constitution)) for a change to the voting rules."),
+            .field(
+                "quorums",
+                "\(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
+                    + "on a large spend and \(needed(.constitution)) to change the voting rules. An "
+                    + "emergency action needs \(needed(.fast))."),
+            .field("risk", draft.treasuryRisk(stake: held, "if members stake everything")),
         ] + delayExplanation
     }
 
@@ -160,12 +170,14 @@ struct FoundingPlan {
             + "its self-bond."
     }
 
-    private var delayExplanation: [String] {
+    private var delayExplanation: [Line] {
         guard draft.parameters.committeeDelay > 0 else { return [] }
         return [
-            "committees  An elected committee's approved payments wait "
-                + "\(DurationText.print(draft.parameters.committeeDelay)), so that holders of 3% "
-                + "can hold them and call a vote. --set gov.committeeDelay=TIME changes this."
+            .field(
+                "committees",
+                "An elected committee's approved payments wait "
+                    + "\(DurationText.print(draft.parameters.committeeDelay)), so that holders of 3% "
+                    + "can hold them and call a vote. --set gov.committeeDelay=TIME changes this.")
         ]
     }
 }

@@ -136,16 +136,18 @@ extension GenesisCommand.AddAccounts {
         return others.map { "removed " + $0 }
     }
 
-    func invitationSummary(of added: [GenesisInvitation], _ genesis: Genesis) -> [String] {
+    func invitationSummary(of added: [GenesisInvitation], _ genesis: Genesis) -> [Line] {
         let amounts = added.map(\.amount)
         let lifetime = added.map(\.lifetime).min() ?? 0
         let total =
-            "invited   \(genesis.print(amounts.clampedSum)) for \(added.count) "
-            + (added.count == 1 ? "row" : "rows") + " without an address, "
-            + "valid for at least \(DurationText.print(lifetime))"
+            Line.field(
+                "invited",
+                "\(genesis.print(amounts.clampedSum)) for \(added.count) "
+                    + (added.count == 1 ? "row" : "rows") + " without an address, "
+                    + "valid for at least \(DurationText.print(lifetime))")
         let flags = options.flag + (links.map { ["--links", $0] } ?? [])
         let next = Shell.command(["genesis", "links", "--page", "URL"] + flags)
-        return [total] + amounts.extremes(genesis.print).map { "links     " + $0 }
-            + ["once the genesis is final, complete the links: \(next)"]
+        return [total] + amounts.extremes(genesis.print).map { Line.field("links", $0) }
+            + [.sentence("once the genesis is final, complete the links: \(next)")]
     }
 }

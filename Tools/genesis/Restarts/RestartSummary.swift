@@ -6,7 +6,7 @@ import Texts
 extension Genesis {
     /// What a restart changes, for everyone who decides whether to follow it. The lines omit the
     /// new genesis hash, which must come from an independent source.
-    package var restartSummary: [String] {
+    package var restartSummary: [Line] {
         guard let old = continuation else { return [] }
         let lost = old.terms?.lostSeats ?? []
         func power(_ seats: [Continuation.Seat]) -> UInt64 {
@@ -18,37 +18,43 @@ extension Genesis {
             }.joined(separator: ", ")
         }
         let tolerance = FaultTolerance(powers: old.seats.map(\.validator.power))
-        var lines = ["validators  \(names(old.seats, of: power(old.seats))); \(tolerance)"]
+        var lines = [
+            Line.field("validators", "\(names(old.seats, of: power(old.seats))); \(tolerance)")
+        ]
         if let terms = old.terms {
             let total = Amount(power(old.seats + lost)).advanced(by: terms.deactivatedPower).value
             lines.append(
-                "power kept  \(PercentText.print(power(old.seats), of: total))"
-                    + (lost.isEmpty ? "" : ", without " + names(lost, of: total)))
+                .field(
+                    "power kept",
+                    "\(PercentText.print(power(old.seats), of: total))"
+                        + (lost.isEmpty ? "" : ", without " + names(lost, of: total))))
         }
-        lines += old.absent.map { "excludes    \($0.text(prefix: prefix))" }
+        lines += old.absent.map { Line.field("excludes", "\($0.text(prefix: prefix))") }
         if old.terms?.deactivatesMovedStake == true {
             lines.append(
-                "deactivates stake that has just left the removed validators; release 0.5 "
-                    + "cannot follow"
+                .field(
+                    "deactivates",
+                    "stake that has just left the removed validators; release 0.5 "
+                        + "cannot follow")
             )
         }
         return lines + (old.terms?.amendments ?? []).map(summary)
     }
 
-    package func summary(of amendment: Amendment) -> String {
+    package func summary(of amendment: Amendment) -> Line {
         switch amendment {
-        case .retire(let account): return "retires     \(account.text(prefix: prefix))"
+        case .retire(let account): return .field("retires", account.text(prefix: prefix))
         case .replaceKey(let signed):
             let key = signed.transaction.replacement?.key.key.hex ?? ""
-            return "new key     \(signed.transaction.sender.text(prefix: prefix)): \(key)"
+            return .field("new key", "\(signed.transaction.sender.text(prefix: prefix)): \(key)")
         case .pause(let pause):
             // Only a development chain's clock runs during the outage.
             let end =
                 kind == .development
                 ? TimeText.print(time.advanced(by: pause.duration))
                 : "\(DurationText.print(pause.duration)) after the first new block"
-            return "pauses      \(pause.module.name), until \(end)"
-        case .cancel(let id): return "cancels     proposal \(id)"
+            return .field("pauses", "\(pause.module.name), until \(end)")
+        case .cancel(let id): return .field("cancels", "proposal \(id)")
         }
     }
 }

@@ -35,9 +35,8 @@ struct LinkKey: ParsableCommand {
         let view = KeyView(
             try store.add(KeyFile(key, agent: agent.socket), as: name), prefix: keystore.prefix)
         try output.deliver(view, id: view.id, fields: view.fields)
-        output.note([
+        output.note(
             "add it to an account with `account authority`, together with a backup key: a "
-                + "device has no recovery phrase"
-        ])
+                + "device has no recovery phrase")
     }
 }

@@ -34,26 +34,31 @@ package struct AccountCommand: ParsableCommand {
             let own = try await options.account(toInspect: account, client, chain)
             let address = chain.text(own)
             let account = try await client.get(Routes.account, address)
-            var lines: [String] = []
+            var lines: [Line] = []
             if options.format == .table, !options.quiet {
                 let names = await options.names(in: account.value, client, chain)
                     .adding(account.authority.signers, client, chain)
                 let book = try await AssetBook(chain).adding(in: account.sessions ?? [], client)
                 let keys = try Keystore.open(home: options.home).readableEntries().map(\.accountKey)
                 let text = AccountText(chain: chain, names: names, book: book, ownKeys: keys)
+                let name = names.brief(address)
+                lines = [.title(name == address ? "account" : "account \(name)")]
                 lines += text.changes(of: account.value, called: names.argument(address))
                 lines += await text.wards(of: address, client)
                 if let signers = account.authority.signers {
                     lines += await FormerKeys(of: own, now: signers, client, chain, names).lines()
                 }
+                let rounded = options.output.rounded
+                lines.append(.field("address", address))
+                lines += chain.texts(account.balances).map { .field("balance", rounded($0)) }
                 lines += [
-                    "address   \(address)", "sequence  \(account.sequence.value)",
-                    "bonded    \(chain.text(account.bonded))",
+                    .field("bonded", rounded(chain.text(account.bonded)))
+                        .verbose(if: account.bonded == .zero),
+                    .field("sequence", "\(account.sequence.value)").verbose,
                 ]
                 if let purpose = names.purpose(of: address) {
-                    lines.append("purpose   \(printable(purpose))")
+                    lines.append(.field("purpose", printable(purpose)))
                 }
-                lines += chain.texts(account.balances).map { "balance   \($0)" }
                 lines += try await Self.streams(of: address, client, chain)
                 if chain.revision.hasCommunityFeatures {
                     lines += try await client.get(Routes.profile, address).value.value.lines
@@ -70,15 +75,17 @@ package struct AccountCommand: ParsableCommand {
 
         /// Vested tokens are not part of the balance until they are claimed.
         private static func streams(of address: String, _ client: Client, _ chain: ChainInfo)
-            async throws -> [String]
+            async throws -> [Line]
         {
             let found = try? await client.list(
                 Routes.streams, query: [("recipient", address)], limit: 20)
             let streams = (found ?? []).map(\.value).filter { $0.managed == nil }
             let book = try await AssetBook(chain).adding(streams.map(\.asset), client)
             return streams.map {
-                "stream    \($0.id): \(book.text($0.claimable, of: $0.asset)) claimable of "
-                    + book.text($0.unclaimed, of: $0.asset)
+                Line.field(
+                    "stream",
+                    "\($0.id): \(book.text($0.claimable, of: $0.asset)) claimable of "
+                        + book.text($0.unclaimed, of: $0.asset))
             }
         }
     }
@@ -116,7 +123,8 @@ package struct AccountCommand: ParsableCommand {
             ) { account in
                 [
                     account.owner, printable(account.answer.address),
-                    chain.texts(account.answer.balances).joined(separator: ", "),
+                    chain.texts(account.answer.balances).map(options.output.rounded).joined(
+                        separator: ", "),
                 ]
             }
             guard !options.quiet else { return }

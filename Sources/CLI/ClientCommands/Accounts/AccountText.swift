@@ -16,13 +16,14 @@ struct AccountText {
     /// What would take the account away. It stands first, with what stops it.
     ///
     /// - Parameter name: what the person calls the account.
-    func changes(of account: AccountJSON, called name: String) -> [String] {
-        var lines: [String] = []
+    func changes(of account: AccountJSON, called name: String) -> [Line] {
+        var lines: [Line] = []
         if let change = account.change {
             lines.append(
-                "PLANNED   key change requested by the current keys, effective "
-                    + "\(WhenText.print(at: change.atMs))")
-            lines += (keys(change.authority) + guardians(change.guardians)).map { "  " + $0 }
+                .warning(
+                    "key change requested by the current keys, effective "
+                        + "\(WhenText.print(at: change.atMs))", label: "PLANNED"))
+            lines += keys(change.authority) + guardians(change.guardians)
         }
         if let recovery = account.recovery { lines += self.recovery(recovery, of: account) }
         if let agreed = account.recovery?.authority?.signers, agreed.isReached(by: ownKeys),
@@ -35,25 +36,27 @@ struct AccountText {
                 "--keys", keys.joined(separator: ","), "--threshold", "\(agreed.threshold)",
             ]
             let take = NextCommand.text(["account", "authority"] + words, from: [name])
-            lines.append("if you requested this, apply it now: \(take)")
+            lines.append(.sentence("if you requested this, apply it now: \(take)"))
         }
         if account.isChanging {
             let stop = NextCommand.text(["account", "stop"], from: [name])
-            lines.append("if you did not request this, contact your guardians and run: \(stop)")
+            lines.append(
+                .sentence("if you did not request this, contact your guardians and run: \(stop)"))
         }
-        return lines.isEmpty ? [] : lines + [""]
+        return lines.isEmpty ? [] : lines + [.gap]
     }
 
-    private func recovery(_ recovery: RecoveryJSON, of account: AccountJSON) -> [String] {
-        var lines: [String] = []
+    private func recovery(_ recovery: RecoveryJSON, of account: AccountJSON) -> [Line] {
+        var lines: [Line] = []
         if let authority = recovery.authority {
             let time = WhenText.print(at: recovery.atMs)
             lines.append(
                 recovery.stopped
-                    ? "STOPPED   the current keys can still accept the guardians' recovery until "
-                        + "\(time)"
-                    : "RECOVERY  approved by the guardians, effective \(time)")
-            lines += keys(authority).map { "  " + $0 }
+                    ? .warning(
+                        "the current keys can still accept the guardians' recovery until "
+                            + "\(time)", label: "STOPPED")
+                    : .warning("approved by the guardians, effective \(time)", label: "RECOVERY"))
+            lines += keys(authority)
         }
         for vote in recovery.votes {
             let same = recovery.votes.count { $0.signersHash == vote.signersHash }
@@ -62,14 +65,16 @@ struct AccountText {
                 own.map { "the key \(names.short($0))" }
                 ?? "keys \(RightsText.mark(vote.signersHash))"
             lines.append(
-                "VOTE      by \(names.short(vote.guardian.text)) for \(keys), \(same) of "
-                    + "\(account.guardians?.needed ?? 0), until \(WhenText.time(vote.until))")
+                .warning(
+                    "by \(names.short(vote.guardian.text)) for \(keys), \(same) of "
+                        + "\(account.guardians?.needed ?? 0), until \(WhenText.time(vote.until))",
+                    label: "VOTE"))
         }
         return lines
     }
 
     /// Nothing for an account that has its first key and no more.
-    func rights(of account: AccountJSON) -> [String] {
+    func rights(of account: AccountJSON) -> [Line] {
         var lines = keys(account.authority)
         if case .key(let key) = account.authority, chain.text(Address(key)) == account.address.text
         {
@@ -81,28 +86,30 @@ struct AccountText {
 
     private var text: RightsText { RightsText(chain: chain, names: names, book: book) }
 
-    private func keys(_ authority: AuthorityJSON) -> [String] {
-        (authority.signers.map(text.keys) ?? []).map { $0.name.padding(to: 10) + $0.value }
+    private func keys(_ authority: AuthorityJSON) -> [Line] {
+        authority.signers.map(text.keys) ?? []
     }
 
-    private func guardians(_ json: GuardiansJSON?) -> [String] {
-        text.guardians(try? json.map(chain.guardians)).map { $0.name.padding(to: 10) + $0.value }
+    private func guardians(_ json: GuardiansJSON?) -> [Line] {
+        text.guardians(try? json.map(chain.guardians))
     }
 
-    private func session(_ session: SessionJSON) -> [String] {
+    private func session(_ session: SessionJSON) -> [Line] {
         let may = printable(session.may.map(\.text).joined(separator: ", "))
         return [
-            "session   \(session.accountKey.map(names.long) ?? session.key.formText)",
-            "  may     \(may), until \(WhenText.time(session.until))",
+            .field("session", "\(session.accountKey.map(names.long) ?? session.key.formText)"),
+            .field("may", "\(may), until \(WhenText.time(session.until))"),
         ]
             + session.daily.map {
-                "  today   \(book.text($0.left, of: $0.asset)) left of "
-                    + book.text($0.amount, of: $0.asset)
+                Line.field(
+                    "today",
+                    "\(book.text($0.left, of: $0.asset)) left of "
+                        + book.text($0.amount, of: $0.asset))
             }
     }
 
     /// The accounts that this one guards and that something is about to happen to.
-    func wards(of guardian: String, _ client: Client) async -> [String] {
+    func wards(of guardian: String, _ client: Client) async -> [Line] {
         let history = try? await client.unverifiedList(
             Routes.history, guardian, query: [("kind", HistoryKind.keys.rawValue)], limit: 100
         ).marked
@@ -111,16 +118,16 @@ struct AccountText {
             if case .authorityPlanned(let ward, _, _) = event { wards.insert(ward.text) }
             if case .recoveryVoted(let ward, _) = event { wards.insert(ward.text) }
         }
-        var lines: [String] = []
+        var lines: [Line] = []
         for ward in wards.subtracting([guardian]).sorted() {
             guard let account = try? await client.get(Routes.account, ward),
                 account.change != nil || account.recovery != nil
             else { continue }
             let name = names.argument(ward)
-            lines.append("GUARDS    \(name), which may have a pending key change:")
-            lines.append("          " + NextCommand.text(["account", "show", name]))
+            lines.append(.warning("\(name), which may have a pending key change:", label: "GUARDS"))
+            lines.append(.more(NextCommand.text(["account", "show", name])))
         }
-        return lines.isEmpty ? [] : lines + [""]
+        return lines.isEmpty ? [] : lines + [.gap]
     }
 }
 

@@ -127,10 +127,9 @@ extension AccountCommand {
             guard let name, !options.dryRun else { return }
             if let file = options.save {
                 groups = try SharedTransaction(file: file).transaction.createdAccounts
-                options.note([
+                options.note(
                     "saved as the contact \(name); do not fund it until the transaction file is "
-                        + "submitted"
-                ])
+                        + "submitted")
             }
             for group in groups {
                 try keystore.contacts.add(Contacts.Contact(name: name, address: group))
@@ -168,9 +167,8 @@ extension AccountCommand {
                         + "keys; confirm the full keys with the account's owner")
             }
             try await builder.send(rights: [.recover(ward, new)])
-            options.note([
-                "after the recovery, `account show` lists multisigs that accept an old key"
-            ])
+            options.note(
+                "after the recovery, `account show` lists multisigs that accept an old key")
         }
     }
 

@@ -103,14 +103,8 @@ extension ProposeCommand {
 }
 
 extension PublicProfile {
-    var lines: [String] { lines(labelWidth: 10) }
-
-    func lines(labelWidth: Int) -> [String] {
-        func row(_ label: String, _ text: String) -> String { label.padding(to: labelWidth) + text }
-        return (name.isEmpty ? [] : [row("name", "\(printable(name)) (self-declared)")])
-            + statement.split(whereSeparator: \.isNewline).map {
-                row("statement", "> \(printable(String($0)))")
-            }
-            + (link.isEmpty ? [] : [row("link", printable(link))])
+    var lines: [Line] {
+        (name.isEmpty ? [] : [.field("name", "\(printable(name)) (self-declared)")])
+            + [.quote(statement)] + (link.isEmpty ? [] : [.field("link", printable(link))])
     }
 }

@@ -22,7 +22,7 @@ struct FormerKeys {
     }
 
     /// For all former keys that the node knows, as after a recovery. An older node knows none.
-    func lines() async -> [String] {
+    func lines() async -> [Line] {
         let found = try? await client.unverifiedList(
             Routes.formerKeys, account, limit: Self.shownMax
         ).marked
@@ -31,7 +31,7 @@ struct FormerKeys {
     }
 
     /// For a key rotation, which may still be in its timelock.
-    func lines(replacing keys: [AccountKey]) async -> [String] {
+    func lines(replacing keys: [AccountKey]) async -> [Line] {
         var accounts: Set<String> = []
         for key in keys {
             guard
@@ -39,17 +39,20 @@ struct FormerKeys {
                     Routes.keyAccounts, key.text, limit: Self.shownMax
                 ).marked
             else {
-                return ["if an old key is lost, also replace it in every multisig that uses it"]
+                return [
+                    .sentence(
+                        "if an old key is lost, also replace it in every multisig that uses it")
+                ]
             }
             accounts.formUnion(found.filter { !$0.soleSigner }.map(\.address.text))
         }
         return await lines(of: accounts.subtracting([account]).sorted(), accepting: keys)
     }
 
-    private func lines(of accounts: [String], accepting old: [AccountKey]) async -> [String] {
+    private func lines(of accounts: [String], accepting old: [AccountKey]) async -> [Line] {
         // Nothing says which of several keys succeeds the old one.
         let successor = current.keys.count == 1 ? current.keys.first?.key : nil
-        var lines: [String] = []
+        var lines: [Line] = []
         for address in accounts {
             guard let signers = try? await client.get(Routes.account, address).authority.signers,
                 old.contains(where: signers.contains)
@@ -61,8 +64,10 @@ struct FormerKeys {
                 "keys-\(printable(address).suffix(6)).json",
             ]
             lines += [
-                "OLD KEY   still signs for \(names.long(address)); if you know that multisig, run:",
-                "          " + NextCommand.text(words, from: [names.argument(address)]),
+                Line.warning(
+                    "still signs for \(names.long(address)); if you know that multisig, run:",
+                    label: "OLD KEY"),
+                .more(NextCommand.text(words, from: [names.argument(address)])),
             ]
         }
         return lines

@@ -39,8 +39,9 @@ package struct ProfileCommand: ParsableCommand {
             ])
             options.output.show(json, id: node) {
                 [
-                    "home    \(Home.path(options.home))", "node    \(node.withoutPassword)",
-                    "from    \(from ?? "each command names it")", "prefix  \(prefix)",
+                    Line.field("home", Home.path(options.home)),
+                    .field("node", node.withoutPassword),
+                    .field("from", from ?? "each command names it"), .field("prefix", prefix),
                 ]
             }
         }
@@ -67,6 +68,9 @@ package struct ProfileCommand: ParsableCommand {
 
         @Option(help: "The keystore directory (default: $ALTHING_HOME or ~/.althing/default).")
         var home: String?
+
+        @Flag(name: .shortAndLong, help: "Print nothing.")
+        var quiet = false
 
         func validate() throws {
             guard node != nil || from != nil || prefix != nil else {
@@ -96,6 +100,15 @@ package struct ProfileCommand: ParsableCommand {
                 profile.from = from.isEmpty ? nil : from
             }
             try write(profile)
+            if !quiet { report(profile) }
+        }
+
+        private func report(_ profile: Profile) {
+            var lines = [Line.success("saved your defaults in \(Profile.file(home: home))")]
+            if node != nil { lines.append(.field("node", profile.node?.withoutPassword ?? "none")) }
+            if from != nil { lines.append(.field("from", profile.from ?? "none")) }
+            if prefix != nil { lines.append(.field("prefix", profile.prefix ?? "none")) }
+            Console.note(lines)
         }
 
         /// nil if no node answers.

@@ -55,7 +55,7 @@ struct RightsDesk {
         guard !gone.isEmpty, builder.options.sends else { return }
         let former = FormerKeys(
             of: address, now: custody.signers, builder.client, chain, builder.names)
-        await former.lines(replacing: gone.map(\.key)).forEach(Console.note)
+        Console.note(await former.lines(replacing: gone.map(\.key)))
     }
 
     /// A device has no recovery phrase, and the ledger cannot tell that a key is in one.
@@ -134,26 +134,27 @@ extension TransactionBuilder {
         let told = actions.count > 1 ? actions.filter { $0 != .stop } : actions
         let lines = told.flatMap(RightsText(chain: chain, names: names, book: book).lines)
         let results = try await send(
-            all, summary: lines.joined(separator: "\n"), details: { Self.effects(of: $0.events) })
+            all, summary: lines.first?.value ?? "", effects: Array(lines.dropFirst()),
+            details: { Self.effects(of: $0.events) })
         return results.flatMap(\.events)
     }
 
-    static func effects(of events: [EventJSON]) -> [String] {
+    static func effects(of events: [EventJSON]) -> [Line] {
         let isAgreed = events.contains { if case .recoveryAgreed = $0 { true } else { false } }
-        var lines: [String] = []
+        var lines: [Line] = []
         for event in events {
             if case .authorityChanged = event {
-                lines.append("  effective    immediately")
+                lines.append(.field("effective", "immediately"))
             } else if case .authorityPlanned(_, _, let time) = event {
-                lines.append("  effective    \(WhenText.print(at: time)), unless cancelled")
+                lines.append(.field("effective", "\(WhenText.print(at: time)), unless cancelled"))
             } else if case .changeStopped = event {
-                lines.append("  cancels      the pending key change")
+                lines.append(.field("cancels", "the pending key change"))
             } else if case .recoveryAgreed(_, _, let time) = event {
-                lines.append("  approved     effective \(WhenText.print(at: time))")
+                lines.append(.field("approved", "effective \(WhenText.print(at: time))"))
                 lines.append(
-                    "               or immediately, if the current keys request the same change")
+                    .more("or immediately, if the current keys request the same change"))
             } else if case .recoveryVoted = event, !isAgreed {
-                lines.append("  effective    once enough guardians vote for the same keys")
+                lines.append(.field("effective", "once enough guardians vote for the same keys"))
             }
         }
         return lines

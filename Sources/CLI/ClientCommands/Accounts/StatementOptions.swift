@@ -44,9 +44,12 @@ struct StatementOptions: ParsableArguments {
         if file != "-" {
             options.output.show(json, id: address) {
                 let heading =
-                    "account  " + names.long(address) + (isConsolidated ? ", consolidated" : "")
-                let sections = statements.flatMap { [""] + text.lines($0, hasEntries: file == nil) }
-                return [heading] + sections + (file.map { ["", "saved    \($0)"] } ?? [])
+                    Line.field(
+                        "account", names.long(address) + (isConsolidated ? ", consolidated" : ""))
+                let sections = statements.flatMap {
+                    [Line.gap] + text.lines($0, hasEntries: file == nil)
+                }
+                return [heading] + sections + (file.map { [.gap, .field("saved", $0)] } ?? [])
             }
         }
         period.warn(closing: first.closing, missing: first.missing)

@@ -29,24 +29,26 @@ struct StatementText {
             + (isConsolidated ? ["category"] : [])
     }
 
-    func lines(_ statement: StatementJSON, hasEntries: Bool) -> [String] {
+    func lines(_ statement: StatementJSON, hasEntries: Bool) -> [Line] {
         let (asset, symbol) = (statement.asset, book.symbol(of: statement.asset))
-        let missing = statement.missing.map { "missing  blocks \($0.fromHeight) to \($0.toHeight)" }
+        let missing = statement.missing.map {
+            Line.field("missing", "blocks \($0.fromHeight) to \($0.toHeight)")
+        }
         guard let opening = statement.opening, let closing = statement.closing else {
             return missing
         }
-        func line(_ name: String, _ position: StatementPositionJSON) -> [String] {
+        func line(_ name: String, _ position: StatementPositionJSON) -> [Line] {
             let stake =
                 position.stake.value == 0
                 ? "" : " and \(number(position.stake, asset)) \(symbol) staked"
             let balance = "\(number(position.balance, asset)) \(symbol)"
             let time = position.time.map { "at \(printable($0)), " } ?? ""
-            return ["\(name)  \(balance)\(stake), \(time)after block \(position.height)"]
+            return [.field(name, "\(balance)\(stake), \(time)after block \(position.height)")]
         }
-        let table =
+        let table: [Line] =
             hasEntries && !statement.items.isEmpty
-            ? table(statement).lines(width: Console.tableWidth)
-            : ["entries  \(statement.items.count)"]
+            ? [.table(table(statement))]
+            : [.field("entries", "\(statement.items.count)")]
         return missing + line("opening", opening) + table + line("closing", closing)
     }
 

@@ -73,9 +73,9 @@ package struct CommitteeCommand: ParsableCommand {
             let account = try await client.get(Routes.account, found.address.text)
             let names = await options.names(in: found.value, client, chain)
             options.output.show(found, id: printable(found.address)) {
-                ["address   \(printable(found.address))"]
+                [Line.field("address", printable(found.address))]
                     + CommitteeText(chain: chain, names: names).lines(found.value)
-                    + chain.texts(account.balances).map { "balance   \($0)" }
+                    + chain.texts(account.balances).map { Line.field("balance", $0) }
                     + names.warnings(about: found.address.text)
             }
         }
@@ -101,10 +101,7 @@ package struct CommitteeCommand: ParsableCommand {
             var outlooks: [MotionID: MotionDryRunJSON] = [:]
             // Each is a dry run on the node.
             for motion in motions.suffix(50) where options.showsNames {
-                outlooks[motion.id] = try? await client.unverified(
-                    Routes.motionDryRun, motion.id, query: motion.dryRunQuery
-                )
-                .marked.value
+                outlooks[motion.id] = await client.outlook(of: motion.value)
             }
             options.output.show(
                 list: motions, id: { "\($0.id)" },

@@ -15,40 +15,50 @@ struct CommitteeText {
     let chain: ChainInfo
     let names: NameBook
 
-    func lines(_ committee: CommitteeJSON) -> [String] {
+    func lines(_ committee: CommitteeJSON) -> [Line] {
         var lines = [
-            "committee \(committee.markedName)",
-            "threshold \(committee.threshold) of \(committee.members.count)",
+            Line.field("committee", committee.markedName),
+            .field("threshold", "\(committee.threshold) of \(committee.members.count)"),
         ]
         lines += committee.members.map {
-            "member    " + names.long($0.account.text) + ($0.active ? "" : ", has not acted yet")
+            Line.field(
+                "member", names.long($0.account.text) + ($0.active ? "" : ", has not acted yet"))
         }
         if let creator = committee.creator, let deposit = committee.deposit {
-            lines.append("creator   \(names.short(creator.text)), deposit \(chain.text(deposit))")
+            lines.append(
+                .field("creator", "\(names.short(creator.text)), deposit \(chain.text(deposit))"))
         } else {
             let term = committee.termEndMs.map { "until \(WhenText.print(at: $0))" }
             let tracks = ["people"] + committee.tracks.map(\.text).filter { $0 != "people" }
             if let seats = committee.seats {
                 let kind = committee.appointed == true ? "appointment" : "election"
-                lines.append("seats     \(seats), filled by \(kind)")
+                lines.append(.field("seats", "\(seats), filled by \(kind)"))
             }
             lines += [
-                "term      " + (term ?? "unlimited"),
-                "tracks    a proposal to change its members must meet the voting rules of: "
-                    + printable(tracks.joined(separator: ", ")),
+                Line.field("term", term ?? "unlimited"),
+                .field(
+                    "tracks",
+                    "a proposal to change its members must meet the voting rules of: "
+                        + printable(tracks.joined(separator: ", "))),
             ]
-            lines += delayText(committee).map { ["delay     " + $0] } ?? []
+            lines += delayText(committee).map { [Line.field("delay", $0)] } ?? []
         }
-        if committee.frozen { lines.append("FROZEN    it has fewer members than its threshold") }
+        if committee.frozen {
+            lines.append(.warning("it has fewer members than its threshold", label: "FROZEN"))
+        }
         if !committee.elected, committee.members.count == committee.threshold {
-            lines.append("AT RISK   the loss of one member freezes its funds permanently")
+            lines.append(
+                .warning("the loss of one member freezes its funds permanently", label: "AT RISK"))
         }
-        if committee.termEnded { lines.append("ENDED     it cannot act until it is seated again") }
+        if committee.termEnded {
+            lines.append(.warning("it cannot act until it is seated again", label: "ENDED"))
+        }
         if let end = committee.suspendedUntilMs {
-            lines.append("SUSPENDED until \(WhenText.print(at: end)), or until it is seated again")
+            let text = "until \(WhenText.print(at: end)), or until it is seated again"
+            lines.append(.warning(text, label: "SUSPENDED"))
         }
         return lines + [
-            "motions   " + (committee.queue.isEmpty ? "none open" : committee.queue.listed)
+            Line.field("motions", committee.queue.isEmpty ? "none open" : committee.queue.listed)
         ]
     }
 
@@ -63,14 +73,15 @@ struct CommitteeText {
                 ["gov", "propose", "param", "gov.committeeDelay=3d"], from: ["NAME"])
     }
 
-    func lines(_ motion: MotionJSON) -> [String] {
+    func lines(_ motion: MotionJSON, _ dryRun: MotionDryRunJSON? = nil) -> [Line] {
         func list(_ members: [AddressJSON]) -> String {
             members.map { names.short($0.text) }.joined(separator: ", ")
         }
         let rows: KeyValuePairs<String, String> = [
             "committee": names.long(motion.committee.text),
             "author": names.short(motion.author.text),
-            "status": motion.statusText, "approvals": motion.approvalsText,
+            "status": motion.isApproved ? motion.statusText(dryRun) : motion.statusText,
+            "approvals": motion.approvalsText,
             "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
             motion.isApproved ? "not voted" : "awaiting": list(motion.awaiting),
             "run by": motion.wait?.lapseMs.map { WhenText.print(at: $0) } ?? "",
@@ -78,26 +89,29 @@ struct CommitteeText {
             "ended": motion.endedHeight.map {
                 "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"
             } ?? "",
-            "content hash": motion.contentHash.hex,
+            "content": motion.contentHash.hex,
             "unverified": motion.unverified == true
                 ? "a peer supplied this record, and the chain has no hash of it" : "",
             "actions": motion.actions == nil ? "missing from this node's archive" : "",
         ]
-        return ["motion \(motion.id) “\(printable(motion.title))”"]
-            + rows.filter { !$1.isEmpty }.map { "  " + $0.padding(to: 13) + $1 }
+        return [.title("motion \(motion.id) “\(printable(motion.title))”")]
+            + rows.filter { !$1.isEmpty }.map { .field($0, $1) }
     }
 
     /// For `account show`: a committee's members, or a member's committees and open motions.
     static func lines(
         of account: AccountJSON, _ names: NameBook, _ client: Client, _ chain: ChainInfo
     )
-        async throws -> [String]
+        async throws -> [Line]
     {
         guard chain.revision.hasCommittees else { return [] }
         let own = account.address
         if account.isCommittee {
             guard let committee = try await client.find(Routes.committee, own.text) else {
-                return ["DISSOLVED this committee can no longer act or receive transfers"]
+                return [
+                    .warning(
+                        "this committee can no longer act or receive transfers", label: "DISSOLVED")
+                ]
             }
             let names = await names.adding(in: committee, client, chain)
             return Self(chain: chain, names: names).lines(committee)
@@ -109,14 +123,29 @@ struct CommitteeText {
         guard !seats.isEmpty else { return [] }
         let names = await names.adding(in: seats, client, chain)
         let motions = try await client.list(Routes.accountMotions, own.text, limit: tasksMax + 1)
-        let tasks = motions.prefix(tasksMax).map(\.value).map { motion in
-            let isAwaited = motion.awaiting.contains(own) && !motion.isApproved
-            return "motion    \(motion.id) “\(printable(motion.title))” of "
-                + "\(names.short(motion.committee.text)): "
-                + (isAwaited ? "awaits this member's vote" : motion.statusText)
+        var lines = seats.map { Line.field("member of", names.short($0)) }
+        for motion in motions.prefix(tasksMax).map(\.value) {
+            let dryRun = await client.outlook(of: motion)
+            let isAwaited =
+                motion.awaiting.contains(own) && !motion.isApproved
+                && dryRun?.first.deadline?.passed != true
+            let subject =
+                "\(motion.id) “\(printable(motion.title))” of \(names.short(motion.committee.text))"
+            let state = isAwaited ? "awaits this member's vote" : motion.statusText(dryRun)
+            lines.append(.field("motion", "\(subject): \(state)"))
         }
-        return seats.map { "member of " + names.short($0) } + tasks
-            + (motions.count > tasksMax ? ["          `committee queue` lists the older ones"] : [])
+        if motions.count > tasksMax {
+            lines.append(.more("`committee queue` lists the older ones"))
+        }
+        return lines
+    }
+}
+
+extension Client {
+    /// A dry run on the node; nil if that is not possible.
+    func outlook(of motion: MotionJSON) async -> MotionDryRunJSON? {
+        try? await unverified(Routes.motionDryRun, motion.id, query: motion.dryRunQuery).marked
+            .value
     }
 }
 

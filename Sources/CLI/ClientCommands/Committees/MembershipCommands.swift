@@ -51,7 +51,7 @@ extension CommitteeCommand {
             builder.report("committee", builder.chain.text(address), isID: true)
             guard isFree else { return }
             try builder.keystore.contacts.add(Contacts.Contact(name: name, address: address))
-            options.note(["saved as the contact \(name)"])
+            options.note("saved as the contact \(name)")
         }
     }
 
@@ -106,7 +106,7 @@ extension CommitteeCommand {
             try await builder.send(
                 [.committee(.setMembers(roster))],
                 summary: "replace the members, and void all other open motions",
-                effects: change?.lines(builder.names, width: 13) ?? [])
+                effects: change?.lines(builder.names) ?? [])
         }
     }
 
@@ -138,14 +138,14 @@ extension CommitteeCommand {
         @Option(help: "1 to 16 comma-separated accounts.") var members: String
         @Option(help: "How many members must approve a motion.") var threshold: UInt8
 
-        func review(_ builder: TransactionBuilder) throws -> (roster: Roster, lines: [String]) {
+        func review(_ builder: TransactionBuilder) throws -> (roster: Roster, lines: [Line]) {
             let accounts = try members.split(separator: ",").map {
                 try builder.address(named: "\($0)")
             }
             let roster = try Roster.checked(accounts, threshold: threshold)
             let names = builder.names
-            let lines = accounts.map { "member       " + names.long(builder.chain.text($0)) }
-            return (roster, lines + ["threshold    \(threshold) of \(accounts.count)"])
+            let lines = accounts.map { Line.field("member", names.long(builder.chain.text($0))) }
+            return (roster, lines + [Line.field("threshold", "\(threshold) of \(accounts.count)")])
         }
     }
 }

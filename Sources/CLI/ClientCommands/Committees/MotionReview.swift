@@ -10,7 +10,7 @@ import Terminal
 /// The committee, title and actions come from a `MotionContent` whose hash the member signs, so a
 /// node cannot obtain an approval of anything else.
 struct MotionReview {
-    private(set) var lines: [String] = []
+    private(set) var lines: [Line] = []
     private(set) var warnings: [String] = []
     /// Nil offline, and for a motion that has ended.
     private(set) var dryRun: SimulationJSON?
@@ -27,15 +27,16 @@ struct MotionReview {
     mutating func add(_ motion: MotionJSON, executor: Address?) async throws {
         let content = try motion.checkedContent(chain)
         if let client { names = await names.adding(in: motion, client, chain) }
+        var outlook: MotionDryRunJSON?
         if let client, motion.status == .open {
             let query = motion.dryRunQuery + (executor.map { [("executor", chain.text($0))] } ?? [])
             let answer = try await client.unverified(Routes.motionDryRun, motion.id, query: query)
                 .marked.value
-            (deadline, dryRun) = (answer.first.deadline, answer.second)
+            (outlook, deadline, dryRun) = (answer, answer.first.deadline, answer.second)
         }
-        lines += CommitteeText(chain: chain, names: names).lines(motion)
+        lines += CommitteeText(chain: chain, names: names).lines(motion, outlook)
         if let deadline, deadline.cause != "motion" {
-            lines.append("  deadline     \(deadline.text) (unverified)")
+            lines.append(.field("deadline", "\(deadline.text) (unverified)"))
         }
         guard let content else { return }
         try await add(content, status: motion.status.value)
@@ -69,8 +70,8 @@ struct MotionReview {
     {
         let review = try await ActionReview(content.actions, names, client, chain)
         let heading = [.open: "the committee would:", .executed: "the committee did:"][status]
-        lines.append(heading ?? "the committee did not execute:")
-        lines += await review.lines().map { $0.isEmpty ? "" : "  " + $0 }
+        lines.append(.title(heading ?? "the committee did not execute:"))
+        lines += await review.lines(isNested: true)
         lines += totals(of: content.payments, review.book)
         guard status == .open else { return }
         for case .committee(.setMembers(let roster)) in content.actions {
@@ -78,8 +79,7 @@ struct MotionReview {
                 let sitting = try await client?.find(
                     Routes.committee, chain.text(content.committee))
             else { continue }
-            lines += RosterChange(sitting, to: roster, chain).lines(names, width: 13)
-                .map { "  " + $0 }
+            lines += RosterChange(sitting, to: roster, chain).lines(names)
         }
         var lookAlikes = LookAlikes(chain, home: home, client)
         warnings += await lookAlikes.warnings(about: content.actions, of: content.committee)
@@ -95,33 +95,37 @@ struct MotionReview {
             lines += balanceDeposits(in: dryRun.events)
         }
         warnings += (dryRun.warnings ?? []).map(printable)
-        lines.append("  dry run      " + printable(dryRun.code))
+        lines.append(.field("dry run", printable(dryRun.code)))
         if let error = dryRun.error {
             warnings.append("the motion would fail now: " + names.relabel(printable(error)))
         }
     }
 
-    private func balanceDeposits(in events: [EventJSON]) -> [String] {
+    private func balanceDeposits(in events: [EventJSON]) -> [Line] {
         let deposits = chain.text(ModuleAccounts.deposits)
         var sum = Amount.zero
         for case .transferred(_, let to, _, let amount) in events where to.text == deposits {
             sum = sum.advanced(by: amount.value)
         }
         guard sum > .zero else { return [] }
-        return ["  deposits     \(chain.text(sum)) for new token balances, paid by the executor"]
+        return [
+            .field("deposits", "\(chain.text(sum)) for new token balances, paid by the executor")
+        ]
     }
 
-    private func totals(of payments: [TreasuryPayment], _ book: AssetBook) -> [String] {
+    private func totals(of payments: [TreasuryPayment], _ book: AssetBook) -> [Line] {
         guard payments.count > 1 else { return [] }
-        return Set(payments.map(\.asset)).sorted().flatMap { asset -> [String] in
+        return Set(payments.map(\.asset)).sorted().flatMap { asset -> [Line] in
             let own = payments.filter { $0.asset == asset }.sorted { $0.amount > $1.amount }
             let sum = Amount(own.reduce(0) { $0.advanced(clampingBy: $1.amount.value) })
             let largest = own.prefix(3).filter { $0.amount > own[own.count / 2].amount }
             let count = own.count == 1 ? "1 payment" : "\(own.count) payments"
-            return ["  total        \(book.text(sum, of: asset)) in \(count)"]
+            return [.field("total", "\(book.text(sum, of: asset)) in \(count)")]
                 + largest.map {
-                    "  check first  \(book.text($0.amount, of: asset)) to "
-                        + names.long(chain.text($0.recipient))
+                    Line.field(
+                        "check first",
+                        "\(book.text($0.amount, of: asset)) to "
+                            + names.long(chain.text($0.recipient)))
                 }
         }
     }

@@ -96,13 +96,18 @@ extension CommitteeCommand {
                 summary: "propose to suspend \(printable(name)) for 60 days, deposit "
                     + chain.text(deposit),
                 effects: [
-                    "objects to   motion \(id) “\(printable(motion.title))”",
-                    "deposit      you cannot withdraw it; you lose a fifth without a quorum, and "
-                        + "all if a third of the voting power is against",
-                    "then         a second transaction votes Yes on it"
-                        + (older.isEmpty
-                            ? ""
-                            : ", and on the older suspensions (\(older)), which may end sooner"),
+                    .field("objects to", "motion \(id) “\(printable(motion.title))”"),
+                    .field(
+                        "deposit",
+                        "you cannot withdraw it; you lose a fifth without a quorum, and "
+                            + "all if a third of the voting power is against"),
+                    .field(
+                        "then",
+                        "a second transaction votes Yes on it"
+                            + (older.isEmpty
+                                ? ""
+                                : ", and on the older suspensions (\(older)), which may end sooner")
+                    ),
                 ])
             for case .proposalSubmitted(let proposal, _) in results.flatMap(\.events) {
                 builder.isReviewed = true

@@ -11,7 +11,7 @@ struct RosterChange {
     let threshold: UInt8
 
     /// - Parameter width: of the labels.
-    func lines(_ names: NameBook, width: Int) -> [String] {
+    func lines(_ names: NameBook) -> [Line] {
         let old = sitting.members.map(\.account)
         let (before, after) = (
             "\(sitting.threshold) of \(old.count)", "\(threshold) of \(members.count)"
@@ -20,7 +20,7 @@ struct RosterChange {
             members.filter { !old.contains($0) }.map { ("joins", names.long($0.text)) }
             + old.filter { !members.contains($0) }.map { ("leaves", names.long($0.text)) }
             + [("threshold", before == after ? "stays \(after)" : "\(before) → \(after)")]
-        return rows.map { $0.padding(to: width) + $1 }
+        return rows.map { .field($0, $1) }
     }
 }
 

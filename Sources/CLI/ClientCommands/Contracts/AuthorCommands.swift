@@ -25,8 +25,10 @@ extension ContractCommand {
             // The first `test` finds the image ready, or says why there can be none.
             _ = try? created.build()
             let path = created.path
-            output.show(JSON.object(["folder": .string(path)]), id: path) { ["created \(path)"] }
-            output.note(["to try it: " + Shell.command(["contract", "test", folder])])
+            output.show(JSON.object(["folder": .string(path)]), id: path) {
+                [.sentence("created \(path)")]
+            }
+            output.note("to try it: " + Shell.command(["contract", "test", folder]))
         }
     }
 
@@ -105,18 +107,19 @@ extension ContractCommand {
             ])
             let count = report.mismatches.count { !update || $0.isUnreadable }
             let result = count > 0 ? "\(count) failed" : isUpdated ? "updated" : "ok"
-            var lines = (trace ? report.trace : []).flatMap {
-                ["\(path):\($0.line): \($0.call)", "  gas       \($0.gas)"]
-                    + $0.events.map { "  event     \($0)" }
+            var lines: [Line] = []
+            for step in trace ? report.trace : [] {
+                lines.append(.text(printable("\(path):\(step.line): \(step.call)")))
+                lines.append(.field("gas", "\(step.gas)"))
+                lines += step.events.map { Line.field("event", printable($0)) }
             }
-            lines += report.mismatches.flatMap {
-                [
-                    "\(path):\($0.line): \($0.call)", "  expected  \($0.expected)",
-                    "  found     \($0.found)",
-                ]
+            for step in report.mismatches {
+                lines.append(.text(printable("\(path):\(step.line): \(step.call)")))
+                lines.append(.field("expected", printable(step.expected)))
+                lines.append(.field("found", printable(step.found)))
             }
             output.show(json, id: path) {
-                (lines + ["\(path): \(report.callCount) calls, \(result)"]).map(printable)
+                lines + [.text(printable("\(path): \(report.callCount) calls, \(result)"))]
             }
         }
     }
@@ -155,7 +158,7 @@ extension ContractCommand {
                 "code": .string(found.hex), "modifiedSDK": .array(modified.map { .string($0) }),
             ])
             options.output.show(json, id: found.hex) {
-                ["the on-chain code matches \(code)", "code  \(found)"]
+                [.sentence("the on-chain code matches \(code)"), .field("code", "\(found)")]
             }
         }
 

@@ -112,10 +112,14 @@ struct ContractCode {
     /// `init` or `migrate`, which take nothing where the author wrote none.
     func hook(_ name: String) -> ContractInterface.Method { interface?[name] ?? .init(name: name) }
 
-    var lines: [String] {
+    var lines: [Line] {
         let standard = StandardContract.name(of: digest).map { ", the standard contract \($0)" }
-        return ["code     \(digest)", "size     \(image.count) bytes\(standard ?? "")"]
-            + (interface?.methods ?? []).map { "method   \(ContractText.signature(of: $0))" }
+        return [
+            .field("code", "\(digest)"), .field("size", "\(image.count) bytes\(standard ?? "")"),
+        ]
+            + (interface?.methods ?? []).map {
+                Line.field("method", "\(ContractText.signature(of: $0))")
+            }
     }
 
     func show(_ output: OutputOptions) {

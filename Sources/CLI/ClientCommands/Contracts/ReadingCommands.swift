@@ -47,7 +47,7 @@ extension ContractCommand {
                 await desk.words(
                     answer.result?.bytes ?? [], of: method,
                     hasSymbols: options.format == .table && !options.quiet) ?? "ok"
-            options.output.show(answer, id: result) { [names.relabel(result)] }
+            options.output.show(answer, id: result) { [.text(names.relabel(result))] }
         }
     }
 
@@ -119,13 +119,16 @@ extension ContractCommand {
             let names = await options.names(in: found.value, desk.client, desk.chain)
             let keeper = found.keeper.map { names.short($0.text) + ", who can upgrade the code" }
             let lines = [
-                "address  \(printable(found.address))",
-                "creator  \(names.short(found.creator.text)), at height \(found.height)",
-                "admin    \(keeper ?? "none; the code never changes")",
-                "storage  \(found.storedBytes.value) bytes, deposit "
-                    + desk.chain.text(found.deposit),
+                Line.field("address", printable(found.address)),
+                .field("creator", "\(names.short(found.creator.text)), at height \(found.height)"),
+                .field("admin", keeper ?? "none; the code never changes"),
+                .field(
+                    "storage",
+                    "\(found.storedBytes.value) bytes, deposit "
+                        + desk.chain.text(found.deposit)),
             ]
-            let pause = found.pausedUntil.map { ["paused   until \(WhenText.time($0))"] } ?? []
+            let pause =
+                found.pausedUntil.map { [Line.field("paused", "until \(WhenText.time($0))")] } ?? []
             options.output.show(found, id: code.digest.hex) { lines + pause + code.lines }
         }
 
@@ -140,7 +143,7 @@ extension ContractCommand {
                     "contract.no_line", "no source line is known for \(place)",
                     hint: "pass the directory in which the contract was built", exit: .notFound)
             }
-            options.output.show(JSON.object(["line": .string(line)]), id: line) { [line] }
+            options.output.show(JSON.object(["line": .string(line)]), id: line) { [.text(line)] }
         }
     }
 

@@ -18,7 +18,7 @@ extension TransactionBuilder {
         let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
         let lines = told.map(text.action)
         return try await send(
-            actions, summary: lines.first ?? "", effects: Array(lines.dropFirst()),
+            actions, summary: lines.first ?? "", effects: lines.dropFirst().map(Line.title),
             details: { trial in
                 var lines = try await Self.movements(trial.events, book, names, client)
                 for case .contractEmitted(_, let name, let data) in trial.events {
@@ -27,7 +27,7 @@ extension TransactionBuilder {
                             data.formText
                         ]
                     lines.append(
-                        "  emits        \(printable(name))(\(fields.joined(separator: ", ")))")
+                        .field("emits", "\(printable(name))(\(fields.joined(separator: ", ")))"))
                 }
                 return lines
             })
@@ -35,7 +35,7 @@ extension TransactionBuilder {
 
     static func movements(
         _ events: [EventJSON], _ known: AssetBook, _ names: NameBook, _ client: Client
-    ) async throws -> [String] {
+    ) async throws -> [Line] {
         var entries = known.entries
         for case .tokenCreated(let id, let symbol, let decimals, _) in events {
             entries.append(AssetBook.Entry(id: id, symbol: symbol, decimals: decimals))
@@ -47,28 +47,15 @@ extension TransactionBuilder {
         }
         return events.compactMap { event in
             if case .transferred(let from, let to, let asset, let sum) = event {
-                "  moves        \(book.text(sum, of: asset)) from \(name(from)) to \(name(to))"
+                Line.field(
+                    "moves", "\(book.text(sum, of: asset)) from \(name(from)) to \(name(to))")
             } else if case .tokenMinted(let asset, let sum, let owner) = event {
-                "  mints        \(book.text(sum, of: asset)) for \(name(owner))"
+                Line.field("mints", "\(book.text(sum, of: asset)) for \(name(owner))")
             } else if case .tokenBurned(let asset, let sum, let owner) = event {
-                "  burns        \(book.text(sum, of: asset)) of \(name(owner))"
+                Line.field("burns", "\(book.text(sum, of: asset)) of \(name(owner))")
             } else {
                 nil
             }
-        }
-    }
-
-    /// Prints what came of a transaction; JSON has it among the events.
-    ///
-    /// - Parameter isID: whether it is what `-q` prints.
-    func report(_ name: String, _ value: String, isID: Bool = false) {
-        let line = name.padding(to: 13) + value
-        if options.client.quiet {
-            if isID { Console.write(value) }
-        } else if options.client.format == .table {
-            Console.write(line)
-        } else {
-            Console.note(line)
         }
     }
 

@@ -79,7 +79,7 @@ struct Attachments {
             try await Task.sleep(for: .milliseconds(250))
             all = try await held(id, client)
         }
-        output.note(all.map { "  document     " + Self.line($0.value) })
+        output.note(all.map { Line.field("document", Self.line($0.value)) })
         guard all.allSatisfy({ Self.isSpread($0.value) }) else {
             throw CommandError(
                 "document.not_spread",

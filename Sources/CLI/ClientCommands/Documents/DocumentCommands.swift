@@ -87,7 +87,7 @@ extension GovernanceCommand {
             }
             let json = JSON.object(["file": .string(path), "root": .string(wanted.root.hex)])
             options.output.show(json, id: path) {
-                ["\(path)  \(bytes.count) bytes, verified against the chain"]
+                [.text("\(path)  \(bytes.count) bytes, verified against the chain")]
             }
         }
 

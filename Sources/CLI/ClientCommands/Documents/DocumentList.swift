@@ -23,14 +23,14 @@ struct DocumentList {
     }
 
     /// For `gov show`.
-    var lines: [String] {
-        entries.enumerated().flatMap { index, entry in
+    var lines: [Line] {
+        entries.enumerated().flatMap { index, entry -> [Line] in
             let since = entry.held?.completeSinceMs.map { " since \(WhenText.print(at: $0))" }
+            let state = "\(entry.document.length) bytes, \(Self.text(entry.held))\(since ?? "")"
             return [
-                "document  \(printable(entry.document.name))  \(entry.document.length) bytes  "
-                    + Self.text(entry.held) + (since ?? ""),
-                "          root \(entry.document.root)",
-                "          " + fetch(index),
+                .field("document", "\(printable(entry.document.name)), \(state)"),
+                .more("root \(entry.document.root)").verbose,
+                .more(fetch(index)),
             ]
         }
     }

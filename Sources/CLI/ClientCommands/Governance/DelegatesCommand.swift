@@ -54,21 +54,25 @@ extension GovernanceCommand {
             let backed = votes.flatMap { $0.second.allocation ?? [] }.map(\.candidate.text)
             let names = await options.names(in: [address] + backed, client, chain)
             let heading =
-                ["address   \(address)"] + profile.value.value.lines
+                [Line.field("address", address)] + profile.value.value.lines
                 + names.warnings(about: address)
             options.output.show(json, id: address) {
                 let topics = power.topics.map {
-                    "power     \(printable($0.topic)): \(chain.text($0.own)) own, "
-                        + "\(chain.text($0.received)) delegated"
+                    Line.field(
+                        "power",
+                        "\(printable($0.topic)): \(chain.text($0.own)) own, "
+                            + "\(chain.text($0.received)) delegated")
                 }
                 let record = votes.map {
                     let answer = RepresentationText(chain: chain, names: names).answer(
                         $0.second, $0.first.options?.map(\.label) ?? [])
-                    return "voted     \(answer) on proposal "
-                        + "\($0.first.proposal): \(printable($0.first.title))"
+                    return Line.field(
+                        "voted",
+                        "\(answer) on proposal "
+                            + "\($0.first.proposal): \(printable($0.first.title))")
                 }
                 return heading + topics
-                    + (record.isEmpty ? ["voted     on no recent proposal"] : record)
+                    + (record.isEmpty ? [Line.field("voted", "on no recent proposal")] : record)
             }
         }
     }

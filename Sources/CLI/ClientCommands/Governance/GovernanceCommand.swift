@@ -69,9 +69,10 @@ package struct GovernanceCommand: ParsableCommand {
                 [.addDeposit(proposal: ProposalID(id), amount: amount)],
                 summary: "add \(text) to the deposit of proposal \(id)",
                 effects: [
-                    "at risk      a fifth if the vote ends without a quorum, all if it is vetoed"
+                    .field(
+                        "at risk", "a fifth if the vote ends without a quorum, all if it is vetoed")
                 ]
-                    + (amount == missing ? ["next         its vote opens \(next)"] : []))
+                    + (amount == missing ? [Line.field("next", "its vote opens \(next)")] : []))
         }
     }
 
@@ -145,16 +146,18 @@ package struct GovernanceCommand: ParsableCommand {
             }
             let view = try await ProposalView(builder.chain, home: options.client.home)
                 .knowing(proposal, builder.client)
-            let actions =
-                view.restructuringLines(proposal) + ProposalView.excerpt(of: proposal.body ?? "")
-                + view.actionLines(proposal) + view.sideEffectLines(proposal)
-                + view.oversightLines(proposal)
-            try await builder.send(
+            var actions = view.restructuringLines(proposal)
+            actions += ProposalView.excerpt(of: proposal.body ?? "") + view.actionLines(proposal)
+            actions += view.sideEffectLines(proposal) + view.oversightLines(proposal)
+            let results = try await builder.send(
                 [ballot.action],
                 summary: "vote \(ballot.text) on proposal \(id): \(printable(proposal.title))",
                 effects: try await actions + ballot.lines
                     + effects(of: ballot.action, on: proposal, view, builder),
                 excuse: { results in try await excuse(results, builder.client) })
+            guard options.client.showsNames, !results.isEmpty else { return }
+            let watch = NextCommand.text(["gov", "watch", "\(id)"])
+            options.note([.sentence("to follow the vote: " + watch)])
         }
 
         /// In an election, an unknown choice is probably a candidate.
@@ -173,7 +176,7 @@ package struct GovernanceCommand: ParsableCommand {
         private static let electionHint =
             "choose candidates with --for, or vote no, abstain or veto with all your power"
 
-        private typealias Prepared = (action: Action, supports: Bool, text: String, lines: [String])
+        private typealias Prepared = (action: Action, supports: Bool, text: String, lines: [Line])
 
         private func plain(_ weights: BallotWeights, on proposal: ProposalJSON) throws -> Prepared {
             guard proposal.options == nil || max(weights.abstain, weights.veto) == 10_000 else {
@@ -248,24 +251,32 @@ package struct GovernanceCommand: ParsableCommand {
         private func effects(
             of ballot: Action, on proposal: ProposalJSON, _ view: ProposalView,
             _ builder: TransactionBuilder
-        ) async throws -> [String] {
-            let chain = builder.chain
-            let names = builder.names
-            var (lines, voters) = ([String](), [WeightJSON]())
+        ) async throws -> [Line] {
+            let (chain, names, isGroup) = (builder.chain, builder.names, builder.senders.count > 1)
+            var (lines, voters) = ([Line](), [WeightJSON]())
             for sender in builder.senders {
                 let weight = try await builder.client.get(
-                    Routes.weight, id, try builder.address(of: sender))
-                voters.append(weight.value)
-                lines.append(
-                    "\(sender)  votes with \(chain.text(weight.cappedPower ?? weight.power))")
-                lines += RepresentationText(chain: chain, names: names).exclusions(weight.value)
-                    .map { "\(sender)  \($0)" }
+                    Routes.weight, id, try builder.address(of: sender)
+                ).value
+                voters.append(weight)
+                if isGroup {
+                    let power = chain.text(weight.cappedPower ?? weight.power)
+                    lines.append(.more("\(sender) votes with \(power)").verbose)
+                }
+                let text = RepresentationText(chain: chain, names: names)
+                var notes = text.exclusions(weight)
+                if let earlier = weight.ballot {
+                    notes.append("replaces your ballot: \(text.answer(earlier, proposal.labels))")
+                }
                 for part in weight.lent where weight.ballot == nil && part.power > .zero {
-                    lines.append(
-                        "\(sender)  overrides \(chain.text(part.power)) delegated to "
+                    notes.append(
+                        "overrides \(chain.text(part.power)) delegated to "
                             + names.short(part.representative.text))
                 }
+                lines += notes.map { .more(isGroup ? "\(sender): \($0)" : $0) }
             }
+            let power = chain.text(voters.map { $0.cappedPower ?? $0.power }.clampedSum)
+            lines.insert(.field("power", power + (isGroup ? " in total" : "")), at: 0)
             var shares: [VoteShareJSON] = []
             if case .committee(.castAllocation(_, _, _, let own, _)) = ActionJSON(
                 ballot, chain.description)
@@ -294,16 +305,16 @@ package struct GovernanceCommand: ParsableCommand {
         }
 
         /// The ledger takes the proposer's own deposit first.
-        private static func losses(in events: [EventJSON], _ chain: ChainInfo) -> [String] {
-            var lines: [String] = []
+        private static func losses(in events: [EventJSON], _ chain: ChainInfo) -> [Line] {
+            var lines: [Line] = []
             for case .depositForfeited(_, let amount) in events {
                 let owner = lines.isEmpty ? "your deposit" : "others' deposits"
-                lines.append("  lost         \(chain.text(amount)) of \(owner), to the treasury")
+                lines.append(.field("lost", "\(chain.text(amount)) of \(owner), to the treasury"))
             }
             for case .depositDestroyed(_, let amount) in events {
-                lines.append("  burned       \(chain.text(amount)) of others' deposits")
+                lines.append(.field("burned", "\(chain.text(amount)) of others' deposits"))
             }
-            return lines.isEmpty ? ["  refund       all deposits, with `gov claim`"] : lines
+            return lines.isEmpty ? [Line.field("refund", "all deposits, with `gov claim`")] : lines
         }
     }
 
@@ -330,11 +341,13 @@ package struct GovernanceCommand: ParsableCommand {
                         if case .transferred(let from, let to, _, let amount) = event,
                             from.text == held
                         {
-                            return "  refund       \(builder.chain.text(amount)) for your candidacy"
-                                + (penalized.contains(to) ? ", after forfeiting a fifth" : "")
+                            return .field(
+                                "refund",
+                                "\(builder.chain.text(amount)) for your candidacy"
+                                    + (penalized.contains(to) ? ", after forfeiting a fifth" : ""))
                         }
                         guard case .depositClaimed(_, _, let amount) = event else { return nil }
-                        return "  refund       \(builder.chain.text(amount))"
+                        return .field("refund", builder.chain.text(amount))
                     }
                 })
         }
@@ -363,7 +376,7 @@ enum GroupVote {
 
     static func excuse(_ result: TransactionJSON, isDecided: Bool) -> String? {
         guard isDecided, result.code == tooLate else { return nil }
-        return "\(printable(result.sender))  ballot not counted: the vote was already decided. "
+        return "\(printable(result.sender)): ballot not counted: the vote was already decided. "
             + "The fee was charged"
     }
 }
@@ -376,7 +389,7 @@ enum BallotText {
         var points: [String: UInt16] = [:]
         let parts = text.split(separator: ",", omittingEmptySubsequences: false)
         // A comma parts the answers, so that it cannot stand within a number.
-        guard !parts.dropFirst().contains(where: { $0.first?.isNumber == true }) else {
+        guard !text.contains(/=\d+,\d/) else {
             throw invalid(
                 "`\(printable(text))` contains a decimal comma",
                 hint: "use a decimal point, as in yes=60.5%,no=39.5%")
@@ -388,7 +401,7 @@ enum BallotText {
                 throw invalid(
                     "`\(part)` is not a vote option: use yes, no, abstain or veto",
                     hint: didYouMean(pair.first ?? "", in: options)
-                        ?? "for a ranked proposal, use --rank")
+                        ?? "for a ranked proposal, use --rank; for an election, --for")
             }
             guard points[option] == nil else { throw invalid("`\(option)` appears twice") }
             points[option] = pair.count == 1 ? 10_000 : try basisPoints(pair[1])
@@ -397,7 +410,7 @@ enum BallotText {
             yes: points["yes"] ?? 0, no: points["no"] ?? 0, abstain: points["abstain"] ?? 0,
             veto: points["veto"] ?? 0)
         guard weights.isComplete else {
-            throw invalid("the weights in `\(text)` do not sum to 100 %")
+            throw invalid("the weights in `\(text)` do not sum to 100%")
         }
         return weights
     }

@@ -2,19 +2,24 @@ import API
 import Chain
 import CommandSupport
 import Terminal
-import Texts
 
 /// What comes next for a proposal, what it still lacks, and what somebody can do about it.
 struct NextText {
     let view: ProposalView
     /// The keys here that have a weight in the vote; nil if nobody asked.
     var voters: [String]?
+    /// Whether all of those have voted.
+    var hasVoted = false
     var earliest = EarliestVote.none
 
     private static let depositorsShown = 4
 
     /// - Parameter depositors: of an ended proposal, whose deposits are still there.
-    func lines(_ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil) -> [String] {
+    func lines(_ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil) -> [Line] {
+        steps(proposal, depositors).map { .sentence($0) }
+    }
+
+    private func steps(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {
         switch proposal.status.value {
         case .draft: draft(proposal)
         case .deposit: deposit(proposal)
@@ -90,44 +95,36 @@ struct NextText {
     }
 
     private func voting(_ proposal: ProposalJSON) -> [String] {
+        // Before the first ballot, the thresholds say all that it needs.
+        (proposal.tally.cast.value == 0 ? [] : outlook(proposal)) + moved(proposal)
+            + (hasVoted ? [] : [howToVote(proposal)])
+    }
+
+    private func outlook(_ proposal: ProposalJSON) -> [String] {
         guard let total = proposal.totalPower else { return [] }
-        if let call = proposal.tally.secondCall, call.decisive {
-            let delay = proposal.rules.delay.value
-            return [
-                "currently passing the reduced test; it would execute "
-                    + "\(DurationText.print(delay.advanced(clampingBy: delay))) after the vote",
-                howToVote(proposal),
-            ] + moved(proposal)
+        let delay = proposal.rules.delay.value
+        if proposal.tally.secondCall?.decisive == true {
+            let doubled = WhenText.span(delay.advanced(clampingBy: delay))
+            return ["if it passes the reduced test, it executes \(doubled) after the vote ends"]
         }
         guard !proposal.tally.passing else {
-            let delay = DurationText.print(proposal.rules.delay.value)
-            let when = proposal.rules.delay.value == 0 ? "when" : "\(delay) after"
-            return [
-                "currently passing; it would execute \(when) voting ends"
-            ] + (proposal.options == nil && proposal.election == nil ? [] : [howToVote(proposal)])
-                + moved(proposal)
+            let when = delay == 0 ? "when" : "\(WhenText.span(delay)) after"
+            return proposal.actions.isEmpty
+                ? [] : ["if it passes, it executes \(when) the vote ends"]
         }
-        let count = VoteCount(proposal.tally, total: total)
-        let unmet = count.bars.filter { !$0.isMet }.map(\.name)
         if let election = proposal.election, election.mandate?.met == false {
-            return [
-                "currently failing (\((unmet + ["mandate"]).joined(separator: ", "))); it needs "
-                    + "more votes for at least \(election.threshold ?? 1) of the candidates",
-                howToVote(proposal),
-            ] + moved(proposal)
+            return ["it needs more votes for at least \(election.threshold ?? 1) of the candidates"]
         }
-        let open = unmet.joined(separator: ", ")
         let votes = proposal.options == nil ? "Yes votes" : "votes for its best option"
-        let cure = count.missingYes.map { "it needs \(view.chain.text($0)) more in \(votes)" }
-        return [
-            "currently failing (\(open)); "
-                + (cure ?? "more \(votes) alone can no longer pass it")
-        ]
-            + (proposal.rules.endsEarly == true
-                ? ["voting ends as soon as it passes"] : [])
-            + (proposal.tally.secondCall?.met == true
-                ? ["otherwise it gets a second call: one more period, with a reduced test"] : [])
-            + [howToVote(proposal)] + moved(proposal)
+        let cure = VoteCount(proposal.tally, total: total).missingYes.map {
+            "to pass, it needs \(view.chain.text($0)) more in \(votes)"
+        }
+        var steps = [cure ?? "more \(votes) alone can no longer pass it"]
+        if proposal.rules.endsEarly == true { steps.append("voting ends as soon as it passes") }
+        if proposal.tally.secondCall?.met == true {
+            steps.append("otherwise it gets a second call: one more period, with a reduced test")
+        }
+        return steps
     }
 
     private func howToVote(_ proposal: ProposalJSON) -> String {
@@ -146,7 +143,7 @@ struct NextText {
         let options =
             proposal.vetoCountsAsNo == true ? "yes, no or abstain" : "yes, no, abstain or veto"
         return voters == []
-            ? "none of your keys has voting power in this vote"
+            ? "none of your keys can vote: it counts only stake from before it opened"
             : "to vote (\(options)): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }
@@ -205,13 +202,15 @@ struct NextText {
                 proposal.petitions.reopen.open
                 ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
             let time = WhenText.print(at: proposal.etaMs)
-            return [
-                proposal.history.last?.code == "election.awaits_appointment"
-                    ? "it waits until at least \(time), and may expire if the appointment passes"
-                    : "it executes at \(time)",
+            let petition =
                 "until then holders can \(offer): "
-                    + NextCommand.text(
-                        ["gov", "petition", kind, "\(proposal.id)"], from: hands),
+                + NextCommand.text(["gov", "petition", kind, "\(proposal.id)"], from: hands)
+            guard proposal.history.last?.code == "election.awaits_appointment" else {
+                return ["it executes when its timelock ends", petition]
+            }
+            return [
+                "it waits until at least \(time), and may expire if the appointment passes",
+                petition,
             ]
         }
         return [
@@ -245,16 +244,14 @@ struct NextText {
         let isWhole = refund == "all"
         let parts = depositors.prefix(NextText.depositorsShown).map { depositor in
             let amount = isWhole ? depositor.amount : NextText.fourFifths(of: depositor.amount)
-            return view.chain.text(amount) + " to " + view.names.short(depositor.account.text)
+            return view.chain.text(amount) + " to " + view.names.brief(depositor.account.text)
         }
         let others = depositors.count - parts.count
         let own = depositors.compactMap { view.names.signer(of: $0.account.text) }
+        let loss = isWhole ? "" : " (80%, because \(cause))"
         return [
-            (isWhole
-                ? "the deposit is refundable: "
-                : "80 % of the deposit is refundable, because \(cause): ")
-                + parts.joined(separator: ", ") + (others > 0 ? " and \(others) others" : "")
-                + ", by: "
+            "to refund the deposit, " + parts.joined(separator: ", ")
+                + (others > 0 ? " and \(others) others" : "") + loss + ": "
                 + NextCommand.text(
                     ["gov", "claim", "\(proposal.id)"], from: own.isEmpty ? ["NAME"] : own)
         ]

@@ -61,24 +61,26 @@ extension GovernanceCommand {
                 kind == .reopen && proposal.election?.ratification != nil
                 ? "demand a ratification of" : kind.name
             let text = RepresentationText(chain: builder.chain, names: builder.names)
-            var caps: [String] = []
+            var caps: [Line] = []
             for sender in builder.senders where builder.chain.revision.capsVotesByLockedStake {
                 let weight = try await builder.client.get(
                     Routes.weight, id, try builder.address(of: sender))
-                if let cap = text.cap(weight.value) { caps.append("\(sender)  \(cap)") }
+                if let cap = text.cap(weight.value) { caps.append(.more("\(sender): \(cap)")) }
             }
             try await builder.send(
                 [.signPetition(signature)],
                 summary: "sign the petition to \(goal) proposal \(id): "
                     + printable(proposal.title),
                 effects: [
-                    "signed by    \(builder.chain.text(petition.power)) of "
-                        + "\(builder.chain.text(needed)) so far",
-                    "counts       your own stake, once; votes delegated to you do not count",
+                    .field(
+                        "signed by",
+                        "\(builder.chain.text(petition.power)) of "
+                            + "\(builder.chain.text(needed)) so far"),
+                    .field("counts", "your own stake, once; votes delegated to you do not count"),
                 ] + caps,
                 details: { simulation in
                     for case .proposalStatusChanged in simulation.events {
-                        return ["  decides      this signature is enough to \(goal) it"]
+                        return [.field("decides", "this signature is enough to \(goal) it")]
                     }
                     return []
                 },
@@ -104,7 +106,7 @@ extension GovernanceCommand {
         }
 
         private static func excuse(for result: TransactionJSON) -> String {
-            "\(printable(result.sender))  signature not needed: the petition had already "
+            "\(printable(result.sender)): signature not needed: the petition had already "
                 + "succeeded. The fee was charged"
         }
     }

@@ -2,7 +2,6 @@ import API
 import ArgumentParser
 import Chain
 import CommandSupport
-import KeyTool
 import Terminal
 import Texts
 
@@ -28,13 +27,14 @@ extension GovernanceCommand {
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "title", "status", "track", "submitted", "proposer"]
+                header: ["id", "title", "status", "proposer"],
+                verboseHeader: ["track", "submitted"]
             ) { proposal in
                 [
                     "\(proposal.id)", printable(proposal.title),
-                    view.line(proposal.value, isFixed: true), printable(proposal.track),
+                    view.line(proposal.value, isFixed: true),
+                    view.names.brief(proposal.proposer.text), printable(proposal.track),
                     proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
-                    view.names.short(proposal.proposer.text),
                 ]
             }
         }
@@ -71,6 +71,7 @@ extension GovernanceCommand {
             let proposal = answer.value
             var view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
             let weights = try await OwnWeights(proposal, account, client, chain, home: options.home)
+            view.roundsAmounts = options.output.roundsAmounts
             let isTable = options.format == .table
             let depositors =
                 proposal.isOver && isTable
@@ -80,13 +81,13 @@ extension GovernanceCommand {
             let earliest = isTable ? try await EarliestVote(client, chain, for: proposal) : .none
             let documents = try await DocumentList(proposal, client)
             options.output.show(documents.adding(to: answer.json), id: String(id)) {
-                var lines = view.lines(
-                    proposal, depositors: depositors, voters: weights.voters,
-                    documents: documents.lines, earliest)
-                if let outage, let result = lines.lastIndex(where: { $0.hasPrefix("result") }) {
-                    lines.insert("          \(outage)", at: result + 1)
-                }
-                return lines + weights.lines
+                let own = weights.lines(view, isDetailed: account != nil || options.verbose)
+                let next = NextText(
+                    view: view, voters: weights.voters, hasVoted: weights.hasVoted,
+                    earliest: earliest)
+                return view.lines(
+                    proposal, documents: documents.lines, own: own, outage: outage, earliest)
+                    + next.lines(proposal, depositors: depositors)
             }
         }
     }
@@ -117,7 +118,9 @@ extension GovernanceCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let view = ProposalView(chain, home: options.home)
+            var view = ProposalView(chain, home: options.home)
+            view.roundsAmounts = options.output.roundsAmounts
+            var live = LiveView(options.output)
             let clock = ContinuousClock()
             let deadline = try timeout.map { text in
                 clock.now
@@ -131,16 +134,20 @@ extension GovernanceCommand {
                 let answer = try await client.get(Routes.proposal, id)
                 let proposal = answer.value
                 let status = printable(proposal.status)
-                if view.isNews(proposal, since: shown) {
+                if live != nil {
+                    live?.draw(try await lines(proposal, view, client))
+                } else if view.isNews(proposal, since: shown) {
                     shown = proposal
-                    options.output.show(answer, id: status) { [view.progress(proposal)] }
+                    options.output.show(answer, id: status) {
+                        proposal.isOver ? [] : [.text(view.progress(proposal))]
+                    }
+                }
+                if proposal.isOver, live == nil, options.showsNames {
+                    let outcome = try await view.knowing(proposal, client).outcome(proposal)
+                    Console.write(outcome.map(Line.text))
                 }
                 if status == until { return }
                 if proposal.isOver {
-                    if options.format == .table, !options.quiet {
-                        try await view.knowing(proposal, client).outcome(proposal)
-                            .forEach(Console.write)
-                    }
                     guard proposal.status == .executed else {
                         throw CommandError(
                             "gov.\(status)",
@@ -160,6 +167,20 @@ extension GovernanceCommand {
             }
         }
 
+        /// The tally, and in the end what was executed. The error gives the reason for any other end.
+        private func lines(_ proposal: ProposalJSON, _ view: ProposalView, _ client: Client)
+            async throws -> [Line]
+        {
+            var lines = view.heading(proposal) + view.tallyLines(proposal)
+            guard proposal.isOver else { return lines + view.resultLines(proposal) }
+            let view = try await view.knowing(proposal, client)
+            if proposal.status == .executed {
+                lines += view.actionLines(proposal) + view.resultLines(proposal)
+            }
+            let depositors = try await client.list(Routes.deposits, id, limit: 100).map(\.value)
+            return lines + NextText(view: view).lines(proposal, depositors: depositors)
+        }
+
         private static func state(_ status: String) -> String {
             ProposalStatus(name: status)?.standing ?? status
         }
@@ -168,58 +189,5 @@ extension GovernanceCommand {
         private static func end(_ status: String) -> String {
             ["expired", "failed"].contains(status) ? "has \(status)" : "was \(status)"
         }
-    }
-}
-
-/// The weight of one's own accounts in a vote, and how it was used.
-struct OwnWeights {
-    /// So many keys of the keystore are asked for.
-    private static let accountsMax = 16
-
-    let lines: [String]
-    /// The key to suggest for a vote: the strongest, preferring one that has not voted, or the
-    /// validators if only they have power. Nil if only another account was looked at.
-    let voters: [String]?
-
-    /// - Parameter account: the only one to look at; all keys if it is nil.
-    init(
-        _ proposal: ProposalJSON, _ account: String? = nil, _ client: Client, _ chain: ChainInfo,
-        home: String?
-    ) async throws {
-        // Without its ballots everybody would seem not to have voted.
-        guard !proposal.isReceipt else {
-            (lines, voters) = ([], nil)
-            return
-        }
-        let keystore = try Keystore.open(home: home)
-        let all = (try? keystore.accountNames()) ?? []
-        var names = NameBook(chain, home: home)
-        var lines: [String] = []
-        var voters: [(name: String, weight: WeightJSON)] = []
-        for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
-            let address = chain.text(try chain.address(name, home: home))
-            let weight = try await client.get(Routes.weight, proposal.id, address).value
-            let others = ["representative", "candidate"].flatMap(JSON(sent: weight).values(named:))
-            names = await names.adding(in: others.compactMap(\.text), client, chain)
-            let text = RepresentationText(chain: chain, names: names)
-            lines += text.lines(weight, as: name, labels: proposal.labels)
-            if weight.power > .zero, all.contains(name) { voters.append((name, weight)) }
-        }
-        let heading =
-            proposal.totalPower == nil
-            ? "provisional: stake that is still warming up when voting opens will not count"
-            : "and how it was used"
-        self.lines = lines.isEmpty ? [] : ["", "weight    " + heading] + lines
-        let group = "@validators"
-        let groups = voters.count > 1 ? try await KeyGroups(client, chain) : .unknown
-        let isGroup =
-            voters.count > 1
-            && (try? groups.names(of: group, in: keystore)) == voters.map(\.name)
-        let isForeign = account.map { !all.contains($0) } ?? false
-        let pending = voters.filter { $0.weight.ballot == nil }
-        let strongest = (pending.isEmpty ? voters : pending).max {
-            $0.weight.power < $1.weight.power
-        }
-        self.voters = isForeign ? nil : isGroup ? [group] : strongest.map { [$0.name] } ?? []
     }
 }

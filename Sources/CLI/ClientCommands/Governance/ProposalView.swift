@@ -2,7 +2,6 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
-import Ledger
 import Terminal
 import Texts
 
@@ -16,12 +15,15 @@ struct ProposalView {
     /// The recipients of payments that are contracts.
     var paidContracts: [String] = []
     /// What the proposed protocol upgrades change.
-    var upgradeLines: [String] = []
+    var upgradeLines: [Line] = []
     var slateSigners: [AddressJSON: SignerSet] = [:]
     /// The committees whose members an unfinished proposal would replace.
     var committees: [AddressJSON: CommitteeJSON] = [:]
     /// The node's warnings about competing proposals and the accounts that are paid.
     var warnings: [String] = []
+
+    /// For amounts that nobody signs, such as voting power.
+    var roundsAmounts = false
 
     var text: ActionText {
         ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
@@ -38,6 +40,7 @@ struct ProposalView {
         case .draft:
             return proposal.draftPhase
                 + " until \(time(proposal.discussion?.untilMs))"
+        case .deposit where proposal.deposit.missing == .zero: return "waiting for its vote to open"
         case .deposit: return "deposit, " + deposit(proposal)
         case .voting:
             return "voting until \(time(proposal.endsAtMs))"
@@ -57,12 +60,14 @@ struct ProposalView {
     /// The state with the tally in one line; the same as long as nothing happens.
     func progress(_ proposal: ProposalJSON) -> String {
         let line = line(proposal, isFixed: true)
-        guard let total = proposal.totalPower else { return line }
-        let parts = proposal.tally.answers.map { "\($0.name) \(share($0.power, of: total))" }
-        let prospect = proposal.tally.secondCall?.met == true ? ", heading for a second call" : ""
-        let passing = proposal.tally.passing ? "passing" : "not passing" + prospect
-        return "\(line)  \(parts.joined(separator: "  "))  \(passing)"
-            + (proposal.tally.ranked?.leader.map { ": " + proposal.label(of: $0) } ?? "")
+        guard let total = proposal.totalPower, proposal.status == .voting else { return line }
+        let tally = proposal.tally
+        let answers = [tally.yes, tally.no, tally.veto].clampedSum
+        let turnout = share(answers.advanced(by: tally.abstain.value), of: total)
+        let prospect = tally.secondCall?.met == true ? ", heading for a second call" : ""
+        return "\(line) · \(share(tally.yes, of: answers)) yes, \(turnout) turnout · "
+            + (tally.passing ? "passing" : "not passing" + prospect)
+            + (tally.ranked?.leader.map { ": " + proposal.label(of: $0) } ?? "")
     }
 
     /// Whether something happened since an earlier answer. Other dates alone are no news: they move
@@ -107,7 +112,7 @@ struct ProposalView {
             return nil
         }
         let reasons = VoteCount(proposal.tally, total: total).bars.compactMap { bar in
-            (bar.name == "no veto") == isVetoed ? bar.lack : nil
+            !bar.isMet && (bar.kind == .veto) == isVetoed ? bar.text : nil
         }
         return reasons.isEmpty ? nil : reasons.joined(separator: "; ")
     }
@@ -130,333 +135,93 @@ struct ProposalView {
     /// The text comes first and the count last, so that a long text hides nothing.
     ///
     /// - Parameters:
-    ///   - depositors: of an ended proposal, whose deposits are still there.
-    ///   - voters: the keys here that have a weight in the vote.
     ///   - documents: the lines about them, which follow the text.
+    ///   - own: how the user's keys voted.
+    ///   - outage: why it ended before anybody could vote.
     func lines(
-        _ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil, voters: [String]? = nil,
-        documents: [String] = [], _ earliest: EarliestVote = .none
-    ) -> [String] {
-        var lines = [
-            "proposal  \(proposal.id)  \(printable(proposal.title))",
-            "status    \(line(proposal))",
-            "track     \(printable(proposal.track))  topic \(printable(proposal.group))",
-            "proposer  \(names.long(proposal.proposer.text))",
-            "deposit   \(deposit(proposal))",
+        _ proposal: ProposalJSON, documents: [Line] = [], own: [Line] = [], outage: String? = nil,
+        _ earliest: EarliestVote = .none
+    ) -> [Line] {
+        var lines = heading(proposal) + restructuringLines(proposal) + [.gap]
+        lines += [.quote(proposal.body ?? ""), .gap]
+        lines += documents + actionLines(proposal) + candidateLines(proposal)
+        lines += dryRunLines(of: proposal) + proposal.archiveLines + debateLines(proposal)
+        lines += [
+            trackLine(proposal), .field("proposer", names.long(proposal.proposer.text)).verbose,
+            .field("deposit", deposit(proposal)).verbose, .gap,
         ]
-        lines.insert(contentsOf: restructuringLines(proposal), at: 1)
-        lines += proposal.archiveLines
-        lines += debateLines(proposal)
-        lines += Self.bodyLines(proposal.body ?? "") + documents
-        lines += actionLines(proposal) + candidateLines(proposal)
-        lines += dryRunLines(of: proposal)
-        lines += tallyLines(proposal)
-        if let warning = earliest.warning { lines.append("warning   \(warning) (unverified)") }
+        lines += tallyLines(proposal) + own
+        if let warning = earliest.warning { lines.append(.warning("\(warning) (unverified)")) }
         lines += oversightLines(proposal) + petitionLines(proposal)
-        if proposal.status == .queued, let failure = proposal.failure {
-            lines.append(
-                "failed    \(reason(failure.error)) Tried "
-                    + (failure.attempts == 1 ? "once." : "\(failure.attempts) times."))
+        lines += historyLines(proposal).verbose + resultLines(proposal)
+        if let outage, proposal.isOver {
+            lines.append(Line.field("note", outage).verbose(if: proposal.status == .executed))
         }
-        lines += proposal.history.map { step in
-            let phase = step.status == .draft ? proposal.draftPhase : printable(step.status)
-            return "history   \(WhenText.print(at: step.timeMs))  \(phase)  block "
-                + "\(step.height)"
-                + (step.reason.isEmpty ? "" : "  \(names.relabel(printable(step.reason)))")
-        }
-        if proposal.isOver { lines += outcome(proposal).map { "result    \($0)" } }
-        return lines
-            + NextText(view: self, voters: voters, earliest: earliest)
-            .lines(proposal, depositors: depositors).map { "next      \($0)" }
+        return lines + [.gap]
     }
 
-    private func debateLines(_ proposal: ProposalJSON) -> [String] {
-        var lines: [String] = []
+    func heading(_ proposal: ProposalJSON) -> [Line] {
+        var (state, style) = (line(proposal), Span.Style.plain)
+        if proposal.status == .voting, proposal.tally.cast.value > 0 {
+            state += proposal.tally.passing ? " · passing" : " · not passing"
+            style = proposal.tally.passing ? .good : .caution
+        } else if proposal.isOver {
+            state += proposal.result.map { " in block \($0.height)" } ?? ""
+            style = proposal.status == .executed ? .good : .bad
+        }
+        return [
+            .title("proposal \(proposal.id): \(printable(proposal.title))"),
+            .sentence("\(state) · proposed by \(names.brief(proposal.proposer.text))", style),
+        ]
+    }
+
+    func resultLines(_ proposal: ProposalJSON) -> [Line] {
+        if proposal.status == .queued, let failure = proposal.failure {
+            let attempts = failure.attempts == 1 ? "once" : "\(failure.attempts) times"
+            return [.warning("\(reason(failure.error)) Tried \(attempts).", label: "FAILED")]
+        }
+        guard proposal.status == .executed else {
+            return (proposal.isOver ? why(proposal) : nil).map { [.field("reason", $0)] } ?? []
+        }
+        let seated = proposal.election?.candidates.filter(\.seated) ?? []
+        return seated.map { .field("seated", names.long($0.account.text)) }
+    }
+
+    func trackLine(_ proposal: ProposalJSON) -> Line {
+        .field("track", "\(printable(proposal.track)), topic \(printable(proposal.group))").verbose
+    }
+
+    func rounded(_ amount: Amount) -> String {
+        roundsAmounts ? RoundedAmount.print(chain.text(amount)) : chain.text(amount)
+    }
+
+    private func historyLines(_ proposal: ProposalJSON) -> [Line] {
+        proposal.history.map { step in
+            let phase = step.status == .draft ? proposal.draftPhase : printable(step.status)
+            let reason = step.reason.isEmpty ? "" : ": \(names.relabel(printable(step.reason)))"
+            return .cells(
+                "history", [WhenText.time(step.timeMs), "block \(step.height)", phase + reason])
+        }
+    }
+
+    private func debateLines(_ proposal: ProposalJSON) -> [Line] {
+        var lines: [Line] = []
         if let count = proposal.revisions?.count.value, count > 1 {
-            lines.append(
-                "revision  \(count): " + NextCommand.text(["gov", "diff", "\(proposal.id)"]))
+            let command = NextCommand.text(["gov", "diff", "\(proposal.id)"])
+            lines.append(.field("revision", "\(count): \(command)"))
         }
         if let count = proposal.comments?.count.value {
-            lines.append(
-                "comments  \(count): " + NextCommand.text(["gov", "comments", "\(proposal.id)"]))
+            let command = NextCommand.text(["gov", "comments", "\(proposal.id)"])
+            lines.append(.field("comments", "\(count): \(command)"))
         }
         return lines
     }
 
-    /// Every line is marked and short enough not to wrap, so that none can imitate our output.
-    static func bodyLines(_ body: String) -> [String] {
-        guard !body.isEmpty else { return [] }
-        var lines = body.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-        while lines.last?.isEmpty == true { lines.removeLast() }
-        return [""] + lines.flatMap { Self.wrapped(printable(String($0))) }.map { "  > " + $0 } + [
-            ""
-        ]
-    }
-
-    /// The start of a body for a review, which indents its lines itself.
-    static func excerpt(of body: String) -> [String] {
-        let linesMax = 4
-        let lines = bodyLines(body).filter { !$0.dropFirst(4).allSatisfy(\.isWhitespace) }
-            .map { String($0.dropFirst(2)) }
-        guard lines.count > linesMax + 1 else { return lines }
-        return lines.prefix(linesMax) + ["(\(lines.count - linesMax) more lines)"]
-    }
-
-    /// Breaks at spaces where it can. A character outside ASCII may be two columns wide.
-    private static func wrapped(_ text: String) -> [String] {
-        var (lines, rest) = ([String](), text[...])
-        repeat {
-            var width = 0
-            var line = rest.prefix {
-                width += $0.isASCII ? 1 : 2
-                return width <= 76
-            }
-            if line.endIndex < rest.endIndex, let space = line.lastIndex(of: " ") {
-                line = line[...space]
-            }
-            lines.append(String(line))
-            rest = rest[line.endIndex...]
-        } while !rest.isEmpty
-        return lines
-    }
-
-    /// What a submission would make, before anybody signs it.
-    func preview(
-        _ proposal: ProposalJSON, _ earliest: EarliestVote = .none, decisions: [Decision] = []
-    ) -> [String] {
-        let opening = earliest.opening(of: proposal)
-        let rules = proposal.rules
-        let missing = proposal.deposit.missing
-        var lines = [
-            "  track        \(printable(proposal.track)), topic \(printable(proposal.group))",
-            "  passes with  quorum \(ratio(rules.quorum)), yes above \(ratio(rules.approve)) of "
-                + "non-abstaining votes"
-                + (rules.minYes.numerator == 0
-                    ? "" : " and at least \(ratio(rules.minYes)) of all voting power")
-                + (proposal.suspends ? "" : ", veto at most 1/3"),
-            "  takes        \(DurationText.print(rules.period.value)) of voting"
-                + (proposal.track == .fast ? ", or until it passes" : "")
-                + (proposal.actions.isEmpty
-                    ? "" : ", then a timelock of \(DurationText.print(rules.delay.value))")
-                + dates(proposal, from: opening?.time ?? proposal.discussion?.untilMs ?? .now),
-            "  deposit      \(deposit(proposal))",
-        ]
-        if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
-        {
-            lines.append("  low turnout  " + secondCall(for: decisions, on: proposal.track))
-        }
-        // Behind labels as wide as the others.
-        let effects = restructuringLines(proposal) + actionLines(proposal)
-        lines += (effects + dryRunLines(of: proposal)).map { line in
-            "  \(line.prefix(10))   \(line.dropFirst(10))"
-        }
-        if proposal.discussion != nil {
-            lines += NextText(view: self).schedule(ofDraft: proposal).map { "  next         " + $0 }
-        } else if missing > .zero {
-            lines.append(
-                "  next         \(chain.text(missing)) more must be deposited by "
-                    + WhenText.print(at: proposal.depositUntilMs))
-        }
-        if let opening {
-            lines.append(
-                "  next         the vote opens \(WhenText.print(opening: opening.time)): "
-                    + opening.reason)
-        } else if missing == .zero, proposal.discussion == nil {
-            lines.append(
-                "  next         the vote opens in the next block"
-                    + (proposal.suspends ? "" : " if a slot is free"))
-        }
-        return lines
-    }
-
-    private func secondCall(for decisions: [Decision], on track: Name<Track>) -> String {
-        guard chain.revision.restrictsSecondCalls, let track = track.value else {
-            return "once the vote opens, `gov show` says if a second call applies"
-        }
-        return GovernanceQueries.allowsSecondCall(for: decisions, on: track)
-            ? "with clear support, a second call adds one period with a reduced quorum"
-            : "no second call: this proposal needs its full quorum"
-    }
-
-    func actionLines(_ proposal: ProposalJSON) -> [String] {
-        let lines =
-            proposal.options == nil
-            ? decisionLines(proposal, isExecuted: proposal.status == .executed)
-            : optionLines(proposal)
-        return lines + upgradeLines
-            + paidContracts.map {
-                "warning   \(printable($0)) is a contract; plain payments to it are usually lost"
-            }
-            + warnings.map { "warning   \(names.relabel(printable($0))) (unverified)" }
-            + proposal.conditions.map { "only if   \(text.condition($0))" }
-    }
-
-    func decisionLines(_ proposal: ProposalJSON, isExecuted: Bool) -> [String] {
-        var lines: [String] = []
-        for (index, action) in proposal.actions.enumerated() {
-            lines.append("action    \(text.action(action))")
-            lines += rosterLines(of: action, in: proposal)
-            guard case .contract(.createContract) = action, isExecuted else { continue }
-            let contract = Address(
-                creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
-                actionIndex: UInt16(clamping: index))
-            lines.append("contract  \(chain.text(contract))")
-        }
-        return lines
-    }
-
-    /// What a proposal's dry run says. Those of a ranked proposal are in its `optionLines`.
-    ///
-    /// - Parameter isPresent: whether it was tried now, also if the proposal has ended.
-    func dryRunLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [String] {
-        proposal.options == nil ? runLines(of: proposal, isPresent: isPresent) : []
-    }
-
-    func runLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [String] {
-        guard let run = proposal.dryRun else { return [] }
-        let isPast = proposal.isOver && !isPresent
-        let verb =
-            proposal.status == .executed ? "did       " : isPast ? "proposed  " : "would do  "
-        var lines = changes(of: proposal).map { verb + $0 }
-        guard !isPast else { return lines }
-        if run.changesOmitted > 0 { lines.append("          and \(run.changesOmitted) more") }
-        if let step = proposal.history.last, step.code == "gov.outflow_wait" {
-            lines.append("WARNING   \(printable(step.reason))")
-        }
-        lines += sideEffectLines(proposal)
-        if let error = run.error {
-            lines.append("WARNING   it would fail now: \(reason(error))")
-        }
-        if let error = run.falseGuard {
-            lines.append("WARNING   it would expire now: \(reason(error))")
-        }
-        return lines
-            + run.unknownRecipients.map {
-                "WARNING   the account \(printable($0)) has never been used"
-            }
-    }
-
-    // MARK: Parts
-
-    func sideEffectLines(_ proposal: ProposalJSON) -> [String] {
-        proposal.actions.compactMap(sideEffect).map { "WARNING   \($0)" }
-    }
-
-    /// A consequence that the dry run's changes do not show.
-    private func sideEffect(of action: ActionJSON) -> String? {
-        if case .decision(.pauseContract) = action {
-            return chain.revision.stopsContractClock && !chain.revision.isolatesContractPauses
-                ? "deadlines and interest stop in all contracts during the pause"
-                : "the contract's deadlines and interest keep running while nobody can call it"
-        }
-        guard case .decision(.setParameter(let name, .digits(let bond), _, _, _)) = action,
-            name == ParameterID.general(.minSelfBond).name,
-            bond.value > chain.parameters.minSelfBond.value
-        else { return nil }
-        return "a validator with a smaller self-bond must add to it before it can leave jail"
-    }
+    /// The start of a body, for a review.
+    static func excerpt(of body: String) -> [Line] { [.quote(body, linesMax: 4)] }
 
     private func deposit(_ proposal: ProposalJSON) -> String {
         "\(chain.text(proposal.deposit.sum)) of \(chain.text(proposal.deposit.required))"
-    }
-
-    /// `key: old → new`, records that mean nothing to people left out.
-    private func changes(of proposal: ProposalJSON) -> [String] {
-        let book = book.adding(of: proposal)
-        return (proposal.dryRun?.changes ?? []).flatMap { change -> [String] in
-            guard change.type != "other" else {
-                return change.key.contains("contracts") ? contractLines(proposal, change) : []
-            }
-            let key = names.relabel(printable(change.key))
-            guard let asset = change.asset, let old = change.oldAmount, let new = change.newAmount
-            else { return ["\(key): \(printable(change.old)) → \(printable(change.new))"] }
-            let difference = new > old ? new.lowered(by: old.value) : old.lowered(by: new.value)
-            let line =
-                key + (change.type == "supply" ? " of \(book.symbol(of: asset))" : "")
-                + ": \(book.text(old, of: asset)) → \(book.text(new, of: asset))"
-                + " (\(new > old ? "+" : "−")\(book.text(difference, of: asset)))"
-            return [line]
-        }
-    }
-
-    /// A dry run only counts the records of contracts. The ledger performs all decisions or none,
-    /// so the actions tell what became of each contract, except for what its own code wrote.
-    private func contractLines(_ proposal: ProposalJSON, _ count: DryRunChangeJSON) -> [String] {
-        var lines: [String] = []
-        for action in proposal.actions {
-            if case .decision(.pauseContract(let contract, let duration)) = action {
-                lines.append(
-                    "contract \(printable(contract)): paused for "
-                        + DurationText.print(duration.value))
-            } else if case .decision(.resumeContract(let contract)) = action {
-                lines.append("contract \(printable(contract)): no longer paused")
-            } else if case .contract(.setKeeper(let contract, let keeper)) = action {
-                let name = keeper.wrappedValue.map { names.long($0.text) } ?? "nobody"
-                lines.append("contract \(printable(contract)): admin \(name)")
-            }
-        }
-        let isAll = !lines.isEmpty && lines.count == proposal.actions.count
-        return isAll ? lines : lines + ["contracts: \(printable(count.new))"]
-    }
-
-    private func tallyLines(_ proposal: ProposalJSON) -> [String] {
-        guard let total = proposal.totalPower else { return [] }
-        // A receipt without its archive has no count.
-        let hasCount = proposal.tally.ballots.value > 0 || proposal.tally.cast.value == 0
-        var lines = hasCount ? ["voters    \(proposal.tally.ballots.value)"] : []
-        lines += rankingLines(proposal, total: total) + standingLines(proposal)
-        if let tie = proposal.tieExplanation { lines.append("tie       \(printable(tie))") }
-        return lines
-            + proposal.tally.answers.map {
-                "\($0.name.padding(to: 10))\(share($0.power, of: total))  \(chain.text($0.power))"
-            }
-            + VoteCount(proposal.tally, total: total).bars
-            .filter { $0.name != "no veto" || proposal.vetoCountsAsNo != true }.map {
-                $0.line(isOver: proposal.status != .voting, chain.text)
-            } + secondCallLines(proposal)
-    }
-
-    private func secondCallLines(_ proposal: ProposalJSON) -> [String] {
-        guard let call = proposal.tally.secondCall,
-            call.started || proposal.status == .voting && !proposal.tally.passing
-        else { return [] }
-        return [
-            "2nd call  needs \(chain.text(call.yesNeeded)) of yes and 80 % of the non-abstaining "
-                + "votes, \(call.met ? "met" : "not met")"
-                + (call.decisive ? "; the timelock is doubled" : "")
-        ]
-    }
-
-    private func petitionLines(_ proposal: ProposalJSON) -> [String] {
-        PetitionKind.allCases.compactMap { kind in
-            let (petition, needed) = proposal.petition(kind)
-            guard petition.open || petition.power > .zero else { return nil }
-            return "petition  \(kind.name) \(chain.text(petition.power)) of \(chain.text(needed))"
-                + (petition.open ? ", open" : "")
-        }
-    }
-
-    private func reason(_ reason: ReasonJSON) -> String {
-        "\(printable(reason.code)): \(names.relabel(printable(reason.message)))"
-    }
-
-    /// The dates that a vote would have.
-    private func dates(_ proposal: ProposalJSON, from opening: Timestamp) -> String {
-        let rules = proposal.rules
-        let end = opening.advanced(by: rules.period.value)
-        return ": until about \(WhenText.time(end))"
-            + (rules.delay.value > 0 && proposal.history.last?.code != "gov.outflow_wait"
-                ? " and \(WhenText.time(end.advanced(by: rules.delay.value)))" : "")
-    }
-
-    private func ratio(_ ratio: RatioJSON) -> String {
-        ratio.denominator == 100
-            ? "\(ratio.numerator) %" : "\(ratio.numerator)/\(ratio.denominator)"
-    }
-
-    /// Part of the total power in hundredths of a percent, without a fraction type.
-    func share(_ power: Amount, of total: Amount) -> String {
-        percentText(UInt128(power.value), of: UInt128(total.value))
     }
 }
 
@@ -525,27 +290,23 @@ extension ProposalJSON {
     fileprivate var draftPhase: String { election == nil ? "draft" : "nominations" }
 }
 
-extension TallyJSON {
-    fileprivate var answers: [(name: String, power: Amount)] {
-        [("yes", yes), ("no", no), ("abstain", abstain), ("veto", veto)]
-    }
-}
-
 extension ProposalJSON {
-    fileprivate var archiveLines: [String] {
+    fileprivate var archiveLines: [Line] {
         guard isReceipt else { return [] }
         guard let archive, !archive.missing.contains(where: { $0.text == "text" }) else {
             let advice =
                 totalPower == nil ? "" : "; this node's archive lacks them, so try another node"
-            return ["receipt   the chain no longer stores its text, actions and ballots" + advice]
+            let text = "the chain no longer stores its text, actions and ballots" + advice
+            return [.field("receipt", text)]
         }
         let notes = [
             ("missing on this node", archive.missing),
             ("from a peer and unverified", archive.unverified),
         ]
-        return ["archive   the chain keeps a receipt; the rest is from the node's archive"]
+        let source = "the chain keeps a receipt; the rest is from the node's archive"
+        return [Line.field("archive", source).verbose]
             + notes.filter { !$1.isEmpty }.map { note, parts in
-                "archive   \(note): " + parts.map { printable($0) }.joined(separator: ", ")
+                .field("archive", "\(note): " + parts.map { printable($0) }.joined(separator: ", "))
             }
     }
 }

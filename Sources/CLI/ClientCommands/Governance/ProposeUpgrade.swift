@@ -59,7 +59,7 @@ extension ProposeCommand {
                 title: "Upgrade to \(name)",
                 effects: [
                     "the upgrade activates at the first epoch start \(window) "
-                        + "at which 80 % of the voting power is ready",
+                        + "at which 80% of the voting power is ready",
                     "otherwise the window repeats up to twice, and then the upgrade is "
                         + "dropped",
                     known
@@ -153,19 +153,26 @@ extension UpgradeJSON {
 
 extension Client {
     /// What a version changes, as the node reports it. Release 0.2 reports nothing.
-    func previewLines(of version: Digest) async -> [String] {
+    func previewLines(of version: Digest) async -> [Line] {
         guard let preview = try? await unverified(Routes.upgradePreview, version.hex).marked.value,
             preview.known
-        else { return ["changes   the node cannot describe this version; read its release notes"] }
+        else {
+            return [
+                .field("changes", "the node cannot describe this version; read its release notes")
+            ]
+        }
         let shifts = preview.powerShifts.map {
             let canStall = $0.afterBps >= 3_333 && $0.beforeBps < 3_333
-            return "power     \(printable($0.moniker)): "
-                + "\(PercentText.print(basisPoints: $0.beforeBps)) → "
-                + PercentText.print(basisPoints: $0.afterBps)
-                + (canStall ? ", enough to stall the chain alone" : "")
+            return Line.field(
+                "power",
+                "\(printable($0.moniker)): "
+                    + "\(PercentText.print(basisPoints: $0.beforeBps)) → "
+                    + PercentText.print(basisPoints: $0.afterBps)
+                    + (canStall ? ", enough to stall the chain alone" : ""))
         }
         guard !preview.changes.isEmpty else { return [] }
-        return preview.changes.map { "changes   " + printable($0) }
-            + (shifts.isEmpty ? ["power     no validator's share changes at activation"] : shifts)
+        return preview.changes.map { Line.field("changes", printable($0)) }
+            + (shifts.isEmpty
+                ? [Line.field("power", "no validator's share changes at activation")] : shifts)
     }
 }

@@ -57,24 +57,27 @@ struct Proposer {
         )
         let documents = attachments.documents
         let submission = ProposalSubmission(draft, documents: documents, options: choices)
-        options.write.note((warnings + removals(by: submission)).map { "WARNING        \($0)" })
+        builder.warn(warnings + removals(by: submission))
         let earliest = try await EarliestVote(
             builder.client, builder.chain,
             escrows: decisions.compactMap { decision in
                 guard case .returnStake(let id) = decision else { return nil }
                 return id
             })
+        let paid = builder.chain.text(deposit) + (revised == nil ? "" : " more")
+        var lines = ProposalView.excerpt(of: body) + effects.map { .field("if passed", $0) }
+        lines += documents.map { .field("document", "\(printable($0.name)), \($0.length) bytes") }
         let results = try await builder.send(
             [action(for: submission, nominations: nominations)],
             summary: (revised.map { "revise draft \($0.id) to" } ?? "propose")
-                + " `\(printable(title))`, deposit \(builder.chain.text(deposit))"
-                + (revised == nil ? "" : " more"),
-            effects: ProposalView.excerpt(of: body) + effects.map { "if it passes \($0)" }
-                + documents.map { "document     \(printable($0.name))  \($0.length) bytes" },
+                + " “\(printable(title))”",
+            effects: lines,
             details: { simulation in
-                guard let proposal = simulation.proposals.first else { return [] }
+                guard let proposal = simulation.proposals.first else {
+                    return [.field("deposit", paid)]
+                }
                 return try await view.knowing(proposal, builder.client, isSubmitted: false)
-                    .preview(proposal, earliest, decisions: decisions)
+                    .review(proposal, deposit: paid, earliest, decisions: decisions)
             })
         for result in results {
             try await report(result, view, earliest)
@@ -253,14 +256,12 @@ struct Proposer {
             Console.write("\(id)")
             return try await sendDocuments(of: id)
         }
-        Console.note("proposal \(id): \(view.line(proposal))")
+        options.write.note([.sentence("proposal \(id): \(view.line(proposal))")])
         try await sendDocuments(of: id)
         let weights = try await OwnWeights(
             proposal, nil, client, builder.chain, home: options.write.client.home)
-        let next = NextText(view: view, voters: weights.voters, earliest: earliest)
-        for line in next.lines(proposal) {
-            Console.note("  next         \(line)")
-        }
+        options.write.note(
+            NextText(view: view, voters: weights.voters, earliest: earliest).lines(proposal))
     }
 }
 

@@ -173,7 +173,7 @@ struct RepresentDesk {
         _ edit: ([Representative]) -> [Representative]
     ) async throws {
         var actions: [Action] = []
-        var effects: [String] = []
+        var effects: [Line] = []
         for group in groups {
             let old = lists[group] ?? []
             let new = edit(old)
@@ -195,9 +195,10 @@ struct RepresentDesk {
     }
 
     /// `treasury  bob 60 %, carol 40 %; the rest stays with you`.
-    private func line(_ group: TopicGroup, _ list: [Representative]) -> String {
-        let label = group.name.padding(to: 13, gap: 1)
-        guard !list.isEmpty else { return label + "nobody: you keep all your voting power" }
+    private func line(_ group: TopicGroup, _ list: [Representative]) -> Line {
+        guard !list.isEmpty else {
+            return .field(group.name, "nobody: you keep all your voting power")
+        }
         let parts = list.map {
             name($0.account) + " " + PercentText.print(basisPoints: $0.weight)
         }
@@ -205,14 +206,17 @@ struct RepresentDesk {
         let rest =
             sum < 10_000
             ? "; \(PercentText.print(basisPoints: 10_000 - sum)) stays with you" : ""
-        return label + parts.joined(separator: ", ") + rest
+        return .field(group.name, parts.joined(separator: ", ") + rest)
     }
 
     /// What follows for any representative.
     static let effects = [
-        "applies to   proposals whose snapshot is taken later; open votes are not affected",
-        "to override  vote yourself at any time; your ballot replaces theirs for your stake",
-        "limit        representatives cannot delegate your votes further",
-        "your stake   stays yours, with its rewards and risks; only voting power is delegated",
+        Line.field(
+            "applies to", "proposals whose snapshot is taken later; open votes are not affected"),
+        .field(
+            "to override", "vote yourself at any time; your ballot replaces theirs for your stake"),
+        .field("limit", "representatives cannot delegate your votes further"),
+        .field(
+            "your stake", "stays yours, with its rewards and risks; only voting power is delegated"),
     ]
 }

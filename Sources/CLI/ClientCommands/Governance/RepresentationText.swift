@@ -9,56 +9,56 @@ struct RepresentationText {
     let names: NameBook
 
     /// What an account lends and was lent.
-    func lines(_ answer: RepresentationJSON) -> [String] {
+    func lines(_ answer: RepresentationJSON) -> [Line] {
         answer.topics.flatMap { topic in
-            let title = printable(topic.topic)
-            var lines = [
-                title.padding(to: 11, gap: 1)
-                    + "own \(chain.text(topic.own)), received \(chain.text(topic.received))"
-            ]
+            let power = "own \(chain.text(topic.own)), received \(chain.text(topic.received))"
+            var lines = [Line.field(printable(topic.topic), power)]
             lines += topic.representatives.map {
-                "           \(names.short($0.account.text)) has "
-                    + "\(PercentText.print(basisPoints: $0.weight)): \(chain.text($0.power))"
+                .more(
+                    "\(names.short($0.account.text)) has "
+                        + "\(PercentText.print(basisPoints: $0.weight)): \(chain.text($0.power))")
             }
             if topic.refusedPlaces > 0 {
                 lines.append(
-                    "           \(topic.refusedPlaces) more delegated positions exceed the limit; "
-                        + "their owners keep those votes")
+                    .more(
+                        "\(topic.refusedPlaces) more delegated positions exceed the limit; "
+                            + "their owners keep those votes"))
             }
             return lines
         }
     }
 
     /// One's own weight in a vote, and how it was used; no lines if there never was any.
-    func lines(_ weight: WeightJSON, as name: String, labels: [String] = []) -> [String] {
-        let excluded = exclusions(weight).map { "          " + $0 }
-        guard weight.power > .zero || weight.ballot != nil || !excluded.isEmpty else { return [] }
-        var first = name.padding(to: 10, gap: 2) + chain.text(weight.power)
-        first += ": own \(chain.text(weight.own))"
-        if weight.received > .zero { first += ", received \(chain.text(weight.received))" }
+    func lines(_ weight: WeightJSON, as name: String, labels: [String] = []) -> [Line] {
+        let ballot = weight.ballot.map {
+            "voted \(answer($0, labels)) with \(chain.text($0.power))"
+        }
+        // Once the snapshot is pruned, only a ballot is left to show.
+        guard weight.isForgotten != true else {
+            return ballot.map { [.field("account", "\(name) \($0)")] } ?? []
+        }
+        let excluded = exclusions(weight)
+        guard weight.power > .zero || ballot != nil || !excluded.isEmpty else { return [] }
+        var power = "\(name) has \(chain.text(weight.power))"
+        if weight.received > .zero {
+            power += ": own \(chain.text(weight.own)), received \(chain.text(weight.received))"
+        }
         if weight.received > .zero, weight.takenBack > .zero {
-            first += " of which delegators overrode \(chain.text(weight.takenBack))"
+            power += " of which delegators overrode \(chain.text(weight.takenBack))"
         }
-        let isForgotten = weight.isForgotten == true
-        if isForgotten {
-            first =
-                name.padding(to: 10, gap: 2) + "the stake snapshot for this vote has been pruned"
-        }
-        if let ballot = weight.ballot {
-            let answer = answer(ballot, labels)
-            return [first, "          voted \(answer) with \(chain.text(ballot.power))"] + excluded
-        }
-        return [first, "          has not voted"] + excluded
-            + (isForgotten ? [] : weight.lent).map { part in
-                "          \(names.short(part.representative.text)) has "
-                    + "\(chain.text(part.power)) of it, and "
-                    + (part.votes.map {
-                        "voted "
-                            + (part.allocation.map(shares) ?? Self.answer($0, part.ranks, labels))
-                            + " with it"
-                    }
-                        ?? "has not voted with it")
+        let use = ballot.map { [$0] } ?? ["has not voted"] + represented(weight, labels: labels)
+        return [.field("account", power)] + (use + excluded).map(Line.more)
+    }
+
+    /// What an account's representatives did with its power.
+    func represented(_ weight: WeightJSON, labels: [String]) -> [String] {
+        weight.lent.map { part in
+            let use = part.votes.map {
+                "voted \(part.allocation.map(shares) ?? Self.answer($0, part.ranks, labels))"
             }
+            return "\(names.short(part.representative.text)) has \(chain.text(part.power)) of it, "
+                + "and \(use ?? "has not voted") with it"
+        }
     }
 
     /// Why an account counts for less than it had at the snapshot.
@@ -86,7 +86,7 @@ struct RepresentationText {
 
     private func shares(_ allocation: [VoteShareJSON]) -> String {
         allocation.map {
-            "\(PercentText.print(basisPoints: $0.weight)) for \(names.short($0.candidate.text))"
+            "\(PercentText.print(basisPoints: $0.weight)) for \(names.brief($0.candidate.text))"
         }.joined(separator: ", ")
     }
 

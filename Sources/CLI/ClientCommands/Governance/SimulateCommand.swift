@@ -98,11 +98,11 @@ extension GovernanceCommand {
                         proposal.status == .executed
                         ? "was executed in block \(run.height)"
                         : "in block \(run.height), if it passed today"
-                    return ["proposal  \(id)  \(printable(proposal.title)): \(when)"]
+                    return [Line.title("proposal \(id): \(printable(proposal.title)): \(when)")]
                         + view.actionLines(proposal)
                         + view.dryRunLines(of: proposal, isPresent: true)
                         + (proposal.actions.isEmpty
-                            ? ["nothing   a text proposal has no effects"] : [])
+                            ? [Line.field("nothing", "a text proposal has no effects")] : [])
                 }
                 try check(run.value, view)
             }
@@ -118,7 +118,10 @@ extension GovernanceCommand {
                 options.output.show(
                     JSON.object(["optionDryRuns": answer.json["optionDryRuns"]]),
                     id: open.allSatisfy(\.ok) ? "ok" : "failing"
-                ) { ["proposal  \(id)  \(printable(proposal.title))"] + view.actionLines(proposal) }
+                ) {
+                    [Line.title("proposal \(id): \(printable(proposal.title))")]
+                        + view.actionLines(proposal)
+                }
                 for run in open { try check(run, view) }
             }
 
@@ -180,12 +183,16 @@ extension GovernanceCommand {
             }
             options.output.show(found, id: kind) {
                 [
-                    "kind    \(printable(found.kind))  "
-                        + "{\"type\": \"\(printable(found.action))\", …}",
-                    "does    \(printable(found.summary))",
-                    "topic   \(printable(found.group))",
-                    "track   \(found.track.map { printable($0) } ?? printable(found.trackRule))",
-                ] + Kinds.fields(of: found.value).map { "field   \($0.name)  \($0.text)" }
+                    Line.field(
+                        "kind",
+                        "\(printable(found.kind))  "
+                            + "{\"type\": \"\(printable(found.action))\", …}"),
+                    .field("does", printable(found.summary)),
+                    .field("topic", printable(found.group)),
+                    .field(
+                        "track",
+                        "\(found.track.map { printable($0) } ?? printable(found.trackRule))"),
+                ] + Kinds.fields(of: found.value).map { .cells("field", [$0.name, $0.text]) }
             }
         }
 

@@ -53,7 +53,7 @@ extension GovernanceCommand {
             guard file != "-" else { return }
             let json = JSON.object(["file": .string(file), "ballots": JSON(sent: ballots.count)])
             options.output.show(json, id: file) {
-                ["ballots  \(ballots.count)", "saved    \(file)"]
+                [Line.field("ballots", "\(ballots.count)"), .field("saved", file)]
             }
         }
 
@@ -91,7 +91,7 @@ extension GovernanceCommand {
             let answer = RepresentationText.answer(ballot.weights)
             let shares = ballot.allocation?.map {
                 "\($0.candidate.text)="
-                    + PercentText.print(basisPoints: $0.weight).replacing(" ", with: "")
+                    + PercentText.print(basisPoints: $0.weight)
             }
             let vote =
                 ballot.ranks.map { Ranking($0).text(labels: proposal.labels) }

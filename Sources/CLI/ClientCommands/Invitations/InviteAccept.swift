@@ -71,7 +71,7 @@ extension InviteCommand {
             let invitation = try await builder.client.get(Routes.invitation, link.funder, link.key)
                 .value
             var actions: [Action] = [.community(.acceptInvitation(invitation.id))]
-            var effects = ["stake        none; you need stake to vote (--validator)"]
+            var effects = [Line.field("stake", "none; you need stake to vote (--validator)")]
             if let validator {
                 let target = try await desk.validator(validator)
                 let stake = Self.stake(of: invitation.amount, chain.parameters)
@@ -81,9 +81,11 @@ extension InviteCommand {
                         .delegate(validator: try chain.address(target.operator), amount: stake)))
                 effects =
                     [
-                        "stake        \(chain.text(stake)) with \(desk.book.title(target))",
-                        "keep         about \(chain.text(reserve)) "
-                            + "for fees, comments and proposal deposits",
+                        Line.field("stake", "\(chain.text(stake)) with \(desk.book.title(target))"),
+                        .field(
+                            "keep",
+                            "about \(chain.text(reserve)) "
+                                + "for fees, comments and proposal deposits"),
                     ]
                     + desk.effects(ofStakeTo: target)
             }
@@ -95,11 +97,11 @@ extension InviteCommand {
                 actions += TopicGroup.allCases.map {
                     .representation(RepresentationAction(group: $0, representatives: list))
                 }
-                effects.append("represented  by \(names.long(chain.text(account)))")
+                effects.append(.field("represented", "by \(names.long(chain.text(account)))"))
             }
             if let displayName {
                 actions.insert(try await profile(named: displayName, builder), at: 1)
-                effects.append("public name  \(printable(displayName))")
+                effects.append(.field("public name", printable(displayName)))
             }
             let isFromGenesis = invitation.funder.text == chain.text(ModuleID.treasury.address)
             let summary =

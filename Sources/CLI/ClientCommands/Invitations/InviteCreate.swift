@@ -87,7 +87,7 @@ extension InviteCommand {
             }
             guard !options.dryRun else { return }
             let when = options.committee == nil ? "" : " once its motion is executed"
-            options.note(["the links are in \(to); send each one privately\(when)"])
+            options.note("the links are in \(to); send each one privately\(when)")
         }
 
         /// Gives a new link to each guest who has none, or whose invitation was refunded.

@@ -159,7 +159,7 @@ struct Notifier: Sendable {
     private mutating func post(_ notice: ChainNotice) async throws {
         try await destination.deliver(notice)
         failures = 0
-        output.show(JSON(sent: notice), id: notice.id) { [notice.text] }
+        output.show(JSON(sent: notice), id: notice.id) { [.text(notice.text)] }
     }
 
     private func addingResumeHint(to error: CommandError) -> CommandError {

@@ -77,10 +77,9 @@ package struct NotifyCommand: AsyncParsableCommand {
             let progress = try NotifyProgress(
                 for: destination, chain, lineage: lineage, home: options.home,
                 start: since.map { Height($0) } ?? head)
-            options.output.note([
+            options.output.note(
                 "sending events after block \(progress.state.cursor.height) to \(destination.name)",
-                "progress is saved in \(progress.path)",
-            ])
+                "progress is saved in \(progress.path)")
             return Notifier(
                 client: client, destination: destination, lead: lead, output: options.output,
                 notices: notices, progress: progress)
@@ -126,7 +125,7 @@ package struct NotifyCommand: AsyncParsableCommand {
                 throw failure.error
             }
             options.output.show(JSON(sent: notice), id: notice.id) {
-                ["sent a test message to \(destination.name)"]
+                [.sentence("sent a test message to \(destination.name)")]
             }
         }
     }

@@ -22,24 +22,38 @@ package struct BlockCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let block = try await options.client().unverified(Routes.block, block).marked
-            options.output.show(block, id: "\(block.hash)") {
-                [
-                    "height        \(block.height)",
-                    "hash          \(block.hash)",
-                    "time          \(printable(block.time))",
-                    "epoch, view   \(block.epoch), \(block.view)",
-                    "proposer      \(block.proposer)",
-                    "parent        \(block.parentHash)",
-                    "state root    \(block.stateRoot)",
-                    "gas used      \(block.gasUsed.value)",
-                    "transactions  \(block.transactions.value)",
+            let client = try options.client()
+            let block = try await client.unverified(Routes.block, block).marked
+            let seats =
+                options.showsNames
+                ? await SeatNames(of: [(block.epoch, block.height)], client) : SeatNames()
+            options.output.show(block, id: "\(block.hash)") { lines(block.value, seats) }
+        }
+
+        private func lines(_ block: BlockJSON, _ seats: SeatNames) -> [Line] {
+            var lines: [Line] = [
+                .title("block \(block.height)"), .field("time", WhenText.print(at: block.timeMs)),
+                .field("proposer", seats.name(of: block.proposer, in: block.epoch)),
+            ]
+            if let finalization = block.finalization {
+                let share = seats.share(of: finalization.power, in: block.epoch)
+                let power = share.map { " with \($0) of the voting power" } ?? ""
+                lines += [
+                    .field("signed by", "\(finalization.signers.count) validators\(power)"),
+                    .more("in view \(finalization.view)").verbose,
                 ]
-                    + [block.finalization].compactMap(\.self).map {
-                        "finalized     view \($0.view), power \($0.power?.description ?? "-"), "
-                            + "\($0.signers.count) signers"
-                    } + block.txs.map { "  \($0)" }
             }
+            lines.append(.field("hash", "\(block.hash)"))
+            lines +=
+                [
+                    .field("epoch", "\(block.epoch), view \(block.view)"),
+                    .field("parent", "\(block.parentHash)"),
+                    .field("state root", "\(block.stateRoot)"),
+                    .field("gas used", "\(block.gasUsed.value)"),
+                ].verbose
+            let count = block.transactions.value
+            lines.append(.field("contains", "\(count) transaction\(count == 1 ? "" : "s")"))
+            return lines + block.txs.map { .more("\($0)") }
         }
     }
 
@@ -54,14 +68,19 @@ package struct BlockCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let list = try await options.client().unverifiedList(Routes.blocks, limit: limit).marked
+            let client = try options.client()
+            let list = try await client.unverifiedList(Routes.blocks, limit: limit).marked
+            let seats =
+                options.showsNames
+                ? await SeatNames(of: list.map { ($0.epoch, $0.height) }, client) : SeatNames()
             options.output.show(
-                list: list, id: { "\($0.height)" },
-                header: ["height", "time", "view", "proposer", "txs", "gas", "hash"]
+                list: list, id: { "\($0.height)" }, header: ["height", "time", "proposer", "txs"],
+                verboseHeader: ["view", "gas", "hash"]
             ) { block in
                 [
-                    "\(block.height)", printable(block.time), "\(block.view)", "\(block.proposer)",
-                    "\(block.transactions.value)", "\(block.gasUsed.value)", "\(block.hash)",
+                    "\(block.height)", WhenText.time(block.time),
+                    seats.name(of: block.proposer, in: block.epoch), "\(block.transactions.value)",
+                    "\(block.view)", "\(block.gasUsed.value)", "\(block.hash)",
                 ]
             }
         }

@@ -45,7 +45,8 @@ package struct QueryCommand: ParsableCommand {
             let treasury = try await client.get(Routes.treasury)
             let address = printable(treasury.address)
             options.output.show(treasury, id: address) {
-                ["address  \(address)"] + chain.texts(treasury.balances).map { "balance  \($0)" }
+                [Line.field("address", address)]
+                    + chain.texts(treasury.balances).map { Line.field("balance", $0) }
             }
         }
     }
@@ -73,16 +74,17 @@ package struct QueryCommand: ParsableCommand {
                     let most = id.map { chain.text(parameter.max.value, of: $0) }
                     let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
-                        "name   \(printable(parameter.name))",
-                        "value  \(printable(parameter.text))",
-                        "unit   \(printable(parameter.unit))",
-                        "min    \(least ?? JSON(sent: parameter.min).shown)",
-                        "max    \(most ?? JSON(sent: parameter.max).shown)",
-                        "track  \(printable(parameter.track))",
-                        "to propose a change, for example: "
-                            + NextCommand.text(
-                                ["gov", "propose", "param", "\(name)=\(other ?? "VALUE")"],
-                                from: [NameBook(chain, home: options.home).signer ?? "NAME"]),
+                        .field("name", printable(parameter.name)),
+                        .field("value", printable(parameter.text)),
+                        .field("unit", printable(parameter.unit)),
+                        .field("min", "\(least ?? JSON(sent: parameter.min).shown)"),
+                        .field("max", "\(most ?? JSON(sent: parameter.max).shown)"),
+                        .field("track", printable(parameter.track)),
+                        .sentence(
+                            "to propose a change, for example: "
+                                + NextCommand.text(
+                                    ["gov", "propose", "param", "\(name)=\(other ?? "VALUE")"],
+                                    from: [NameBook(chain, home: options.home).signer ?? "NAME"])),
                     ]
                 }
                 return
@@ -90,11 +92,14 @@ package struct QueryCommand: ParsableCommand {
             let list = try await client.list(Routes.parameters, limit: 10_000)
             options.output.show(
                 list: list, id: { printable($0.name) },
-                header: ["name", "value", "unit", "track"]
+                header: ["name", "value", "track"], verboseHeader: ["unit"]
             ) { parameter in
-                [
-                    printable(parameter.name), printable(parameter.text),
-                    printable(parameter.unit), printable(parameter.track),
+                // The other units are part of the value.
+                let unit =
+                    ["blocks", "gas", "bytes"].contains(parameter.unit) ? " " + parameter.unit : ""
+                return [
+                    printable(parameter.name), printable(parameter.text) + unit,
+                    printable(parameter.track), printable(parameter.unit),
                 ]
             }
         }
@@ -113,25 +118,33 @@ package struct QueryCommand: ParsableCommand {
             options.output.show(upgrade, id: "\(upgrade.version)") {
                 let now =
                     // The number counts upgrades, and a chain may have skipped a version.
-                    "version    \(Revision(version: upgrade.version)?.name ?? "\(upgrade.number)")"
-                    + "  \(upgrade.version), since epoch \(upgrade.since)"
-                guard let scheduled = upgrade.scheduled else { return [now, "scheduled  nothing"] }
+                    Line.field(
+                        "version",
+                        "\(Revision(version: upgrade.version)?.name ?? "\(upgrade.number)")"
+                            + "  \(upgrade.version), since epoch \(upgrade.since)")
+                guard let scheduled = upgrade.scheduled else {
+                    return [now, .field("scheduled", "nothing")]
+                }
                 return [
                     now,
-                    "scheduled  \(printable(scheduled.name))  \(scheduled.version), by proposal "
-                        + "\(scheduled.proposal)",
-                    "window     \(scheduled.window), now "
-                        + "\(upgrade.epoch), postponed \(scheduled.postponements) of "
-                        + "\(scheduled.postponementsMax) times",
-                    "ready      \(scheduled.share) of the voting power; 80 % is required",
-                    "this node  "
-                        + (scheduled.known
+                    .field(
+                        "scheduled",
+                        "\(printable(scheduled.name))  \(scheduled.version), by proposal "
+                            + "\(scheduled.proposal)"),
+                    .field(
+                        "window",
+                        "\(scheduled.window), now "
+                            + "\(upgrade.epoch), postponed \(scheduled.postponements) of "
+                            + "\(scheduled.postponementsMax) times"),
+                    .field("ready", "\(scheduled.share) of the voting power; 80% is required"),
+                    .field(
+                        "this node",
+                        (scheduled.known
                             ? "supports the version"
-                            : "does not support the version and will stop voting"),
+                            : "does not support the version and will stop voting")),
                 ]
                     + scheduled.seats.map { seat in
-                        "seat \(seat.seat)     \(seat.moniker.map { printable($0) } ?? "-")  "
-                            + seat.readiness
+                        Line.cells("seat \(seat.seat)", [seat.moniker ?? "-", seat.readiness])
                     }
             }
         }

@@ -43,11 +43,13 @@ package struct StakeCommand: ParsableCommand {
 
         @OptionGroup var options: WriteOptions
 
-        private func effectsOfVote(_ desk: StakeDesk) -> [String] {
+        private func effectsOfVote(_ desk: StakeDesk) -> [Line] {
             [
-                "represented  on all topics, for all your stake with any validator; this replaces "
-                    + "your current representatives. To undo: "
-                    + desk.command("gov", "represent", "remove", "all")
+                Line.field(
+                    "represented",
+                    "on all topics, for all your stake with any validator; this replaces "
+                        + "your current representatives. To undo: "
+                        + desk.command("gov", "represent", "remove", "all"))
             ] + RepresentDesk.effects
         }
 
@@ -77,10 +79,11 @@ package struct StakeCommand: ParsableCommand {
                                 representatives: [Representative(account: address, weight: 10_000)])
                         )
                     },
-                summary: "delegate \(desk.chain.text(amount)) to \(desk.book.title(target))"
+                summary: "delegate \(desk.chain.text(amount)) to \(printable(target.moniker))"
                     + (stream.map { " from vesting stream \($0)" } ?? "")
                     + (withVote ? ", and make it your representative" : ""),
-                effects: desk.effects(ofStakeTo: target)
+                effects: [.field("operator", printable(target.operator))]
+                    + desk.effects(ofStakeTo: target)
                     + (withVote ? effectsOfVote(desk) : []))
         }
     }
@@ -206,13 +209,15 @@ package struct StakeCommand: ParsableCommand {
             }
             let desk = try await StakeDesk(options)
             let target = try await desk.validator(validator)
-            let effect =
+            let effect: Line =
                 switch mode {
                 case .paying:
-                    "then         new rewards accumulate until you run "
-                        + "`\(desk.command("stake", "claim"))`"
+                    .field(
+                        "then",
+                        "new rewards accumulate until you run "
+                            + "`\(desk.command("stake", "claim"))`")
                 case .compounding:
-                    "then         new and unclaimed rewards are restaked automatically"
+                    .field("then", "new and unclaimed rewards are restaked automatically")
                 }
             try await desk.send(
                 .setMode(validator: try desk.chain.address(target.operator), mode),

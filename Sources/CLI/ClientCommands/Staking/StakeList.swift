@@ -31,11 +31,13 @@ extension StakeCommand {
                 rows += items.map { Owned(field: "account", owner: address, answer: $0) }
                 guard options.format == .table, !options.quiet, account != nil || !items.isEmpty
                 else { continue }
-                Console.note(
-                    "\(name): bonded \(chain.text(sums.bonded)), unbonding "
-                        + "\(chain.text(sums.unbonding)), rewards "
-                        + "\(chain.text(sums.claimable)), votes "
-                        + "\(chain.text(sums.votingPower)) (as of height \(sums.snapshot))")
+                let parts = [
+                    ("bonded", sums.bonded), ("unbonding", sums.unbonding),
+                    ("rewards", sums.claimable), ("votes", sums.votingPower),
+                ].filter { $0.1 > .zero || options.verbose || ["bonded", "votes"].contains($0.0) }
+                let facts = parts.map { "\($0) \(options.output.rounded(chain.text($1)))" }
+                let height = options.verbose ? " (as of height \(sums.snapshot))" : ""
+                Console.note("\(name): " + facts.joined(separator: ", ") + height)
             }
             let names = try self.names(chain)
             options.output.show(
@@ -45,7 +47,7 @@ extension StakeCommand {
                 let holding = row.answer.value
                 return [
                     names[row.owner] ?? row.owner, book.name(holding.validator),
-                    StakeRow.what(holding, book), chain.text(holding.value),
+                    StakeRow.what(holding, book), options.output.rounded(chain.text(holding.value)),
                     StakeRow.claimable(holding, chain), StakeRow.until(holding),
                 ]
             }

@@ -91,8 +91,10 @@ extension StakeCommand {
             try await desk.send(
                 actions, summary: "claim refunded stake from \(names)",
                 effects: open.map { row in
-                    "refunds      \(desk.chain.text(row.claimable)) slashed from your stake with "
-                        + "\(desk.book.name(row.escrow.validator))"
+                    Line.field(
+                        "refunds",
+                        "\(desk.chain.text(row.claimable)) slashed from your stake with "
+                            + "\(desk.book.name(row.escrow.validator))")
                 })
         }
     }

@@ -123,7 +123,9 @@ package struct TransactionCommand: Decodable {
             for signed in all {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
                 let show = {
-                    options.output.show(json, id: signed.id.hex) { ["hash  \(signed.id)"] }
+                    options.output.show(json, id: signed.id.hex) {
+                        [Line.field("hash", "\(signed.id)")]
+                    }
                 }
                 // A script waits for the hash that -q prints, so it gets none of a refused one.
                 if !options.quiet { show() }
@@ -132,9 +134,8 @@ package struct TransactionCommand: Decodable {
                     Console.note("this transaction has already failed; a retry needs a new file")
                     try TransactionView.checkSuccess(earlier)
                 } else if earlier != nil {
-                    options.output.note([
-                        "this transaction has already succeeded; it is not repeated"
-                    ])
+                    options.output.note(
+                        "this transaction has already succeeded; it is not repeated")
                 }
                 do {
                     try await client.send(signed)
@@ -145,12 +146,11 @@ package struct TransactionCommand: Decodable {
                 if options.quiet { show() }
                 for address in signed.transaction.createdAccounts {
                     let text = try await ChainInfo(client).text(address)
-                    options.output.note([
-                        "once the transaction is final, the new account is \(text)"
-                    ])
+                    options.output.note(
+                        "once the transaction is final, the new account is \(text)")
                 }
             }
-            if options.format == .table { options.output.note([TransactionView.submitted]) }
+            if options.format == .table { options.output.note(TransactionView.submitted) }
         }
 
         /// Nil unless the node reports that the transaction is in a block already.

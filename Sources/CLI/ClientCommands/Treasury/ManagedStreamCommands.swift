@@ -117,7 +117,9 @@ extension StreamCommand {
             try await builder.send(
                 [.community(.closeStream(StreamID(id)))], summary: "close stream \(id) permanently",
                 effects: [
-                    "returns      \(book.text(stream.unclaimed, of: stream.asset)) to the treasury"
+                    .field(
+                        "returns",
+                        "\(book.text(stream.unclaimed, of: stream.asset)) to the treasury")
                 ])
         }
     }

@@ -10,8 +10,10 @@ struct ReportText {
     let report: TreasuryReportJSON
     let book: AssetBook
 
-    var lines: [String] {
-        let missing = report.missing.map { "missing  blocks \($0.fromHeight) to \($0.toHeight)" }
+    var lines: [Line] {
+        let missing = report.missing.map {
+            Line.field("missing", "blocks \($0.fromHeight) to \($0.toHeight)")
+        }
         guard let opening = report.opening, let closing = report.closing else { return missing }
         var summary: [Row] = [row("Opening", opening)]
         for side in ["Income", "Spending", "Unrecorded"] {
@@ -26,16 +28,20 @@ struct ReportText {
             ([line.income.value, line.spending.value], line.month)
         }
         let others = report.assets.filter { $0 != report.asset }.map { book.symbol(of: $0) }
-        let sections: [[String]] = [
+        let sections: [[Line]] = [
             missing, table([book.symbol(of: report.asset)], "treasury and budgets", summary),
             budgets, table(["income", "spending"], "month", months),
-            others.isEmpty ? [] : ["other assets (--asset): " + others.joined(separator: ", ")],
-            ["for the entries: althing account history treasury --consolidated --csv FILE"],
+            others.isEmpty
+                ? [] : [.sentence("other assets (--asset): " + others.joined(separator: ", "))],
+            [
+                .sentence(
+                    "for the entries: althing account history treasury --consolidated --csv FILE")
+            ],
         ]
-        return Array(sections.filter { !$0.isEmpty }.joined(separator: [""]))
+        return Array(sections.filter { !$0.isEmpty }.joined(separator: [Line.gap]))
     }
 
-    private var budgets: [String] {
+    private var budgets: [Line] {
         let hasGaps = report.budgets.contains { $0.unrecorded.value != 0 }
         let hasReceipts = report.budgets.contains { $0.otherReceipts != nil }
         let rows = report.budgets.map { line -> Row in
@@ -54,8 +60,9 @@ struct ReportText {
         headings.append("closing")
         var lines = table(headings, "budget", rows)
         if hasReceipts {
-            lines.append("Other receipts, such as refunds, do not restore a budget's allowance.")
-            lines.append("Spending is shown before refunds.")
+            lines.append(
+                .sentence("Other receipts, such as refunds, do not restore a budget's allowance."))
+            lines.append(.sentence("Spending is shown before refunds."))
         }
         return lines
     }
@@ -66,7 +73,7 @@ struct ReportText {
     }
 
     /// Aligns the decimal points. Names come last, because titles can be long.
-    private func table(_ headings: [String], _ subject: String, _ rows: [Row]) -> [String] {
+    private func table(_ headings: [String], _ subject: String, _ rows: [Row]) -> [Line] {
         guard !rows.isEmpty else { return [] }
         let columns = headings.indices.map { column -> [String] in
             let numbers = rows.map { book.signedNumber($0.amounts[column], of: report.asset) }
@@ -76,6 +83,7 @@ struct ReportText {
         }
         let cells = rows.indices.map { row in columns.map { $0[row] } + [printable(rows[row].name)]
         }
-        return TextTable(headings + [subject], rows: cells).lines
+        // Wrapping would lose the alignment of the decimal points.
+        return TextTable(headings + [subject], rows: cells).lines.map(Line.verbatim)
     }
 }

@@ -92,10 +92,12 @@ package struct StreamCommand: ParsableCommand {
             try await builder.send(
                 [.claimStream(StreamID(id))], summary: "claim the vested amount of stream \(id)",
                 effects: [
-                    "claimable now: \(book.text(stream.claimable, of: stream.asset)) of the "
-                        + "remaining \(book.text(stream.unclaimed, of: stream.asset)), fully "
-                        + "vested at "
-                        + stream.end
+                    .field(
+                        "claimable",
+                        "\(book.text(stream.claimable, of: stream.asset)) of the "
+                            + "remaining \(book.text(stream.unclaimed, of: stream.asset)), fully "
+                            + "vested at "
+                            + stream.end)
                 ])
         }
     }
@@ -200,13 +202,13 @@ package struct AssetCommand: ParsableCommand {
             let found = try await client.get(Routes.asset, asset.lowercased())
             options.output.show(found, id: "\(found.asset)") {
                 [
-                    "asset      \(found.asset)  \(printable(found.symbol))",
-                    "name       \(found.name.map(printable) ?? "-")",
-                    "decimals   \(found.decimals)",
-                    "supply     \(found.supplyText)",
-                    "minted by  \(printable(found.minter?.text ?? found.mintAuthority))",
-                    found.creator.map { "creator    \(printable($0))" }
-                        ?? "proposal   \(found.proposal?.description ?? "-")",
+                    Line.field("asset", "\(found.asset)  \(printable(found.symbol))"),
+                    .field("name", found.name.map(printable) ?? "-"),
+                    .field("decimals", "\(found.decimals)"),
+                    .field("supply", "\(found.supplyText)"),
+                    .field("minted by", printable(found.minter?.text ?? found.mintAuthority)),
+                    found.creator.map { Line.field("creator", printable($0)) }
+                        ?? .field("proposal", "\(found.proposal?.description ?? "-")"),
                 ]
             }
         }

@@ -52,13 +52,13 @@ extension NameBook {
     }
 
     /// Extra lines for a review, which name the accounts that it shows by address alone.
-    func legend(for lines: [String], _ client: Client, _ chain: ChainInfo) async -> [String] {
+    func legend(for lines: [String], _ client: Client, _ chain: ChainInfo) async -> [Line] {
         let bare = Self.addresses(in: lines, chain).filter { address in
             lines.contains { $0.contains(address) && !$0.contains(address + ")") }
                 && long(address) == address
         }
         let book = await adding(in: bare, client, chain)
-        return bare.filter(book.labels.has).map { "  account      " + book.short($0) }
+        return bare.filter(book.labels.has).map { .field("account", book.short($0)) }
     }
 
     private static func addresses(in value: some Encodable, _ chain: ChainInfo) -> [String] {

@@ -77,6 +77,11 @@ package struct NameBook {
         return text(address, shownAs: "\(address.prefix(13))…\(address.suffix(6))")
     }
 
+    /// `carol` for a key or contact, whose name the user chose; otherwise like `short`.
+    package func brief(_ address: String) -> String {
+        labels.purposes[address] ?? names[address] ?? short(address)
+    }
+
     /// With the whole address, which a person checks before signing or voting.
     package func long(_ address: String) -> String { text(address, shownAs: address) }
 
@@ -100,9 +105,9 @@ package struct NameBook {
     var contacts: Set<String> { Set(names.keys).subtracting(internals) }
 
     /// For output that shows the whole profile.
-    package func warnings(about address: String) -> [String] {
+    package func warnings(about address: String) -> [Line] {
         labels.isImitation(address)
-            ? ["WARNING   this name resembles another name; check the address"] : []
+            ? [Line.warning("this name resembles another name; check the address")] : []
     }
 
     /// Unmarked and untrusted, for a column of its own.

@@ -7,7 +7,7 @@ import Terminal
 /// All validators as a node knows them, and the names that people call them by.
 package struct ValidatorBook {
     /// A chain that has more is asked for one validator at a time.
-    static let validatorsMax = 2_000
+    package static let validatorsMax = 2_000
 
     package let validators: [Answered<ValidatorJSON>]
     private let chain: ChainInfo

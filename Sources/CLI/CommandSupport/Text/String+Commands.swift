@@ -3,13 +3,6 @@ import HomeDirectory
 import Terminal
 
 extension String {
-    /// With spaces at the end up to a width.
-    ///
-    /// - Parameter gap: how many follow a text that is too long.
-    package func padding(to width: Int, gap: Int = 0) -> String {
-        self + String(repeating: " ", count: max(gap, width - count))
-    }
-
     /// Both sides of the first `=`.
     ///
     /// - Parameter form: what the person should have written, like `NAME=VALUE`.

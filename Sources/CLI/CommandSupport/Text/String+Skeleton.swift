@@ -11,7 +11,7 @@ extension String {
             })
 
     /// Equal for names that are easily mistaken for each other.
-    var skeleton: String {
+    package var skeleton: String {
         let parts = decomposedStringWithCompatibilityMapping.unicodeScalars.map { scalar in
             let facts = scalar.properties
             guard !facts.isDefaultIgnorableCodePoint, facts.canonicalCombiningClass == .notReordered

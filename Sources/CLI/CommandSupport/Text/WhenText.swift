@@ -48,6 +48,15 @@ package enum WhenText {
         "about \(WhenText.time(time))\(wait(until: time, now)) at the earliest"
     }
 
+    /// `1 hour 30 minutes`.
+    package static func span(_ milliseconds: UInt64) -> String {
+        let units = ["d": "day", "h": "hour", "m": "minute", "s": "second", "ms": "millisecond"]
+        let parts = DurationText.print(milliseconds).matches(of: /(\d+)([a-z]+)/).map { part in
+            "\(part.1) \(units[String(part.2)] ?? "")" + (part.1 == "1" ? "" : "s")
+        }
+        return milliseconds == 0 ? "0 seconds" : parts.joined(separator: " ")
+    }
+
     /// The greatest unit alone: nobody counts the seconds of an hour that is over.
     private static func age(_ seconds: UInt64) -> String {
         let units: [UInt64] = [86_400, 3_600, 60]

@@ -37,12 +37,12 @@ package struct StakeDesk {
 
     /// - Parameter others: actions of the same transaction that come after.
     package func send(
-        _ action: StakingAction, and others: [Action] = [], summary: String, effects: [String]
+        _ action: StakingAction, and others: [Action] = [], summary: String, effects: [Line]
     ) async throws {
         try await send([.staking(action)] + others, summary: summary, effects: effects)
     }
 
-    package func send(_ actions: [Action], summary: String, effects: [String]) async throws {
+    package func send(_ actions: [Action], summary: String, effects: [Line]) async throws {
         let results = try await builder.send(actions, summary: summary, effects: effects)
         builder.options.note(results.flatMap(StakeReport(chain: chain, book: book).lines))
     }
@@ -173,136 +173,165 @@ package struct StakeDesk {
 
 // What follows from a move, before anybody signs it.
 extension StakeDesk {
-    package func effects(ofStakeTo validator: ValidatorJSON) -> [String] {
-        var lines = [
-            "commission   " + commission(validator),
-            "active       from the election for epoch \(election.epoch), "
-                + WhenText.print(election.expected),
+    package func effects(ofStakeTo validator: ValidatorJSON) -> [Line] {
+        let start = "from the election for epoch \(election.epoch), "
+        var lines: [Line] = [
+            .field("commission", commission(validator)),
+            .field("active", start + WhenText.print(election.expected)).verbose,
         ]
         lines += warmUp(isGradual: validator.counted != nil)
         lines += [
-            shares(validator, "including for past offences that are proven later"),
-            "unbonding    takes \(unbonding), starting one epoch after the exit period ends; "
-                + "if you left now: \(release)",
+            shares(validator, "even for an earlier offence"),
+            .field("unbonding", "takes at least \(WhenText.span(chain.parameters.unbonding))"),
+            .more("from one epoch after the exit period; if you left now: \(release)").verbose,
         ]
         if let jail = validator.jail {
             lines.append(
-                "jailed       for \(printable(jail.reason)): no rewards until the operator "
-                    + "unjails it, which is possible from \(WhenText.time(jail.until))")
+                .field(
+                    "jailed",
+                    "for \(printable(jail.reason)): no rewards until the operator "
+                        + "unjails it, which is possible from \(WhenText.time(jail.until))"))
         }
         return lines + cap(of: validator)
     }
 
     /// How newly bonded stake comes to count in elections and in votes.
-    private func warmUp(isGradual: Bool) -> [String] {
-        var lines: [String] = []
+    private func warmUp(isGradual: Bool) -> [Line] {
+        var lines: [Line] = []
         if chain.parameters.rulesKind != .development, isGradual {
             lines.append(
-                "             gradually: new stake adds at most 10 % to the total voting power "
-                    + "per day")
+                .field(
+                    "activates",
+                    "gradually: new stake adds at most 10% to the validators' "
+                        + "total voting power per day"))
         }
         if chain.parameters.warmUp > 0 {
             lines.append(
-                "votes        on proposals that open \(DurationText.print(chain.parameters.warmUp))"
-                    + " from now or later")
+                .field(
+                    "votes",
+                    "on proposals that open \(WhenText.span(chain.parameters.warmUp))"
+                        + " from now or later"))
         }
         let delayEnd = chain.description.genesisTime.advanced(by: 2 * chain.parameters.warmUp)
         if chain.revision.countsNewStakeInPolls, chain.parameters.warmUp > 0, .now < delayEnd {
-            lines.append("             and at once on polls, during the chain's opening delay")
+            lines.append(.more("and at once on polls, during the chain's opening delay"))
         }
         return lines
     }
 
-    package func effects(ofExitFrom source: ValidatorJSON, _ place: StakePlace) -> [String] {
+    package func effects(ofExitFrom source: ValidatorJSON, _ place: StakePlace) -> [Line] {
         var liable = printable(source.moniker)
         if case .lot(let id) = place {
             liable += " and " + book.name(id.origin.validator)
         }
         return part(place) + [
-            "exits        at the end of epoch \(exit.epoch); rewards stop now",
-            "votes        only on proposals with an earlier snapshot"
-                + (chain.revision.capsVotesByLockedStake
-                    ? ", and only if their vote or petition ends before the payout" : ""),
-            "paid         \(release), with `\(command("stake", "claim"))` or your first "
-                + "transaction after that",
-            "until then   slashable for offences by \(liable) up to the end of the epoch after "
-                + "the exit. To cancel: "
-                + command("stake", "cancel", printable(source.operator), "all"),
+            Line.field("exits", "at the end of epoch \(exit.epoch); rewards stop now"),
+            .field(
+                "votes",
+                "only on proposals with an earlier snapshot"
+                    + (chain.revision.capsVotesByLockedStake
+                        ? ", and only if their vote or petition ends before the payout" : "")),
+            .field(
+                "paid",
+                "\(release), with `\(command("stake", "claim"))` or your first "
+                    + "transaction after that"),
+            .field(
+                "until then",
+                "slashable for offences by \(liable) up to the end of the epoch after "
+                    + "the exit. To cancel: "
+                    + command("stake", "cancel", printable(source.operator), "all")),
         ]
     }
 
-    package func effects(ofReturnTo validator: ValidatorJSON, from bucket: BucketID) -> [String] {
+    package func effects(ofReturnTo validator: ValidatorJSON, from bucket: BucketID) -> [Line] {
         let isGradual = chain.revision.countsStakePerPosition
         var lines = [
-            "then         the stake earns rewards again"
-                + (isGradual ? ", and must activate like new stake" : "")
+            Line.field(
+                "then",
+                "the stake earns rewards again"
+                    + (isGradual ? ", and must activate like new stake" : ""))
         ]
         lines += warmUp(isGradual: isGradual) + [shares(validator)]
         if let origin = bucket.origin {
             lines.append(
-                "slashable    also for \(book.name(origin.validator)), as it was while unbonding")
+                .field(
+                    "slashable",
+                    "also for \(book.name(origin.validator)), as it was while unbonding"))
         }
         return lines
     }
 
     package func effects(
         ofMoveFrom source: ValidatorJSON, _ place: StakePlace, to target: ValidatorJSON
-    ) -> [String] {
+    ) -> [Line] {
         part(place) + [
-            "commission   " + commission(target),
-            "active       with \(printable(target.moniker)) from the election for epoch "
-                + "\(election.epoch), \(WhenText.print(election.expected))",
-            "slashable    until \(release), for offences by \(printable(source.moniker)) up to the "
-                + "end of epoch \(exit.epoch.advanced(by: 1))",
-            "until then   you can only redelegate it back to \(printable(source.moniker)) or "
-                + "undelegate it",
-            shares(target, "including for past offences that are proven later"),
+            Line.field("commission", commission(target)),
+            .field(
+                "active",
+                "with \(printable(target.moniker)) from the election for epoch "
+                    + "\(election.epoch), \(WhenText.print(election.expected))"),
+            .field(
+                "slashable",
+                "until \(release), for offences by \(printable(source.moniker)) up to the "
+                    + "end of epoch \(exit.epoch.advanced(by: 1))"),
+            .field(
+                "until then",
+                "you can only redelegate it back to \(printable(source.moniker)) or "
+                    + "undelegate it"),
+            shares(target, "even for an earlier offence"),
         ] + cap(of: target)
     }
 
     /// What there is to claim for each sender.
-    package func effectsOfClaim() async throws -> [String] {
-        var lines: [String] = []
+    package func effectsOfClaim() async throws -> [Line] {
+        var lines: [Line] = []
         for name in builder.senders {
             let address = try builder.address(of: name)
             let sums = try await builder.client.get(Routes.accountStake, address)
-            lines.append("rewards      \(chain.text(sums.claimable)) for \(name)")
+            lines.append(.field("rewards", "\(chain.text(sums.claimable)) for \(name)"))
             for item in try await builder.client.list(
                 Routes.accountStake, address, limit: 10_000)
             where item.free?.wrappedValue?.isFree == true {
                 let isBucket = item.type == "bucket"
                 lines.append(
-                    (isBucket ? "unbonded     " : "settled      ")
-                        + "\(chain.text(item.value.value)) that "
-                        + (isBucket ? "left " : "was redelegated to ") + book.name(item.validator))
+                    .field(
+                        isBucket ? "unbonded" : "settled",
+                        "\(chain.text(item.value.value)) that "
+                            + (isBucket ? "left " : "was redelegated to ")
+                            + book.name(item.validator)))
             }
         }
         return lines
     }
 
     /// Says so where another part than the delegation itself is meant.
-    private func part(_ place: StakePlace) -> [String] {
+    private func part(_ place: StakePlace) -> [Line] {
         guard case .lot(let id) = place else { return [] }
         return [
-            "applies to   stake redelegated from \(book.name(id.origin.validator)) in epoch "
-                + "\(id.origin.exit), still slashable for that validator"
+            .field(
+                "applies to",
+                "stake redelegated from \(book.name(id.origin.validator)) in epoch "
+                    + "\(id.origin.exit), still slashable for that validator")
         ]
     }
 
     /// When a validator can come into a set, from now on.
-    package var elected: String {
-        "election     \(WhenText.print(election.expected)); votes from epoch \(election.epoch) "
-            + "at the earliest"
+    package var elected: Line {
+        Line.field(
+            "election",
+            "\(WhenText.print(election.expected)); votes from epoch \(election.epoch) "
+                + "at the earliest")
     }
 
     private var election: StakingJSON.Election { staking.nextElection }
     private var exit: StakingJSON.Exit { staking.exit }
     private var release: String { WhenText.print(exit.free) }
-    private var unbonding: String { DurationText.print(chain.parameters.unbonding) }
 
-    private func shares(_ validator: ValidatorJSON, _ more: String? = nil) -> String {
-        "risk         your stake is slashed whenever \(printable(validator.moniker)) is"
-            + (more.map { ", " + $0 } ?? "")
+    private func shares(_ validator: ValidatorJSON, _ more: String? = nil) -> Line {
+        Line.field(
+            "risk",
+            "you are slashed if \(printable(validator.moniker)) is"
+                + (more.map { ", " + $0 } ?? ""))
     }
 
     private func commission(_ validator: ValidatorJSON) -> String {
@@ -318,13 +347,15 @@ extension StakeDesk {
     }
 
     /// What keeps more stake with a validator from counting or earning.
-    private func cap(of validator: ValidatorJSON) -> [String] {
-        var lines: [String] = []
+    private func cap(of validator: ValidatorJSON) -> [Line] {
+        var lines: [Line] = []
         let name = printable(validator.moniker)
         if validator.weight < validator.bonded {
             lines.append(
-                "capped       \(name) has reached 20 times its self-bond: more stake adds no "
-                    + "consensus power")
+                .field(
+                    "capped",
+                    "\(name) has reached 20 times its self-bond: more stake adds no "
+                        + "consensus power"))
         }
         if let seat = validator.nextSeat,
             let share = multiplyDividingUp(
@@ -332,8 +363,10 @@ extension StakeDesk {
             share > saturation
         {
             lines.append(
-                "saturated    \(name) has \(seat.share) of the voting power; stake above "
-                    + "\(PercentText.print(basisPoints: saturation)) earns no rewards")
+                .field(
+                    "saturated",
+                    "\(name) has \(seat.share) of the voting power; stake above "
+                        + "\(PercentText.print(basisPoints: saturation)) earns no rewards"))
         }
         return lines
     }
@@ -349,7 +382,13 @@ struct StakeReport {
     let chain: ChainInfo
     let book: ValidatorBook
 
-    func lines(_ result: TransactionJSON) -> [String] { result.events.compactMap(line) }
+    func lines(_ result: TransactionJSON) -> [Line] {
+        result.events.compactMap { event in
+            // The review has already given a delegation's exact amount.
+            let isRepeated = if case .delegated = event { true } else { false }
+            return line(event).map { Line.text($0).verbose(if: isRepeated) }
+        }
+    }
 
     private func line(_ event: EventJSON) -> String? {
         switch event {

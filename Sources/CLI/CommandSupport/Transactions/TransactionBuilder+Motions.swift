@@ -6,24 +6,30 @@ import Texts
 
 extension TransactionBuilder {
     /// The part of a review that describes the motion which a transaction opens.
-    func motionLines(of plan: TransactionPlan) async -> [String] {
+    func motionLines(of plan: TransactionPlan) async -> [Line] {
         guard let acting = planner.acting, let content = plan.transaction.openedMotion else {
             return []
         }
         let (committee, address) = (acting.committee, chain.text(acting.address))
         let names = await options.client.names(in: [address], client, chain)
         let wait =
-            "  waits        \(DurationText.print(acting.delay)) once approved, so that holders can "
-            + "object"
+            Line.field(
+                "waits",
+                "\(DurationText.print(acting.delay)) once approved, so that holders can "
+                    + "object")
         let execution = acting.delay == 0 ? "; a second transaction executes it" : ""
         return [
-            "  as           \(names.long(address))",
-            "  opens        the motion “\(printable(content.title))”, for "
-                + DurationText.print(acting.lifetime),
+            .field("as", names.long(address)),
+            .field(
+                "opens",
+                "the motion “\(printable(content.title))”, for "
+                    + DurationText.print(acting.lifetime)),
             committee.threshold == 1
-                ? "  needs        only your approval" + execution
-                : "  needs        \(committee.threshold) of \(committee.members.count) "
-                    + "approvals; opening it counts as yours",
+                ? .field("needs", "only your approval" + execution)
+                : .field(
+                    "needs",
+                    "\(committee.threshold) of \(committee.members.count) "
+                        + "approvals; opening it counts as yours"),
         ] + (acting.delay == 0 ? [] : [wait])
     }
 
@@ -39,23 +45,21 @@ extension TransactionBuilder {
             Console.write("\(id)")
         }
         for case .motionWaiting(id, _, _, let end) in result?.events ?? [] {
-            options.note([
+            options.note(
                 "motion \(id) has no effect yet: it waits until \(WhenText.print(at: end))",
                 "to execute it afterwards: "
                     + NextCommand.text(
-                        ["committee", "execute", "\(id)"], from: [acting.memberName]),
-            ])
+                        ["committee", "execute", "\(id)"], from: [acting.memberName]))
             return []
         }
         guard missing == 0 else {
-            options.note([
+            options.note(
                 "motion \(id) is open, and takes effect after \(missing) more "
                     + (missing == 1 ? "approval" : "approvals")
                     + (acting.delay == 0
                         ? "" : " and a wait of \(DurationText.print(acting.delay))"),
                 "to approve it: "
-                    + NextCommand.text(["committee", "approve", "\(id)"], from: ["MEMBER"]),
-            ])
+                    + NextCommand.text(["committee", "approve", "\(id)"], from: ["MEMBER"]))
             return []
         }
         let saved = (planner, isReviewed, willRelease)

@@ -44,47 +44,85 @@ extension TransactionBuilder {
         }
     }
 
-    func show(
-        _ plans: [TransactionPlan], summary: String, effects: [String], details: Details
-    ) async throws {
-        options.note([summary] + effects.map { "  " + $0 })
+    func lines(
+        of plans: [TransactionPlan], summary: String, effects: [Line], details: Details
+    ) async throws -> [Line] {
+        var lines = [Line.title(summary)] + effects
         if options.client.showsNames {
             // An address in a quoted body is not a party to the transaction.
-            let unquoted = effects.filter { !$0.hasPrefix(">") }
-            options.note(await names.legend(for: [summary] + unquoted, client, chain))
+            let unquoted = effects.filter { !$0.isQuote }.map(\.value)
+            lines += await names.legend(for: [summary] + unquoted, client, chain)
         }
+        var parts: [(plan: TransactionPlan, before: [Line], after: [Line])] = []
         for plan in plans {
-            let transaction = plan.transaction
-            let lines = try await details(plan.outcome.value)
-            options.note(lines)
-            if !lines.isEmpty || plan.motionSimulation != nil || options.dryRun {
+            let own = try await details(plan.outcome.value)
+            if !own.isEmpty || plan.motionSimulation != nil || options.dryRun {
                 client.noteUnverified(Routes.simulate.description.path)
             }
-            options.note(await motionLines(of: plan))
-            options.note([
-                "  from         \(plan.sender)  \(chain.text(transaction.sender))"
-                    + (transaction.lane == 0 ? "" : "  lane \(transaction.lane)")
-                    + "  sequence \(transaction.sequence)",
-                "  maximum fee  \(chain.text(transaction.maxFee))"
-                    + (transaction.acceptedInvitation.map { ", paid by invitation \($0)" }
-                        ?? transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" }
-                        ?? ""),
-            ])
-            if plan.simulation.congestion != nil {
-                options.note(["  congestion   blocks are full, so the minimum fee is not enough"])
+            parts.append((plan, own + (await motionLines(of: plan)), terms(of: plan)))
+        }
+        // Signers to whom nothing differs share a line.
+        if parts.allSatisfy({ $0.before.isEmpty && $0.after.isEmpty }) {
+            return lines + signerLines(of: plans)
+        }
+        return lines + parts.flatMap { $0.before + signerLines(of: [$0.plan]) + $0.after }
+    }
+
+    /// - Parameter plans: with the same fee payer.
+    private func signerLines(of plans: [TransactionPlan]) -> [Line] {
+        let fees = chain.text(plans.map(\.transaction.maxFee).clampedSum)
+        let transaction = plans[0].transaction
+        let payer =
+            transaction.acceptedInvitation.map { ", paid by invitation \($0)" }
+            ?? transaction.otherPayer.map { ", paid by \(names.short(chain.text($0)))" } ?? ""
+        let senders = plans.map(\.sender).joined(separator: ", ")
+        let summary =
+            plans.count == 1
+            ? Line.field("signer", "\(senders), fee at most \(fees)\(payer)")
+            : Line.field("signers", "\(senders); fees at most \(fees) in total\(payer)")
+        return [summary]
+            + plans.map { plan in
+                let lane = plan.transaction.lane == 0 ? "" : "lane \(plan.transaction.lane), "
+                let account = chain.text(plan.transaction.sender)
+                return Line.field(
+                    "from", "\(account), \(lane)sequence \(plan.transaction.sequence)"
+                )
+                .verbose
             }
-            options.note(storageCosts(of: plan))
-            if let end = transaction.expiresAt {
-                options.note(["  expires      \(WhenText.print(at: end))"])
-            }
-            if plan.replaces {
-                options.note(["  replaces     the pending transaction with this sequence"])
-            }
+    }
+
+    /// What sets a transaction apart from an ordinary one.
+    private func terms(of plan: TransactionPlan) -> [Line] {
+        var lines = storageCosts(of: plan)
+        if plan.simulation.congestion != nil {
+            lines.append(.field("congestion", "blocks are full, so the minimum fee is not enough"))
+        }
+        if let end = plan.transaction.expiresAt {
+            lines.append(.field("expires", WhenText.print(at: end)))
+        }
+        if plan.replaces {
+            let sequence = plan.transaction.sequence
+            lines.append(.field("replaces", "the pending transaction with sequence \(sequence)"))
+        }
+        return lines
+    }
+
+    /// Adds to the review on standard error.
+    package func note(_ lines: [Line]) { options.client.output.note(lines, after: review) }
+
+    /// A result besides the transaction's own: on standard output, unless that carries JSON.
+    package func report(_ label: String, _ value: String, isID: Bool = false) {
+        if options.client.quiet {
+            if isID { Console.write(value) }
+        } else if options.client.format == .table {
+            Console.write([.field(label, value)], after: review, isVerbose: options.client.verbose)
+        } else {
+            note([.field(label, value)])
         }
     }
 
     /// What the ledger takes besides the fee. Contract and token commands list every movement.
-    private func storageCosts(of plan: TransactionPlan) -> [String] {
+    private func storageCosts(of plan: TransactionPlan) -> [Line] {
         let actions = plan.transaction.actions
         for case .contract in actions { return [] }
         for case .token in actions { return [] }
@@ -100,14 +138,14 @@ extension TransactionBuilder {
             events = events.prefix(profile ?? 0)
         }
         let deposits = chain.text(ModuleAccounts.deposits)
-        var lines: [String] = []
+        var lines: [Line] = []
         for case .transferred(let from, let to, _, let amount) in events {
             if to.text == deposits {
-                lines.append("  deposit      \(chain.text(amount)) for storage")
+                lines.append(.field("deposit", "\(chain.text(amount)) for storage"))
             } else if from.text == deposits {
-                lines.append("  refund       \(chain.text(amount)) of storage deposit")
+                lines.append(.field("refund", "\(chain.text(amount)) of storage deposit"))
             } else if !plan.transaction.newSigners.isEmpty {
-                lines.append("  storage fee  \(chain.text(amount)), paid to the treasury")
+                lines.append(.field("storage fee", "\(chain.text(amount)), paid to the treasury"))
             }
         }
         return lines
@@ -125,8 +163,8 @@ extension TransactionBuilder {
         if let motion = plan.motionSimulation, case .object(let members) = json {
             json = .object(members + [JSON.Member("motionSimulation", motion.json)])
         }
-        options.client.output.show(json) {
-            ["  dry run      \(plan.simulation.gasUsed.value) gas; nothing was sent"]
+        options.client.output.show(json, after: review) {
+            [Line.field("dry run", "\(plan.simulation.gasUsed.value) gas; nothing was sent")]
         }
     }
 

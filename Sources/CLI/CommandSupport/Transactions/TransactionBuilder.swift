@@ -29,6 +29,8 @@ package final class TransactionBuilder {
     /// What this builder signed and saw in a block. Created addresses are derived from these.
     package internal(set) var finalized: [Transaction] = []
     var shownWarnings: Set<String> = []
+    /// The last review, whose label column the hash and the results continue.
+    package internal(set) var review: [Line] = []
     /// The node's answer about its chain, and when it was asked.
     let answer: (chain: ChainJSON, time: Timestamp)
 
@@ -113,7 +115,7 @@ package final class TransactionBuilder {
     package typealias Excuse = ([TransactionJSON]) async throws -> (TransactionJSON) -> String?
 
     /// Tells what follows from a dry run, in lines for people.
-    package typealias Details = (SimulationJSON) async throws -> [String]
+    package typealias Details = (SimulationJSON) async throws -> [Line]
 
     /// Sends the same actions from every sender of `--from`. What the chain refuses to one of them
     /// keeps back none of the others, and is told at the end.
@@ -126,7 +128,7 @@ package final class TransactionBuilder {
     /// - Returns: the final transactions that ran the actions; none while their motion is open.
     @discardableResult
     package func send(
-        _ actions: [Action], summary: String, effects: [String] = [],
+        _ actions: [Action], summary: String, effects: [Line] = [],
         details: Details = { _ in [] },
         excuse: Excuse = { _ in { _ in nil } }
     ) async throws -> [TransactionJSON] {
@@ -138,7 +140,7 @@ package final class TransactionBuilder {
     @discardableResult
     func send(
         _ actions: @escaping TransactionPlan.Actions, summary: String,
-        effects: [String] = [], details: Details = { _ in [] },
+        effects: [Line] = [], details: Details = { _ in [] },
         excuse: Excuse = { _ in { _ in nil } }
     ) async throws -> [TransactionJSON] {
         var failures = GroupFailures(of: senders.count)
@@ -156,8 +158,10 @@ package final class TransactionBuilder {
         guard !plans.isEmpty else { throw failures.error }
         let recipients = isReviewed ? nil : try await warn(about: plans)
         let repeated = try await warnOfRepeats(by: plans)
-        try await show(plans, summary: summary, effects: effects, details: details)
-        options.note(failures.lines.map { "  skipped      \($0)" })
+        review =
+            try await lines(of: plans, summary: summary, effects: effects, details: details)
+            + failures.lines.map { .field("skipped", $0) }
+        options.note(review)
         guard !options.dryRun else {
             for plan in plans {
                 showDryRun(plan)
@@ -191,11 +195,6 @@ package final class TransactionBuilder {
         let results = try await sender.settle(
             sent, &failures, excuse, paid: senders.count == 1 ? recipients : nil)
         try failures.check()
-        if options.client.format == .table, !results.isEmpty,
-            results.allSatisfy({ $0.status == "ok" })
-        {
-            options.note(["Confirmed: " + summary])
-        }
         return results
     }
 

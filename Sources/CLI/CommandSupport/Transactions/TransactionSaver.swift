@@ -26,7 +26,7 @@ struct TransactionSaver {
         try SharedTransaction.checkLoss(in: file, keeping: signers)
         try TransactionBuilder.write(lines, to: file)
         guard file != "-" else { return }
-        options.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
+        options.note("to submit it: " + NextCommand.text(["tx", "submit", file]))
     }
 
     func reserveLane(of plan: TransactionPlan, for file: String) {
@@ -55,21 +55,19 @@ struct TransactionSaver {
             in: file, keeping: shared.keys, sparesOthers: options.save != nil)
         try TransactionBuilder.write([shared.text], to: file)
         options.note(
-            shared.transaction.createdAccounts.map { "  account      \(chain.text($0))" }
-                + shared.keys.map { "  signed by    \(builder.names.short($0))" })
+            shared.transaction.createdAccounts.map { Line.field("account", chain.text($0)) }
+                + shared.keys.map { Line.field("signed by", builder.names.short($0)) })
         if shared.transaction.lane == 0 {
-            options.note([
+            options.note(
                 "any other lane 0 transaction from this account invalidates the file; a shorter "
-                    + "--valid gives it its own lane"
-            ])
+                    + "--valid gives it its own lane")
         }
         guard shared.signed(plan.parties) == nil else {
-            return options.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
+            return options.note("to submit it: " + NextCommand.text(["tx", "submit", file]))
         }
-        options.note([
+        options.note(
             "more signatures are needed \(builder.missing(shared, plan))",
             "each signer can use the web app, or run: "
-                + NextCommand.text(["tx", "sign", file, "--key", "NAME"]),
-        ])
+                + NextCommand.text(["tx", "sign", file, "--key", "NAME"]))
     }
 }

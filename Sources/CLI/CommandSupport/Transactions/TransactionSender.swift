@@ -127,7 +127,8 @@ struct TransactionSender {
         let reviewed = plan.transaction.sequence
         defer {
             if plan.transaction.sequence != reviewed {
-                options.note(["  sequence     \(plan.transaction.sequence); \(reviewed) is taken"])
+                let sequence = plan.transaction.sequence
+                builder.note([.field("sequence", "\(sequence); \(reviewed) is taken").verbose])
             }
         }
         plan.transaction.sequence = try await planner.sequence(
@@ -148,7 +149,7 @@ struct TransactionSender {
         // A node can accept a transaction, and still hold it back.
         let isLast = options.wait != .final && !client.isChecked
         return try await UnconfirmedTransaction.keeping(signed, builder, isLast: isLast) {
-            announce(signed.id)
+            builder.report("hash", signed.id.hex)
             guard let milliseconds else {
                 try await client.send(signed)
                 return nil
@@ -249,21 +250,13 @@ struct TransactionSender {
 
     /// Asks again after a signature with a lower fee has left this process.
     private func confirmFee(of plan: TransactionPlan) throws {
-        Console.note("  maximum fee  \(chain.text(plan.transaction.maxFee))")
+        Console.note([.field("maximum fee", chain.text(plan.transaction.maxFee))])
         do {
             try builder.confirm()
         } catch let error as CommandError where error.code == "confirm.declined" {
             throw CommandError(
                 error.code, "the node refused the first offer, and no higher fee was signed",
                 exit: error.exit)
-        }
-    }
-
-    private func announce(_ hash: Digest) {
-        guard !options.client.quiet else { return }
-        switch options.client.format {
-        case .table: Console.write("hash         \(hash)")
-        case .json: Console.note("hash         \(hash)")
         }
     }
 
@@ -296,7 +289,7 @@ struct TransactionSender {
                     Console.write(JSON.object(["hash": hash]).compact)
                 }
             } else if !sent.isEmpty {
-                options.note([TransactionView.submitted])
+                options.note(TransactionView.submitted)
             }
             return []
         }
@@ -324,10 +317,7 @@ struct TransactionSender {
         if let last = all.last, let signed = sent.last?.transaction {
             keep(last, signed, paid: paid)
         }
-        for (sender, result) in results {
-            TransactionView(chain: chain).showResult(
-                result, options.client, of: builder.senders.count > 1 ? sender : nil)
-        }
+        TransactionView(chain: chain).showResults(results, options.client)
         let reason = try await excuse(all)
         for (sender, result) in results {
             if let reason = reason(result.value) {

@@ -27,6 +27,25 @@ package struct TransactionView {
         "hash", "height", "index", "code", "gasUsed", "fee", "events",
     ]
 
+    /// One line for all that succeeded, unless `--verbose` asks for each.
+    func showResults(
+        _ results: [(sender: String, answer: Answered<TransactionJSON>)], _ options: ClientOptions
+    ) {
+        let heights = results.compactMap(\.answer.height)
+        guard results.count > 1, options.showsNames, !options.verbose,
+            results.allSatisfy({ $0.answer.status == "ok" }),
+            let first = heights.min(), let last = heights.max()
+        else {
+            for (sender, answer) in results {
+                showResult(answer, options, of: results.count > 1 ? sender : nil)
+            }
+            return
+        }
+        let blocks = first == last ? "block \(first)" : "blocks \(first) to \(last)"
+        let fees = chain.text(results.compactMap(\.answer.fee).clampedSum)
+        Console.write([.success("all \(results.count) succeeded in \(blocks), fees \(fees)")])
+    }
+
     /// - Parameter sender: where several have sent the same.
     package func showResult(
         _ result: Answered<TransactionJSON>, _ options: ClientOptions, of sender: String? = nil
@@ -39,34 +58,37 @@ package struct TransactionView {
             fields.append(JSON.Member("motion", JSON(sent: id)))
         }
         options.output.show(JSON.object(fields)) {
-            let outcome = result.status == "ok" ? "succeeded" : printable(result.status)
-            return [
-                "final        \(outcome) in block \(result.height?.description ?? "-"), "
-                    + "fee \(fee(of: result.value))"
-                    + (sender.map { ", from \($0)" } ?? "")
-            ]
+            let rest =
+                " in block \(result.height?.description ?? "-"), fee \(fee(of: result.value))"
+                + (sender.map { ", from \($0)" } ?? "")
+            let isSuccess = result.status == "ok"
+            return [isSuccess ? .success("succeeded" + rest) : .failure(result.status + rest)]
         }
     }
 
-    package func lines(_ transaction: TransactionJSON) -> [String] {
+    package func lines(_ transaction: TransactionJSON) -> [Line] {
         let text = ActionText(chain: chain, names: names, book: book, interfaces: interfaces)
         let isFailed = transaction.status == "failed"
-        var lines = [
-            "hash      \(transaction.hash)",
-            "status    \(printable(transaction.status))"
-                + (isFailed ? "  \(reason(of: transaction))" : ""),
-            "height    \(transaction.height?.description ?? "-")  index "
-                + (transaction.index.map { "\($0.value)" } ?? "-"),
-            "sender    \(printable(transaction.sender))  sequence \(transaction.sequence.value)",
-            "fee       \(fee(of: transaction)) of at most \(chain.text(transaction.maxFee))",
-            "gas       \(transaction.gasUsed.map { "\($0.value)" } ?? "-") of "
-                + "\(transaction.gasLimit.value)",
+        let index = transaction.index.map { ", index \($0.value)" } ?? ""
+        let gas = transaction.gasUsed.map { "\($0.value)" } ?? "-"
+        let sender = transaction.sender.text
+        var lines: [Line] = [
+            .field("hash", "\(transaction.hash)"),
+            .field("status", printable(transaction.status)),
+        ]
+        if isFailed { lines.append(.warning(reason(of: transaction), label: "reason")) }
+        lines += [
+            .field("height", (transaction.height?.description ?? "-") + index),
+            .field("sender", names?.long(sender) ?? printable(sender)),
+            .field("sequence", "\(transaction.sequence.value)").verbose,
+            .field("fee", "\(fee(of: transaction)) of at most \(chain.text(transaction.maxFee))"),
+            .field("gas", "\(gas) of \(transaction.gasLimit.value)").verbose,
         ]
         // Its bytes, where they are no text.
         let memo = transaction.memoText ?? transaction.memo
-        if !memo.isEmpty { lines.append("memo      \(printable(memo))") }
-        return lines + transaction.actions.map { "action    \(text.action($0))" }
-            + transaction.events.map { "event     \(text.fields(of: $0))" }
+        if !memo.isEmpty { lines.append(.field("memo", printable(memo))) }
+        lines += transaction.actions.map { .field("action", text.action($0)) }
+        return lines + transaction.events.map { .field("event", text.fields(of: $0)) }
     }
 
     /// A block alone settles it.

@@ -1,4 +1,5 @@
 import Chain
+import Cryptography
 import KeyTool
 import Terminal
 
@@ -52,8 +53,7 @@ package struct Transfer {
         let recipient = try builder.address(named: to)
         try await builder.send(
             [.transfer(to: recipient, asset: balance.asset, amount: balance.amount)],
-            summary: "send \(shown) to "
-                + builder.names.long(builder.chain.text(recipient)))
+            summary: "send \(shown)", effects: payee(recipient, builder))
     }
 
     private func sendAll(_ builder: TransactionBuilder) async throws {
@@ -73,7 +73,11 @@ package struct Transfer {
                 }
                 return [.transfer(to: recipient, asset: .native, amount: rest)]
             },
-            summary: "send \(whole ?? "the whole balance, less the fee"), to "
-                + builder.names.long(builder.chain.text(recipient)))
+            summary: "send \(whole ?? "the whole balance, less the fee")",
+            effects: payee(recipient, builder))
+    }
+
+    private func payee(_ recipient: Address, _ builder: TransactionBuilder) -> [Line] {
+        [.field("to", builder.names.long(builder.chain.text(recipient)))]
     }
 }

@@ -68,18 +68,19 @@ extension ClientOptions {
                     + " and replace any genesis.json in \(home)", exit: .refused)
         }
         var lines = [
-            "The node says that \(genesis.chainID) was restarted.",
-            "after       block \(old.height), of \(TimeText.print(genesis.time))",
+            Line.title("The node says that \(genesis.chainID) was restarted."),
+            .field("after", "block \(old.height), of \(TimeText.print(genesis.time))"),
         ]
         if let ancestor, ancestor.genesisHash != old.genesisHash {
-            lines.append("earlier     another restart, after block \(ancestor.height)")
+            lines.append(.field("earlier", "another restart, after block \(ancestor.height)"))
         }
         let dropped = ancestor.flatMap { known?.height.lowered(by: $0.height.value).value } ?? 0
         lines.append(
-            "dropped     "
-                + (dropped > 0
-                    ? "at least \(dropped) blocks that you have verified" : "any later blocks"))
-        (lines + genesis.restartSummary).forEach(Console.note)
+            .field(
+                "dropped",
+                (dropped > 0
+                    ? "at least \(dropped) blocks that you have verified" : "any later blocks")))
+        Console.note(lines + genesis.restartSummary)
         try Self.confirm(genesis.hash, given: hash)
         if !isFollowed { try FollowedChain.pin(LightClient(genesis), home: home) }
         try FollowedChain.write(

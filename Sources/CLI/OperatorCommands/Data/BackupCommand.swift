@@ -100,15 +100,15 @@ package struct BackupCommand: ParsableCommand {
             ])
             options.output.show(json, id: target.path) {
                 [
-                    "backup  \(target.path)", "height  \(height?.description ?? "no database yet")",
-                    "size    \(sizeText(bytes: size))",
+                    Line.field("backup", target.path),
+                    .field("height", "\(height?.description ?? "no database yet")"),
+                    .field("size", "\(sizeText(bytes: size))"),
                 ]
             }
             guard height != nil else { return }
-            options.output.note([
+            options.output.note(
                 "The database copy is not verified. Check it before you delete an older backup:",
-                "  " + Shell.command(["db", "check", "--home", target.path]),
-            ])
+                "  " + Shell.command(["db", "check", "--home", target.path]))
         }
 
         private func create(_ target: NodeHome, from home: StoredHome) throws -> Height? {
@@ -307,10 +307,11 @@ package struct BackupCommand: ParsableCommand {
             options.output.show(json, id: home.path) {
                 restored.isEmpty
                     ? [
-                        "Nothing to restore. To replace a corrupt part of the home, move it aside "
-                            + "and try again."
+                        .sentence(
+                            "Nothing to restore. To replace a corrupt part of the home, move it aside "
+                                + "and try again.")
                     ]
-                    : ["Restored: " + restored.joined(separator: ", ")]
+                    : [.success("Restored: " + restored.joined(separator: ", "))]
             }
             if restored.contains(HomeEntry.signerClientKey.name) {
                 Console.note(
@@ -319,9 +320,9 @@ package struct BackupCommand: ParsableCommand {
                         + "and pair this one with `signer connect` and `signer allow`")
             }
             guard lacksRecord else {
-                return options.output.note(["start: " + Shell.command(start)])
+                return options.output.note("start: " + Shell.command(start))
             }
-            options.output.note([
+            options.output.note(
                 "The signing record is missing. Make sure that no other node has the key. Then "
                     + "run this, where URL is another validator's API, or a follower's if yours "
                     + "is the only validator:",
@@ -332,8 +333,7 @@ package struct BackupCommand: ParsableCommand {
                 "A non-validator can start with the command below. So can a chain's only "
                     + "validator if no other node has its blocks; it then replaces every block "
                     + "created after the backup:",
-                "  " + Shell.command(start + ["--i-lost-state"]),
-            ])
+                "  " + Shell.command(start + ["--i-lost-state"]))
         }
     }
 }

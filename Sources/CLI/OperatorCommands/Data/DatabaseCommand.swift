@@ -56,13 +56,16 @@ package struct DatabaseCommand: ParsableCommand {
                     [$0, sizeText(bytes: $1.bytes), "\($1.rows)"]
                 }
                 return [
-                    "format     \(format)", "keep       \(keep)",
-                    "blocks     " + (lowest <= last ? "\(lowest) to \(last)" : "none yet"),
-                    "states     \(states.lowerBound) to \(states.upperBound)",
-                    "disk       \(sizeText(bytes: total)), of which snapshots "
-                        + "\(sizeText(bytes: snapshots)) and tree files \(sizeText(bytes: tree))",
-                    "",
-                ] + TextTable(["column", "size", "estimated rows"], rows: rows).lines
+                    .field("format", "\(format)"), .field("keep", "\(keep)"),
+                    .field("blocks", (lowest <= last ? "\(lowest) to \(last)" : "none yet")),
+                    .field("states", "\(states.lowerBound) to \(states.upperBound)"),
+                    .field(
+                        "disk",
+                        "\(sizeText(bytes: total)), of which snapshots "
+                            + "\(sizeText(bytes: snapshots)) and tree files \(sizeText(bytes: tree))"
+                    ),
+                    .gap, .table(TextTable(["column", "size", "estimated rows"], rows: rows)),
+                ]
             }
         }
     }
@@ -97,9 +100,10 @@ package struct DatabaseCommand: ParsableCommand {
             ])
             options.output.show(json, id: "\(status.height)") {
                 [
-                    "Verified the state after block \(status.height): \(entries) "
-                        + "entries match its root.",
-                    "Verified \(count) stored blocks and their receipts.",
+                    .success(
+                        "Verified the state after block \(status.height): \(entries) "
+                            + "entries match its root."),
+                    .success("Verified \(count) stored blocks and their receipts."),
                 ]
             }
         }
@@ -170,15 +174,17 @@ package struct DatabaseCommand: ParsableCommand {
             ])
             options.output.show(json, id: "\(lowest)") {
                 [
-                    "Deleted \(lowest.value - first.value) blocks; the oldest is now \(lowest).",
-                    "Database size: \(sizeText(bytes: before)) before, \(sizeText(bytes: after)) "
-                        + "after.",
+                    .sentence(
+                        "Deleted \(lowest.value - first.value) blocks; the oldest is now \(lowest)."
+                    ),
+                    .sentence(
+                        "Database size: \(sizeText(bytes: before)) before, \(sizeText(bytes: after)) "
+                            + "after."),
                 ]
             }
             guard snapshot == nil, home.settings.schedule.interval > 0 else { return }
-            options.output.note([
-                "Pruning starts only after the node has created its first snapshot."
-            ])
+            options.output.note(
+                "Pruning starts only after the node has created its first snapshot.")
         }
     }
 
@@ -211,7 +217,10 @@ package struct DatabaseCommand: ParsableCommand {
             }
             try home.change(needsHistory: true) { try home.rollBack($0, $1, to: height) }
             options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
-                ["The state is now at block \(height).", "start: " + home.start]
+                [
+                    .sentence("The state is now at block \(height)."),
+                    .sentence("start: " + home.start),
+                ]
             }
         }
     }

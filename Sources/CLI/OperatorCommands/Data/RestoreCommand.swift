@@ -62,7 +62,7 @@ extension SnapshotCommand {
                         let kept = try change.run(
                             from: snapshot, isConfirmed: yes, replaces: replaceGenesis,
                             review: review)
-                        options.output.note(["The old chain's data is kept in \(kept)."])
+                        options.output.note("The old chain's data is kept in \(kept).")
                     } else {
                         try restore(snapshot, in: home, review: review)
                     }
@@ -75,10 +75,11 @@ extension SnapshotCommand {
                     try seat.repair()
                 }
             }
-            let new = chain.continuation.map { _ in ["chain    \(chain.hash)"] } ?? []
-            snapshot.manifest.show(of: file, options.output, then: new + ["start    " + home.start])
+            let new = chain.continuation.map { _ in [Line.field("chain", "\(chain.hash)")] } ?? []
+            snapshot.manifest.show(
+                of: file, options.output, then: new + [Line.field("start", home.start)])
             guard change != nil else { return }
-            options.output.note(["Create a new backup: the earlier ones belong to the old chain."])
+            options.output.note("Create a new backup: the earlier ones belong to the old chain.")
         }
 
         private func checkSeat(of home: NodeHome, on chain: Genesis, _ state: Snapshot) throws
@@ -103,7 +104,7 @@ extension SnapshotCommand {
             let isFirst = chain.continuation?.follows(snapshot.manifest.header) == true
             // Repeating a switch must not replace the records that it has copied.
             if isFirst, try home.storedGenesis() == chain.hash {
-                options.output.note(["The node has already switched to this chain."])
+                options.output.note("The node has already switched to this chain.")
                 return try home.open(home.folder.database) { try review($1) }
             }
             if isFirst { try Rehearse.run(snapshot, in: home.files, genesis: home.files.genesis) }

@@ -153,12 +153,11 @@ package struct SnapshotCommand: ParsableCommand {
                 ]
             }
             guard all.isEmpty else { return }
-            options.output.note([
+            options.output.note(
                 schedule.interval == 0
                     ? "Snapshots are disabled: snapshots.interval is 0."
                     : "The node creates a snapshot every \(schedule.interval) blocks, at the end "
-                        + "of an epoch."
-            ])
+                        + "of an epoch.")
         }
     }
 
@@ -187,7 +186,7 @@ package struct SnapshotCommand: ParsableCommand {
                 chain.continuation?.follows(snapshot.manifest.header) == true
                 ? "The block matches the genesis, and the state is complete."
                 : "The block is finalized, and the state is complete."
-            snapshot.manifest.show(of: file, options.output, then: [verdict])
+            snapshot.manifest.show(of: file, options.output, then: [.success(verdict)])
         }
     }
 }

@@ -218,14 +218,15 @@ extension SnapshotManifest {
     }
 
     /// Prints it as that of a file.
-    func show(of path: String, _ output: OutputOptions, then last: [String] = []) {
+    func show(of path: String, _ output: OutputOptions, then last: [Line] = []) {
         let facts = try? FileManager.default.attributesOfItem(atPath: path)
         let bytes = (facts?[.size] as? NSNumber)?.uint64Value ?? 0
         output.show(json(bytes: bytes), id: "\(height)") {
             [
-                "height   \(height)  \(TimeText.print(header.timestamp))",
-                "block    \(header.hash)", "state    \(header.stateRoot)",
-                "genesis  \(header.genesisHash)", "size     \(sizeText(bytes: bytes))",
+                Line.field("height", "\(height)  \(TimeText.print(header.timestamp))"),
+                .field("block", "\(header.hash)"), .field("state", "\(header.stateRoot)"),
+                .field("genesis", "\(header.genesisHash)"),
+                .field("size", "\(sizeText(bytes: bytes))"),
             ] + last
         }
     }

@@ -44,18 +44,22 @@ extension Devnet {
         try await tell { $0.clockOffsetMilliseconds += Int64(clamping: milliseconds) }
     }
 
-    /// Idle blocks are slow, so the faucet sends empty reward claims, which no pause can block.
-    /// The validators take turns to confirm them, so that none falls behind and is jailed.
     private func completeEpoch(of genesis: Genesis, through clients: [Client]) async throws
         -> Height
+    {
+        let epoch = try await clients[0].unverified(Routes.status).marked.epoch
+        let last = try await clients[0].get(Routes.epoch, epoch).lastHeight
+        return try await makeBlocks(through: last, of: genesis, clients)
+    }
+
+    /// Idle blocks are slow, so the faucet sends empty reward claims, which no pause can block.
+    /// The validators take turns to confirm them, so that none falls behind and is jailed.
+    func makeBlocks(through lastHeight: Height, of genesis: Genesis, _ clients: [Client])
+        async throws -> Height
     {
         let key = SigningKey(seed: DevnetFounder.faucetSeed)
         let (faucet, genesisHash) = (Address(key.publicKey), genesis.hash)
         let first = clients[0]
-        let lastHeight = try await first.get(
-            Routes.epoch, first.unverified(Routes.status).marked.epoch
-        )
-        .lastHeight
         var sequence = try await first.get(Routes.account, faucet.text(prefix: genesis.prefix))
             .pendingSequence.value
         let gasLimit: UInt64 = 1_000_000

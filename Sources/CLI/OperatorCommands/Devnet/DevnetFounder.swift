@@ -22,6 +22,8 @@ struct DevnetFounder {
     var revision = Revision.newest
     /// In whole tokens.
     var faucetTokens: UInt64 = 100_000_000
+    /// Whether the chain starts in the past, for `DemoStory`.
+    var isDemo = false
 
     static let accounts = [
         "alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan", "judy",
@@ -82,14 +84,18 @@ struct DevnetFounder {
     private func make() throws {
         let now = Timestamp.machine
         let number = String(UInt16.random(in: .min ... .max), radix: 16)
-        guard let id = ChainID("devnet-\(number)") else {
+        let age = isDemo ? DemoStory.duration : 0
+        // The web app marks the data of a `demo-` chain as samples.
+        guard let id = ChainID("\(isDemo ? "demo" : "devnet")-\(number)") else {
             preconditionFailure("the name is a chain id")
         }
         var genesis = Genesis(
-            chainID: id, revision: revision, time: now, prefix: Address.defaultPrefix,
+            chainID: id, revision: revision, time: now.lowered(by: age),
+            prefix: Address.defaultPrefix,
             nativeAsset: Asset(symbol: "alt", decimals: decimals), parameters: parameters)
         genesis.treasury = [balance(1_000_000)]
-        for setting in settings { try genesis.set(setting) }
+        if isDemo { genesis.community = DemoStory.community }
+        for setting in (isDemo ? DemoStory.settings : []) + settings { try genesis.set(setting) }
         if !settings.contains(where: { $0.hasPrefix("staking.unbonding") }) {
             DevnetFounder.lengthenUnbonding(in: &genesis.parameters)
         }
@@ -129,7 +135,9 @@ struct DevnetFounder {
         try Profile(node: first.api).written(into: "")
             .save(as: Profile.file(home: path))
         try Devnet.write(
-            DevelopmentConditions(since: now, places: places), to: path + "/conditions.json")
+            DevelopmentConditions(
+                since: now, clockOffsetMilliseconds: -Int64(age), places: places),
+            to: path + "/conditions.json")
         try Devnet.write(
             Devnet.Record(changed: now), to: path + "/" + Devnet.recordName)
     }

@@ -121,7 +121,9 @@ extension DevnetFaultCommand {
             "time": .string(TimeText.print(watch.time)),
         ])
         options.output.show(json, id: height.map { "\($0)" } ?? "") {
-            height.map { ["the chain reached block \($0) at \(TimeText.print(watch.time))"] } ?? []
+            height.map {
+                [.sentence("the chain reached block \($0) at \(TimeText.print(watch.time))")]
+            } ?? []
         }
     }
 }

@@ -26,11 +26,12 @@ extension DevnetCommand {
             let devnet = try options.devnet()
             let watch = try await devnet.alone { try await DevnetWatch(devnet) }
             options.output.show(json(devnet, watch), id: devnet.path) {
-                TextTable(
-                    ["node", "state", "height", "peers", "api"],
-                    rows: watch.seen.map { row($0, watch) }
-                ).lines(width: Console.tableWidth) + [""]
-                    + TextTable(rows: facts(devnet, watch)).lines(width: Console.tableWidth)
+                [
+                    .table(
+                        TextTable(
+                            ["node", "state", "height", "peers", "api"],
+                            rows: watch.seen.map { row($0, watch) })), .gap,
+                ] + facts(devnet, watch)
             }
             try watch.check()
         }
@@ -50,33 +51,35 @@ extension DevnetCommand {
             return process.isPaused ? "paused" : one.status == nil ? "starting" : "running"
         }
 
-        private func facts(_ devnet: Devnet, _ watch: DevnetWatch) -> [[String]] {
-            var facts = [["home", devnet.path]]
+        private func facts(_ devnet: Devnet, _ watch: DevnetWatch) -> [Line] {
+            var facts = [Line.field("home", devnet.path)]
             let ahead = watch.clockOffset
-            facts.append([
-                "time",
-                TimeText.print(watch.record.stopped?.moved(byMilliseconds: ahead) ?? watch.time)
-                    + (watch.record.stopped == nil ? "" : ", frozen")
-                    + (ahead.magnitude < 1_000
-                        ? ""
-                        : ", \(DurationText.print(ahead.magnitude / 1_000 * 1_000)) "
-                            + (ahead > 0 ? "ahead" : "behind")),
-            ])
+            facts.append(
+                .field(
+                    "time",
+                    TimeText.print(watch.record.stopped?.moved(byMilliseconds: ahead) ?? watch.time)
+                        + (watch.record.stopped == nil ? "" : ", frozen")
+                        + (ahead.magnitude < 1_000
+                            ? ""
+                            : ", \(DurationText.print(ahead.magnitude / 1_000 * 1_000)) "
+                                + (ahead > 0 ? "ahead" : "behind"))))
             if !watch.delays.isEmpty {
                 let delays = watch.delays.sorted { $0.key < $1.key }.map {
                     "\($0.key) by \(DurationText.print(UInt64($0.value)))"
                 }
-                facts.append(["delayed", delays.joined(separator: ", ")])
+                facts.append(.field("delayed", delays.joined(separator: ", ")))
             }
             for node in watch.record.lost {
-                facts.append(["lost", "\(node): " + printable(devnet.nodes[node - 1].lastWords)])
+                facts.append(
+                    .field("lost", "\(node): " + printable(devnet.nodes[node - 1].lastWords)))
             }
-            facts.append(["expected", watch.outlook.text])
+            facts.append(.field("expected", watch.outlook.text))
             if let agreed = watch.agreed {
-                facts.append([
-                    "agreed",
-                    "on all blocks up to \(agreed.height), with state root \(agreed.stateRoot)",
-                ])
+                facts.append(
+                    .field(
+                        "agreed",
+                        "on all blocks up to \(agreed.height), with state root \(agreed.stateRoot)")
+                )
             }
             return facts
         }

@@ -18,6 +18,7 @@ extension DevnetCommand {
 
                 Examples:
                   althing devnet up
+                  althing devnet up --new --demo
                   althing devnet up --new --validators 7 --set gov.paramPeriod=7d
                   althing devnet up --new --rules mainnet
                 """)
@@ -40,6 +41,10 @@ extension DevnetCommand {
         @Option(help: "The first peer port to try; API ports start 100 higher.")
         var ports: Int?
 
+        @Flag(
+            help: "Start with a sample community: members, votes, a board and months of payments.")
+        var demo = false
+
         @Flag(help: "Delete the existing devnet and create a new one.")
         var new = false
 
@@ -59,6 +64,9 @@ extension DevnetCommand {
             guard rules != .dev || parametersFrom == nil else {
                 throw ValidationError("--parameters-from needs --rules mainnet")
             }
+            guard !demo || rules != .mainnet && parametersFrom == nil else {
+                throw ValidationError("--demo needs --rules dev")
+            }
             try DevnetFounder.check(firstPort: ports)
         }
 
@@ -77,8 +85,15 @@ extension DevnetCommand {
                 try founder.dryRun()
                 try await Devnet(path).erase()
             }
-            if Devnet.exists(path) { try check(Devnet(path)) }
+            let isNew = !Devnet.exists(path)
+            if !isNew { try check(Devnet(path)) }
             let (devnet, lifeline) = try await Devnet.begin(founder)
+            do {
+                if demo, isNew { try await devnet.playDemo() }
+            } catch {
+                lifeline.cut()
+                throw error
+            }
             try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
             lifeline.release()
             let seconds = (ContinuousClock.now - start).components.seconds
@@ -88,6 +103,7 @@ extension DevnetCommand {
         private func founder(at path: String) throws -> DevnetFounder {
             var founder = DevnetFounder(
                 path: path, validators: validators ?? 4, settings: set, firstPort: ports)
+            founder.isDemo = demo
             guard rules == .mainnet || parametersFrom != nil else { return founder }
             try founder.useMainnetRules(from: parametersFrom)
             let minimum = Int(founder.parameters.minValidators)
@@ -119,7 +135,7 @@ extension DevnetCommand {
             }
             let current: RulesOption = try devnet.genesis().parameters.isRehearsal ? .mainnet : .dev
             guard set.isEmpty, ports == nil, parametersFrom == nil, rules ?? current == current,
-                validators ?? devnet.nodes.count == devnet.nodes.count
+                validators ?? devnet.nodes.count == devnet.nodes.count, try !demo || devnet.isDemo
             else {
                 throw CommandError(
                     "devnet.exists", "the devnet in \(devnet.path) already exists",
@@ -140,21 +156,33 @@ extension DevnetCommand {
                 "home": .string(devnet.path), "node": .string(first),
                 "validators": .number(devnet.nodes.count),
             ])
-            let decision = Self.decision("\(last + 1)", try await ChainInfo(client).parameters)
+            let parameters = try await ChainInfo(client).parameters
+            let decision =
+                try devnet.isDemo ? Self.visit : Self.decision("\(last + 1)", parameters)
             output.show(json, id: devnet.path) {
                 let count = devnet.nodes.count
                 // A partition needs somebody on its other side.
                 let faults =
                     count > 2 ? [["partition", "1,2"], ["ps"], ["heal"]] : [["ps"]]
-                return [
+                let started =
                     "# \(count) validator\(count == 1 ? "" : "s") started in \(time); web app and "
-                        + "API: " + first
-                ]
+                    + "API: " + first
+                let commands =
+                    [["send", "bob", "12.5alt", "--from", "alice"]] + decision
+                    + (faults + [["down"]]).map { ["devnet"] + $0 }
+                let lines =
+                    [started, "# Funded test wallet: \(first)/#/try"]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
-                    + ([["send", "bob", "12.5alt", "--from", "alice"]] + decision
-                    + (faults + [["down"]]).map { ["devnet"] + $0 }).map(Shell.command)
+                    + commands.map(Shell.command)
+                return lines.map(Line.verbatim)
             }
         }
+
+        /// Commands that show the sample community.
+        private static let visit = [
+            ["gov", "list"], ["gov", "show", DemoStory.openVote], ["committee", "waiting"],
+            ["query", "report"],
+        ]
 
         /// Commands that take a proposal to its execution.
         private static func decision(_ id: String, _ parameters: Parameters) -> [[String]] {

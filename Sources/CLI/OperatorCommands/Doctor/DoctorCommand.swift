@@ -50,12 +50,6 @@ package struct DoctorCommand: AsyncParsableCommand {
         }
     }
 
-    private static func isCommand(_ cure: String) -> Bool {
-        let first = cure.prefix { $0 != " " }
-        return first.hasSuffix("althing")
-            || ["chmod", "chown", "rm", "timedatectl"].contains(first)
-    }
-
     private func show(_ checkup: Checkup) {
         let found = output.quiet ? checkup.faults : checkup.findings
         guard !output.quiet, output.format == .table else {
@@ -64,18 +58,17 @@ package struct DoctorCommand: AsyncParsableCommand {
             }
             return
         }
-        let marks: [Finding.State: String] = [.fine: "ok", .wrong: "WRONG", .unknown: "?"]
-        for finding in found {
-            let mark = (marks[finding.state] ?? "").padding(to: 7, gap: 1)
-            FittedText.lines(
-                mark + finding.check.padding(to: 13, gap: 1) + finding.message,
-                width: Console.tableWidth
-            ).forEach(Console.write)
-            guard let cure = finding.cure else { continue }
-            // A command that is broken could not be pasted; the terminal puts one together again.
-            let width = DoctorCommand.isCommand(cure) ? nil : Console.tableWidth
-            FittedText.lines("       " + "fix".padding(to: 13, gap: 1) + cure, width: width)
-                .forEach(Console.write)
-        }
+        Console.write(found.flatMap(Self.lines))
+    }
+
+    private static func lines(_ finding: Finding) -> [Line] {
+        let text = "\(finding.check): \(finding.message)"
+        let line: Line =
+            switch finding.state {
+            case .fine: .field("ok", text)
+            case .wrong: .warning(text, label: "WRONG")
+            case .unknown: .field("?", text)
+            }
+        return [line] + (finding.cure.map { [.field("fix", $0)] } ?? [])
     }
 }

@@ -37,6 +37,9 @@ package struct InitCommand: ParsableCommand {
         help: "For a genesis with published keys, the validator's moniker (default: the first).")
     var validator: String?
 
+    @Option(name: .shortAndLong, help: "Output format (default: table).")
+    var output = OutputFormat.table
+
     @Flag(name: .shortAndLong, help: "Print nothing.")
     var quiet = false
 
@@ -212,20 +215,40 @@ package struct InitCommand: ParsableCommand {
         guard let network = try? node.readKey(.network).publicKey,
             let consensus = try? node.readKey(.consensus).publicKey
         else { return }
-        Console.write("home     \(node.path)")
-        Console.write("network  \(network)")
-        Console.write("signer   \(node.usesRemoteSigner ? "remote" : "\(consensus)")")
-        if let chain {
-            Console.write("genesis  \(chain.hash)")
-            let moniker =
-                chain.continuation?.seats.first { $0.validator.key == consensus }?.moniker
-                ?? chain.validators.first { $0.consensusKey == consensus }?.moniker
-            let role =
-                node.usesRemoteSigner
-                ? "assigned by the remote signer" : moniker.map { "the validator \(printable($0))" }
-            Console.write("role     \(role ?? "a follower: the genesis does not name this signer")")
-            Console.write("start    " + Shell.command(["node", "start", "--home", node.path]))
+        var fields = [
+            ("home", node.path), ("network", "\(network)"),
+            ("signer", node.usesRemoteSigner ? "remote" : "\(consensus)"),
+        ]
+        let start = Shell.command(["node", "start", "--home", node.path])
+        let role = chain.map { self.role(of: consensus, on: $0, node) }
+        if let chain, let role {
+            fields += [("genesis", "\(chain.hash)"), ("role", role), ("start", start)]
         }
+        guard output == .table else {
+            return Console.write(JSON.object(fields.map { .init($0, .string($1)) }).compact)
+        }
+        guard Console.isOutputTerminal else { return Console.write(fields.map { .field($0, $1) }) }
+        var lines = [Line.success("initialized the node in \(node.path)")]
+        if let chain, let role {
+            lines += [
+                .field("chain", "\(chain.chainID)"), .field("genesis", "\(chain.hash)"),
+                .field("role", role), .sentence("to start it: " + start),
+            ]
+        } else {
+            let add = Shell.command(["init", "--home", node.path, "--genesis", "FILE"])
+            lines +=
+                fields.dropFirst().map { .field($0, $1) } + [.sentence("to add a genesis: " + add)]
+        }
+        Console.write(lines)
+    }
+
+    private func role(of key: PublicKey, on chain: Genesis, _ node: NodeHome) -> String {
+        guard !node.usesRemoteSigner else { return "assigned by the remote signer" }
+        let moniker =
+            chain.continuation?.seats.first { $0.validator.key == key }?.moniker
+            ?? chain.validators.first { $0.consensusKey == key }?.moniker
+        return moniker.map { "the validator \(printable($0))" }
+            ?? "a follower: the genesis does not name this signer"
     }
 }
 

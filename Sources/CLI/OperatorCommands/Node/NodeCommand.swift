@@ -30,15 +30,15 @@ package struct NodeCommand: ParsableCommand {
             let client = try options.client()
             while watch {
                 let status = try await client.unverified(Routes.status).marked
-                options.output.show(status, id: "\(status.height)") { [line(status.value)] }
+                options.output.show(status, id: "\(status.height)") { [.text(line(status.value))] }
                 try await Task.sleep(for: .seconds(1))
             }
             let status = try await client.unverified(Routes.status).marked
             let isTable = !options.output.quiet && options.output.format == .table
             let health = isTable ? try? await client.reportedHealth() : nil
             options.output.show(status, id: "\(status.height)") {
-                ["api        \(printable(client.displayedBase))"] + lines(status.value)
-                    + (health.map(lines) ?? notices(status.value))
+                lines(status.value, health, api: client.displayedBase)
+                    + (health.map(problems) ?? notices(status.value))
             }
         }
 
@@ -48,53 +48,71 @@ package struct NodeCommand: ParsableCommand {
                 + (status.standstill.map { "  " + printable($0.message) } ?? "")
         }
 
-        private func lines(_ status: StatusJSON) -> [String] {
-            var lines = [
-                "chain      \(printable(status.chainID))  genesis \(status.genesisHash)",
-                "version    \(printable(status.version))",
-                "height     \(status.height)  \(printable(status.time))" + start(status),
-                "view       \(status.view)  epoch \(status.epoch)",
-                "syncing    \(status.syncing)" + lag(status),
-                "peers      \(status.peers.value)",
-                "validator  \(validator(status.validator))",
-                "node       \(printable(status.nodeID))",
+        private func lines(_ status: StatusJSON, _ health: HealthJSON?, api: String) -> [Line] {
+            let seat = status.validator
+            let role = health?.votingText ?? (seat.index == nil ? "no" : "has a seat")
+            var lines: [Line] = [
+                .title("node of \(printable(status.chainID)): \(state(status))"),
+                .field("height", "\(status.height), of \(WhenText.print(at: status.timeMs))")
+                    .verbose(if: status.startsAt != nil),
+                .field("voting", role), .field("peers", "\(status.peers.value)"),
+                .field("API", printable(api)), .field("genesis", "\(status.genesisHash)"),
             ]
-            lines += status.checkpoint.map { ["checkpoint \($0)"] } ?? []
+            lines +=
+                [
+                    .field("node", printable(status.nodeID)), .field("validator", validator(seat)),
+                    .field("view", "\(status.view), epoch \(status.epoch)"),
+                    .field("version", printable(status.version)),
+                ].verbose
+            lines += status.checkpoint.map { [.field("checkpoint", "\($0)")] } ?? []
             if let snapshot = status.snapshot {
                 lines.append(
-                    "snapshot   block \(snapshot.height): \(snapshot.fetched.value) of "
-                        + "\(snapshot.chunks.value) chunks downloaded")
+                    .field(
+                        "snapshot",
+                        "block \(snapshot.height): \(snapshot.fetched.value) of "
+                            + "\(snapshot.chunks.value) chunks downloaded"))
             }
             if let oldest = status.oldestHeight, oldest > Height(1) {
-                lines.append("blocks     stored from \(oldest) onward")
+                lines.append(.field("blocks", "stored from \(oldest) onward"))
             }
             return lines
         }
 
-        private func lines(_ health: HealthJSON) -> [String] {
-            ["voting     \(health.votingText)"]
-                + health.problems.flatMap {
-                    [
-                        printable($0.severity).padding(to: 11, gap: 1) + printable($0.message),
-                        "what to do \(printable($0.advice))",
-                    ]
-                }
+        private func state(_ status: StatusJSON) -> String {
+            if status.halt != nil { return "halted" }
+            if let time = status.startsAt {
+                return "waiting for the launch at \(WhenText.time(time))"
+            }
+            if status.syncing { return "syncing" + lag(status) }
+            return status.standstill == nil ? "in sync" : "the chain has stalled"
+        }
+
+        /// The title already reports the wait for the launch.
+        private func problems(_ health: HealthJSON) -> [Line] {
+            health.problems.filter { $0.cause != HealthCause.genesis.rawValue }.flatMap {
+                let (label, message) = (printable($0.severity), printable($0.message))
+                return [
+                    $0.severity == "info"
+                        ? Line.field(label, message) : .warning(message, label: label),
+                    .field("what to do", printable($0.advice)),
+                ]
+            }
         }
 
         /// What the status itself reports, for a node whose health probe is not available.
-        private func notices(_ status: StatusJSON) -> [String] {
-            var lines: [String] = []
+        private func notices(_ status: StatusJSON) -> [Line] {
+            var lines: [Line] = []
             if let absence = status.validator.absence {
-                lines.append("elected    no: \(printable(absence.message))")
-                lines += absence.advice.map { ["what to do \(printable($0))"] } ?? []
+                lines.append(.field("elected", "no: \(printable(absence.message))"))
+                lines += absence.advice.map { [.field("what to do", printable($0))] } ?? []
             }
             if let standstill = status.standstill {
-                lines.append("stalled    \(printable(standstill.message))")
+                lines.append(.field("stalled", printable(standstill.message)))
             }
             // Why the node stopped by itself, where that stands.
             if let halt = status.halt {
-                lines.append("halt       \(printable(halt.message))")
-                lines.append("what to do \(printable(halt.advice))")
+                lines.append(.field("halt", printable(halt.message)))
+                lines.append(.field("what to do", printable(halt.advice)))
             }
             return lines
         }
@@ -108,7 +126,7 @@ package struct NodeCommand: ParsableCommand {
         /// How far a node is that has not all blocks yet.
         private func lag(_ status: StatusJSON) -> String {
             guard let all = status.networkHeight, all > status.height else { return "" }
-            return "  \(status.height) of \(all) blocks"
+            return ", \(status.height) of \(all) blocks"
         }
 
         private func validator(_ seat: StatusJSON.Seat) -> String {

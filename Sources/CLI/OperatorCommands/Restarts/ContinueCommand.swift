@@ -162,7 +162,8 @@ struct ContinueCommand: ParsableCommand {
         func refuse(_ path: String, _ reason: String) -> CommandError {
             let index = amendments.indices.first { path == "continues.amendments[\($0)]" }
             let subject = index.map {
-                new.summary(of: amendments[$0]).split(separator: " ").joined(separator: " ")
+                Renderer().render([new.summary(of: amendments[$0])]).joined().replacing(
+                    "  ", with: " ")
             }
             return CommandError(
                 "genesis.invalid", "\(subject ?? path): \(reason)", hint: "nothing was written",
@@ -190,17 +191,19 @@ struct ContinueCommand: ParsableCommand {
             "warnings": .array(warnings.map(JSON.string)),
         ])
         output.show(json, id: new.hash.hex) {
-            ["after       block \(restart.height)", "block       \(restart.blockHash)"]
-                + new.restartSummary + review.lines + ["hash        \(new.hash)"]
+            [
+                Line.field("after", "block \(restart.height)"),
+                .field("block", "\(restart.blockHash)"),
+            ]
+                + new.restartSummary + review.lines + [Line.field("hash", "\(new.hash)")]
         }
         let restore = ["snapshot", "restore", snapshot, "--genesis", writeTo, "--home", "HOME"]
+        for warning in warnings { output.note("warning: " + warning) }
         output.note(
-            warnings.map { "warning: " + $0 } + [
-                "Everything after block \(restart.height) is undone, so keys that were revoked "
-                    + "later work again.",
-                "Compare the hash with the other operators. Then each operator stops their node "
-                    + "and runs:",
-                "  " + Shell.command(restore),
-            ])
+            "Everything after block \(restart.height) is undone, so keys that were revoked "
+                + "later work again.",
+            "Compare the hash with the other operators. Then each operator stops their node "
+                + "and runs:",
+            "  " + Shell.command(restore))
     }
 }

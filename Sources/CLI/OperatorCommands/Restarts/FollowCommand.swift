@@ -28,7 +28,10 @@ struct FollowCommand: AsyncParsableCommand {
         if options.checkpoint != nil { _ = try await options.connect() }
         options.output.show(JSON.object(["hash": .string(genesis.hash.hex)]), id: genesis.hash.hex)
         {
-            ["You now follow the restarted chain. Sign any saved transaction files again."]
+            [
+                .sentence(
+                    "You now follow the restarted chain. Sign any saved transaction files again.")
+            ]
         }
     }
 }

@@ -69,7 +69,7 @@ struct ReplaceKeyCommand: AsyncParsableCommand {
             try await shared.sign(with: keystore.signer(entry, password))
         }
         try (shared.text + "\n").save(as: writeTo)
-        Console.write("new key     \(shared.transaction.replacement?.key.key.hex ?? "")")
+        Console.write([.field("new key", "\(shared.transaction.replacement?.key.key.hex ?? "")")])
         Console.note(
             set.isReached(by: shared.keys)
                 ? "send \(writeTo) to the coordinator, for `genesis continue --replace-key`"

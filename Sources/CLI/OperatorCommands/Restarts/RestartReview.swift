@@ -26,10 +26,10 @@ struct RestartReview {
         )
     }
 
-    var lines: [String] {
+    var lines: [Line] {
         let tolerance = FaultTolerance(powers: sets.second.map(\.power))
-        return ["next epoch  \(shares(of: sets.second, in: sets.second)); \(tolerance)"]
-            + (outlook.blockedTracks.isEmpty ? ["tracks      all can still pass"] : [])
+        return [.field("next epoch", "\(shares(of: sets.second, in: sets.second)); \(tolerance)")]
+            + (outlook.blockedTracks.isEmpty ? [Line.field("tracks", "all can still pass")] : [])
     }
 
     var warnings: [String] {

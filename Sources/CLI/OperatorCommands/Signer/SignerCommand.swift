@@ -155,8 +155,10 @@ package struct SignerCommand: ParsableCommand {
                 settings.metricsNamespace = metricsNamespace ?? settings.metricsNamespace
                 return settings
             }
-            Console.write("failover  \(settings.failover)")
-            Console.write("metrics   \(settings.metrics?.description ?? "none")")
+            Console.write([
+                .field("failover", "\(settings.failover)"),
+                .field("metrics", "\(settings.metrics?.description ?? "none")"),
+            ])
             if metricsListen ?? metricsNamespace != nil, home.isLocked {
                 Console.note("restart the signer to apply the metrics settings")
             }

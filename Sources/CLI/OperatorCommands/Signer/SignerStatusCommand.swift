@@ -61,7 +61,7 @@ extension SignerCommand {
             }
             rows += problems.map { ($0.severity, "\($0.message) \($0.advice)") }
             output.show(json, id: settings.address) {
-                rows.map { printable($0.padding(to: 11, gap: 1) + $1) }
+                rows.map { .field($0, printable($1)) }
             }
         }
 

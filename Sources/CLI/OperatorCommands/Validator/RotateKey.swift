@@ -45,12 +45,16 @@ extension ValidatorCommand {
                 .rotateKey(proven),
                 summary: "rotate the consensus key of the validator \(printable(own.moniker))",
                 effects: [
-                    "old key      \(own.publicKey), replaced from epoch "
-                        + "\(desk.staking.nextElection.epoch)",
-                    "new key      \(usesPlaceholder ? "to be generated" : proven.key.description), "
-                        + node.place(options),
-                    "then         the node switches keys automatically, without a restart",
-                    "backups      earlier backups lack the new key; create a new one",
+                    .field(
+                        "old key",
+                        "\(own.publicKey), replaced from epoch "
+                            + "\(desk.staking.nextElection.epoch)"),
+                    .field(
+                        "new key",
+                        "\(usesPlaceholder ? "to be generated" : proven.key.description), "
+                            + node.place(options)),
+                    .field("then", "the node switches keys automatically, without a restart"),
+                    .field("backups", "earlier backups lack the new key; create a new one"),
                 ])
         }
 
@@ -134,7 +138,10 @@ extension ValidatorCommand {
             }
             let old = try home.switchConsensusKey()
             options.output.show(JSON.object(["publicKey": .string(next.hex)]), id: next.hex) {
-                ["the consensus key is \(next)", "the old key is kept in \(old)"]
+                [
+                    .sentence("the consensus key is \(next)"),
+                    .sentence("the old key is kept in \(old)"),
+                ]
             }
         }
 

@@ -18,10 +18,10 @@ package struct ValidatorCommand: ParsableCommand {
     struct List: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "list",
-            abstract: "List validators with their current, next and forecast voting power.",
+            abstract: "List validators with their share of the voting power.",
             discussion: """
-                The `next` power is already fixed; `projected` shows the result of an election \
-                held now.
+                With --verbose, the `next` power is already fixed, and `projected` shows the \
+                result of an election held now.
 
                 Example:
                   althing validator list
@@ -33,28 +33,34 @@ package struct ValidatorCommand: ParsableCommand {
             let (client, chain) = try await options.connect()
             let list = try await ValidatorBook(client, chain, home: options.home).validators
                 .sorted {
-                    ($0.seat?.power ?? .zero, $0.bonded) > ($1.seat?.power ?? .zero, $1.bonded)
+                    ($0.seat?.power ?? .zero, $0.bonded, $1.moniker)
+                        > ($1.seat?.power ?? .zero, $1.bonded, $0.moniker)
                 }
             var upgrade: UpgradeJSON.Scheduled?
             if options.format == .table {
                 if !options.quiet { try await note(list.map(\.value), client, chain) }
                 upgrade = try await scheduled(client)
             }
+            // Before protocol version 4, two validators could have the same moniker.
+            let isAmbiguous = Set(list.map(\.moniker.skeleton)).count < list.count
+            let header =
+                ["moniker", "status", "share", "bonded", "commission", "uptime"]
+                + (upgrade == nil ? [] : ["upgrade"])
             options.output.show(
                 list: list, id: { printable($0.operator) },
-                header: [
-                    "moniker", "status", "power", "share", "commission", "uptime", "bonded", "next",
-                    "projected",
-                ] + (upgrade == nil ? [] : ["upgrade"]) + ["operator"]
+                header: header + (isAmbiguous ? ["operator"] : []),
+                verboseHeader: (isAmbiguous ? [] : ["operator"]) + ["power", "next", "projected"]
             ) { validator in
                 let view = ValidatorLine(validator: validator.value, chain: chain)
+                let share = validator.seat.map { $0.share + view.capMark($0) } ?? "-"
                 return [
-                    printable(validator.moniker), view.status, view.power(validator.seat),
-                    validator.seat?.share ?? "-", view.commission, view.uptime,
-                    chain.text(validator.bonded), view.power(validator.nextSeat),
-                    view.power(validator.forecastSeat),
-                ] + (upgrade.map { [readiness(validator.seat, $0)] } ?? [])
-                    + [printable(validator.operator)]
+                    printable(validator.moniker), view.status, share,
+                    options.output.rounded(chain.text(validator.bonded)), view.commission,
+                    view.uptime,
+                ] + (upgrade.map { [readiness(validator.seat, $0)] } ?? []) + [
+                    printable(validator.operator), view.power(validator.seat),
+                    view.power(validator.nextSeat), view.power(validator.forecastSeat),
+                ]
             }
         }
 
@@ -65,16 +71,7 @@ package struct ValidatorCommand: ParsableCommand {
             if let standstill = try await client.unverified(Routes.status).marked.standstill {
                 Console.note("the chain has stalled: \(printable(standstill.message))")
             }
-            let staking = try await client.get(Routes.staking)
-            let election = staking.nextElection
-            Console.note(
-                "epoch \(staking.epoch); the validator set for epoch \(election.epoch) is elected "
-                    + "at height \(election.height), \(WhenText.print(election.expected))")
-            let bonded = PercentText.print(staking.bonded.value, of: staking.supply.value)
-            let rate = PercentText.print(basisPoints: staking.inflationRate.value / 100_000_000)
-            Console.note(
-                "\(chain.text(staking.bonded)) are bonded, \(bonded) of the supply; "
-                    + "inflation \(rate) a year")
+            if options.verbose { try await noteStaking(client, chain) }
             for validator in list where list.count > 1 {
                 guard let seat = validator.seat else { continue }
                 let power = 3 * UInt128(seat.power.value)
@@ -88,13 +85,25 @@ package struct ValidatorCommand: ParsableCommand {
             }
         }
 
+        private func noteStaking(_ client: Client, _ chain: ChainInfo) async throws {
+            let staking = try await client.get(Routes.staking)
+            let election = staking.nextElection
+            Console.note(
+                "epoch \(staking.epoch); the validator set for epoch \(election.epoch) is elected "
+                    + "at height \(election.height), \(WhenText.print(election.expected))")
+            let bonded = PercentText.print(staking.bonded.value, of: staking.supply.value)
+            let rate = PercentText.print(basisPoints: staking.inflationRate.value / 100_000_000)
+            Console.note(
+                "\(chain.text(staking.bonded)) are bonded, \(bonded) of the supply; "
+                    + "inflation \(rate) a year")
+        }
+
         /// The upgrade that waits for validators, if there is one.
         private func scheduled(_ client: Client) async throws -> UpgradeJSON.Scheduled? {
             guard let upgrade = try await client.get(Routes.upgrade).scheduled else { return nil }
-            options.output.note([
+            options.output.note(
                 "the upgrade to \(printable(upgrade.name)) is scheduled for \(upgrade.window); "
-                    + "\(upgrade.share) of the voting power is ready, and 80 % is required"
-            ])
+                    + "\(upgrade.share) of the voting power is ready, and 80% is required")
             return upgrade
         }
 
@@ -132,11 +141,7 @@ package struct ValidatorCommand: ParsableCommand {
             options.output.show(validator, id: printable(validator.operator)) {
                 let names = NameBook(chain, home: options.home)
                 let signer = names.signer(of: validator.operator.text).map { [$0] }
-                let command = ["validator", "unjail"]
-                return line.lines.map {
-                    $0.replacing(
-                        "althing validator unjail", with: NextCommand.text(command, from: signer))
-                }
+                return line.lines(unjail: NextCommand.text(["validator", "unjail"], from: signer))
             }
         }
 
@@ -164,8 +169,10 @@ struct ValidatorLine {
 
     func power(_ seat: ValidatorJSON.Seat?) -> String {
         guard let seat else { return "-" }
-        return chain.text(seat.power) + (seat.power == cap ? " (capped)" : "")
+        return chain.text(seat.power) + capMark(seat)
     }
+
+    func capMark(_ seat: ValidatorJSON.Seat) -> String { seat.power == cap ? " (capped)" : "" }
 
     /// The power that a validator cannot get beyond with all its stake; nil if all of it counts, or
     /// will when its time has come.
@@ -189,11 +196,14 @@ struct ValidatorLine {
         return PercentText.print(min(done, expected), of: expected)
     }
 
-    private var uptimes: [String] {
+    private var uptimes: [Line] {
         [validator.uptime, validator.lastUptime].compactMap(\.self).map { part in
             let share = PercentText.print(part.done.value, of: part.expected.value)
-            return "uptime      \(share) in epoch \(part.epoch): voted for \(part.votes.value) of "
-                + "\(part.blocks.value) blocks, led \(part.led.value) of \(part.slots.value) views"
+            return .field(
+                "uptime",
+                "\(share) in epoch \(part.epoch): voted for \(part.votes.value) of "
+                    + "\(part.blocks.value) blocks, led \(part.led.value) of \(part.slots.value) views"
+            )
         }
     }
 
@@ -203,50 +213,60 @@ struct ValidatorLine {
             + "\(WhenText.time(jail.until)))"
     }
 
-    var lines: [String] {
-        var lines = [
-            "moniker     \(printable(validator.moniker))",
-            "operator    \(printable(validator.operator))",
-            "key         \(validator.publicKey)",
-            "status      \(status)",
+    /// - Parameter unjail: the command, with this user's options.
+    func lines(unjail: String) -> [Line] {
+        var lines: [Line] = [
+            .title("validator \(printable(validator.moniker))"),
+            .field("operator", printable(validator.operator)),
+            .field("key", "\(validator.publicKey)"),
+            .field("status", "\(status)"),
         ]
         if let absence = validator.absence {
-            lines.append("elected     no: \(printable(absence.message))")
+            lines.append(.field("elected", "no: \(printable(absence.message))"))
             if let advice = absence.advice {
-                lines.append("next        \(printable(advice))")
+                lines.append(
+                    .field(
+                        "next",
+                        printable(advice).replacing("althing validator unjail", with: unjail)))
             }
         }
         lines += [
-            "bonded      \(chain.text(validator.bonded))",
-            "self-bond   \(chain.text(validator.selfBond))",
-            "commission  \(commission)",
+            Line.field("bonded", chain.text(validator.bonded)),
+            .field("self-bond", chain.text(validator.selfBond)),
+            .field("commission", "\(commission)"),
         ]
         if let cap {
             lines.append(
-                "capped      voting power is limited to \(chain.text(cap)): "
-                    + (cap == validator.weight
-                        ? "20 times the self-bond" : "the maximum share for one validator"))
+                .field(
+                    "capped",
+                    "voting power is limited to \(chain.text(cap)): "
+                        + (cap == validator.weight
+                            ? "20 times the self-bond" : "the maximum share for one validator")))
         }
         if let counted = validator.counted, counted < validator.weight {
             lines.append(
-                "active      \(chain.text(counted)) so far: new stake adds at most 10 % to the "
-                    + "total voting power per day")
+                .field(
+                    "active",
+                    "\(chain.text(counted)) so far: new stake adds at most 10% to the "
+                        + "total voting power per day"))
         }
         if let rise = validator.rise {
             lines.append(
-                "            from the first epoch boundary after " + WhenText.time(rise.notBefore))
+                .more("from the first epoch boundary after " + WhenText.time(rise.notBefore)))
         }
         for (name, value) in [
             ("endpoint", validator.endpoint), ("website", validator.website),
             ("contact", validator.contact),
         ] where !value.isEmpty {
-            lines.append(name.padding(to: 12) + printable(value))
+            lines.append(.field(name, printable(value)))
         }
-        lines.append("seat        \(text(validator.seat))")
-        lines.append("next seat   \(text(validator.nextSeat))")
-        lines.append("forecast    \(text(validator.forecastSeat))")
+        lines.append(.field("seat", text(validator.seat)))
+        lines.append(.field("next seat", text(validator.nextSeat)))
+        lines.append(.field("forecast", text(validator.forecastSeat)))
         lines += uptimes
-        lines += validator.downtimes.map { "downtime    detected at \(WhenText.time($0))" }
+        lines += validator.downtimes.map {
+            Line.field("downtime", "detected at \(WhenText.time($0))")
+        }
         return lines + offences
     }
 
@@ -256,12 +276,14 @@ struct ValidatorLine {
         return "\(seat.index) in epoch \(seat.epoch), power \(power(seat)) (\(seat.share))\(other)"
     }
 
-    private var offences: [String] {
-        guard !validator.offences.isEmpty else { return ["offences    none"] }
+    private var offences: [Line] {
+        guard !validator.offences.isEmpty else { return [.field("offences", "none").verbose] }
         return validator.offences.map { offence in
-            "offence     \(offence.votes.map(printable).joined(separator: " and ")) in view "
-                + "\(offence.view) of epoch \(offence.epoch), proven in block \(offence.height) at "
-                + printable(offence.time)
+            Line.field(
+                "offence",
+                "\(offence.votes.map(printable).joined(separator: " and ")) in view "
+                    + "\(offence.view) of epoch \(offence.epoch), proven in block \(offence.height) at "
+                    + printable(offence.time))
         }
     }
 }

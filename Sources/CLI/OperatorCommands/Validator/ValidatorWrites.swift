@@ -67,20 +67,25 @@ extension ValidatorCommand {
             return ValidatorProof(key: proof.key, profile: try profile.changed(proof.profile))
         }
 
-        private func effects(_ draft: ValidatorDraft, _ desk: StakeDesk) -> [String] {
+        private func effects(_ draft: ValidatorDraft, _ desk: StakeDesk) -> [Line] {
             let chain = desk.chain
             let endpoint = draft.profile.endpoint
             return [
-                "node         \(node.place(options))",
-                "key          \(draft.consensusKey.key), the validator's consensus key",
-                "endpoint     "
-                    + (endpoint.isEmpty ? "none: peers cannot dial it (--endpoint)" : endpoint),
-                "commission   \(PercentText.print(basisPoints: draft.commission))",
-                "self-bond    \(chain.text(draft.selfBond)) from your balance; unbonding takes "
-                    + "\(DurationText.print(chain.parameters.unbonding))",
+                .field("node", "\(node.place(options))"),
+                .field("key", "\(draft.consensusKey.key), the validator's consensus key"),
+                .field(
+                    "endpoint",
+                    (endpoint.isEmpty ? "none: peers cannot dial it (--endpoint)" : endpoint)),
+                .field("commission", PercentText.print(basisPoints: draft.commission)),
+                .field(
+                    "self-bond",
+                    "\(chain.text(draft.selfBond)) from your balance; unbonding takes "
+                        + "\(DurationText.print(chain.parameters.unbonding))"),
                 desk.elected,
-                "then         keep the node running. Missing over half an epoch jails the "
-                    + "validator; double-signing slashes you and your delegators",
+                .field(
+                    "then",
+                    "keep the node running. Missing over half an epoch jails the "
+                        + "validator; double-signing slashes you and your delegators"),
             ]
         }
 
@@ -142,10 +147,10 @@ extension ValidatorCommand {
             var profile = ValidatorProfile(
                 networkKey: own.networkKey, endpoint: own.endpoint, moniker: own.moniker,
                 website: own.website, contact: own.contact)
-            var lines: [String] = []
+            var lines: [Line] = []
             func set(_ name: String, _ old: inout String, to new: String?) {
                 guard let new, new != old else { return }
-                lines.append(name.padding(to: 13) + "\(printable(old)) → \(printable(new))")
+                lines.append(.field(name, "\(printable(old)) → \(printable(new))"))
                 old = new
             }
             let before = profile
@@ -155,15 +160,17 @@ extension ValidatorCommand {
             set("contact", &profile.contact, to: contact)
             if let networkHome {
                 profile.networkKey = try NodeHome(networkHome).validatorNetworkKey()
-                lines.append("network key  → \(profile.networkKey)")
+                lines.append(.field("network key", "→ \(profile.networkKey)"))
             }
             let rate = try commission.map { try PercentText.basisPoints($0, "--commission") }
             if let rate {
                 lines.append(
-                    "commission   \(PercentText.print(basisPoints: own.commission)) → "
-                        + PercentText.print(basisPoints: rate)
-                        + (rate > own.commission
-                            ? ", a week from now at the earliest" : ", immediately"))
+                    .field(
+                        "commission",
+                        "\(PercentText.print(basisPoints: own.commission)) → "
+                            + PercentText.print(basisPoints: rate)
+                            + (rate > own.commission
+                                ? ", a week from now at the earliest" : ", immediately")))
             }
             let edit = ValidatorEdit(
                 profile: profile == before ? nil : profile, commission: rate)
@@ -186,8 +193,10 @@ extension ValidatorCommand {
                 .unjail, summary: "unjail the validator operated by \(try options.from())",
                 effects: [
                     desk.elected,
-                    "first        make sure that the node is running and in sync: the next jail "
-                        + "term is longer",
+                    .field(
+                        "first",
+                        "make sure that the node is running and in sync: the next jail "
+                            + "term is longer"),
                 ])
         }
     }
@@ -207,28 +216,35 @@ extension ValidatorCommand {
             try await desk.send(
                 .leave, summary: "retire the validator \(printable(own.moniker))",
                 effects: Leave.warnings(own, among: desk.book.validators.map(\.value)) + [
-                    "node         keep it running: it may stay in the validator set until epoch "
-                        + "\(last) ends",
-                    "self-bond    \(desk.chain.text(own.selfBond)) are paid "
-                        + WhenText.print(desk.staking.exit.free),
-                    "delegators   keep their stake but earn no more rewards; they can undelegate "
-                        + "or redelegate",
-                    "to return    create a new validator after all stake has left this one",
+                    Line.field(
+                        "node",
+                        "keep it running: it may stay in the validator set until epoch "
+                            + "\(last) ends"),
+                    .field(
+                        "self-bond",
+                        "\(desk.chain.text(own.selfBond)) are paid "
+                            + WhenText.print(desk.staking.exit.free)),
+                    .field(
+                        "delegators",
+                        "keep their stake but earn no more rewards; they can undelegate "
+                            + "or redelegate"),
+                    .field("to return", "create a new validator after all stake has left this one"),
                 ])
         }
 
         /// Nobody else can make blocks where no other validator would be elected.
         static func warnings(
             _ own: ValidatorJSON, among validators: [ValidatorJSON]
-        ) -> [String] {
+        ) -> [Line] {
             let hasOther = validators.contains {
                 $0.operator != own.operator && $0.status != .leaving && $0.forecastSeat != nil
             }
             return hasOther
                 ? []
                 : [
-                    "WARNING      this is the only validator: until another is elected, the chain "
-                        + "halts whenever its node stops"
+                    .warning(
+                        "this is the only validator: until another is elected, the chain "
+                            + "halts whenever its node stops")
                 ]
         }
     }

@@ -184,8 +184,11 @@ public final class AccountList {
         -> Amount
     {
         let text = cell(column, of: row)
-        guard !text.isEmpty else { throw ListProblem("the amount is missing") }
-        guard let amount = ListAmount(text) else { throw ListProblem("`\(text)` is not an amount") }
+        let place = layout[column].map { " in \(layout.place(of: $0))" } ?? ""
+        guard !text.isEmpty else { throw ListProblem("the amount is missing" + place) }
+        guard let amount = ListAmount(text) else {
+            throw ListProblem("`\(text)`\(place) is not an amount")
+        }
         try require(asset, in: row, or: [amount.unit, unit(of: column)])
         if let mark = options.decimalMark, amount.decimalMark == mark.other {
             throw ListProblem("`\(text)` contradicts --decimal-mark \(mark.rawValue)")

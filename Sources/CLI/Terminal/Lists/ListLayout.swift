@@ -134,6 +134,10 @@ struct ListLayout {
     subscript(column: ListColumn) -> Int? { columns.firstIndex(of: column) }
 
     /// The title, or the position of a column that has none.
+    func place(of index: Int) -> String {
+        titles[index].isEmpty ? "column \(index + 1)" : "the column \"\(titles[index])\""
+    }
+
     func name(of index: Int) -> String {
         titles[index].isEmpty ? "column \(index + 1)" : titles[index]
     }

@@ -56,10 +56,11 @@ extension GovernanceCommand {
                 [.community(.comment(post))],
                 summary: (replyTo.map { "reply to comment \($0)" } ?? "comment")
                     + " on proposal \(id): \(printable(proposal.title))",
-                effects: ProposalView.bodyLines(text).filter { !$0.isEmpty }
-                    + ["charge       \(builder.chain.text(charge)) to the treasury"])
+                effects: [
+                    .quote(text), .field("charge", "\(builder.chain.text(charge)) to the treasury"),
+                ])
             for case .commentPosted(_, let number, _, _) in results.flatMap(\.events) {
-                options.note(["posted comment \(number.value)"])
+                options.note("posted comment \(number.value)")
             }
         }
     }
@@ -100,7 +101,7 @@ extension GovernanceCommand {
             let names = await options.names(in: authors + proposal.candidates, client, chain)
             options.output.show(JSON(sent: thread), id: String(comments.count)) {
                 thread.lines(of: proposal, ProposalView(chain, names))
-                    + [thread.summary(isLimited: comments.count >= limit)]
+                    + [.sentence(thread.summary(isLimited: comments.count >= limit))]
             }
             if proposal.tally.ballots.value > limit {
                 Console.note("only \(limit) ballots were searched for reasons; raise --limit")

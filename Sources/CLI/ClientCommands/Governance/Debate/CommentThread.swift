@@ -10,7 +10,7 @@ struct CommentThread: Encodable {
     let items: [CommentJSON]
     let reasons: [BallotJSON]
 
-    func lines(of proposal: ProposalJSON, _ view: ProposalView) -> [String] {
+    func lines(of proposal: ProposalJSON, _ view: ProposalView) -> [Line] {
         let comments = threads.map { thread in
             (thread[0].height, thread.flatMap { lines(of: $0, on: proposal, view) })
         }
@@ -20,7 +20,7 @@ struct CommentThread: Encodable {
             let heading =
                 "\(view.names.long(ballot.voter.text)) voted \(answer) with "
                 + view.chain.text(ballot.power)
-            return (ballot.height, [heading] + ProposalView.bodyLines(ballot.reason).dropFirst())
+            return (ballot.height, [Line.text(heading), .quote(ballot.reason), .gap])
         }
         return (comments + votes).sorted { $0.0 < $1.0 }.flatMap(\.1)
     }
@@ -49,7 +49,7 @@ struct CommentThread: Encodable {
     }
 
     private func lines(of comment: CommentJSON, on proposal: ProposalJSON, _ view: ProposalView)
-        -> [String]
+        -> [Line]
     {
         let facts = [
             WhenText.time(comment.timeMs), "reported stake " + view.chain.text(comment.stake),
@@ -57,10 +57,10 @@ struct CommentThread: Encodable {
             comment.replyTo.map { "reply to #\($0.value)" },
             comment.contentHash == proposal.contentHash ? nil : "on an older revision",
         ]
-        let text = comment.text.map { Array(ProposalView.bodyLines($0).dropFirst()) }
         return [
-            "#\(comment.number.value)  \(view.names.long(comment.author.text))",
-            "  " + facts.compactMap(\.self).joined(separator: ", "),
-        ] + (text ?? ["  hidden by this node's operator", ""])
+            .title("#\(comment.number.value) \(view.names.long(comment.author.text))"),
+            .text("  " + facts.compactMap(\.self).joined(separator: ", ")),
+            comment.text.map { .quote($0) } ?? .text("  hidden by this node's operator"), .gap,
+        ]
     }
 }

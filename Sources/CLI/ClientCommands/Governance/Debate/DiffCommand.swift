@@ -27,7 +27,7 @@ extension GovernanceCommand {
             let count = proposal.revisions?.count.value ?? 1
             guard count > 1 || old ?? 1 != 1 || new ?? 1 != 1 else {
                 return options.output.show(JSON.object(["diff": .array([])]), id: "1") {
-                    ["proposal \(id) has not been revised"]
+                    [.sentence("proposal \(id) has not been revised")]
                 }
             }
             let all = try await client.revisions(of: proposal, chain)
@@ -46,9 +46,10 @@ extension GovernanceCommand {
                 let same =
                     old.contentHash == new.contentHash
                     ? "no changes" : "only invisible characters or guards differ; see -o json"
-                return zip(["---", "+++"], [old, new]).map {
+                let heading = zip(["---", "+++"], [old, new]).map {
                     "\($0) revision \($1.number.value) of \(count), \(WhenText.time($1.timeMs))"
-                } + (diff.isEmpty ? [same] : diff)
+                }
+                return (heading + (diff.isEmpty ? [same] : diff)).map(Line.text)
             }
         }
 
@@ -67,18 +68,21 @@ extension GovernanceCommand {
         }
 
         private func lines(of revision: RevisionJSON, _ text: ActionText) -> [String] {
-            var lines = ["title     " + printable(revision.title)]
-            lines += ProposalView.bodyLines(revision.body).filter { !$0.isEmpty }
-                .map { String($0.dropFirst(2)) }
+            var lines = [Line.field("title", printable(revision.title)), .quote(revision.body)]
             let options = revision.options.map(\.value)
             for (index, actions) in options.split(revision.actions).enumerated() {
-                if !options.isEmpty { lines.append("option    " + printable(options[index].label)) }
-                lines += actions.map { "action    " + text.action($0) }
-            }
-            return lines + revision.conditions.map { "only if   " + text.condition($0) }
-                + revision.documents.map {
-                    "document  \(printable($0.name))  \($0.length) bytes  \($0.root)"
+                if !options.isEmpty {
+                    lines.append(.field("option", printable(options[index].label)))
                 }
+                lines += actions.map { .field("action", text.action($0)) }
+            }
+            lines += revision.conditions.map { .field("only if", text.condition($0)) }
+            lines += revision.documents.map {
+                .field("document", "\(printable($0.name))  \($0.length) bytes  \($0.root)")
+            }
+            // A fixed label column keeps unchanged lines equal, and the JSON as it was released.
+            return Renderer().render(lines, after: [.field("document", "")])
+                .map { String($0.trimmingPrefix("  ")) }
         }
     }
 }

@@ -31,7 +31,7 @@ struct AllocationText {
                 : try PercentText.basisPoints(part[1], "the share")
         }
         guard !weights.contains(0), weights.reduce(0, { $0 + Int($1) }) == 10_000 else {
-            throw invalid("the shares must be above 0 % and sum to 100 %")
+            throw invalid("the shares must be above 0% and sum to 100%")
         }
         return zip(chosen, weights).map { VoteShare($0, weight: $1) }
     }

@@ -4,25 +4,27 @@ import CommandSupport
 import Terminal
 
 extension ProposalView {
-    func candidateLines(_ proposal: ProposalJSON) -> [String] {
+    func candidateLines(_ proposal: ProposalJSON) -> [Line] {
         guard let election = proposal.election else { return [] }
-        guard !election.candidates.isEmpty else { return ["candidate none"] }
+        guard !election.candidates.isEmpty else { return [.field("candidate", "none")] }
         let penalized = proposal.penalizedCandidates
         return election.candidates.enumerated().flatMap { index, candidate in
             let profile = [candidate.profile?.statement, candidate.profile?.link]
             // A statement of many short lines must not push its rivals off the screen.
             let words = profile.flatMap { $0?.split(whereSeparator: \.isWhitespace) ?? [] }
             let loss = penalized.contains(candidate.account) ? " after forfeiting a fifth" : ""
+            let deposit =
+                candidate.deposit > .zero ? ", deposit \(chain.text(candidate.deposit))\(loss)" : ""
             return [
-                "candidate \(index + 1)  \(names.long(candidate.account.text))"
-                    + (candidate.deposit > .zero
-                        ? ", deposit \(chain.text(candidate.deposit))\(loss)" : "")
-            ] + Self.bodyLines(words.joined(separator: " ")).filter { !$0.isEmpty }
+                Line.field(
+                    "candidate", "\(index + 1)  \(names.long(candidate.account.text))\(deposit)"),
+                .quote(words.joined(separator: " ")),
+            ]
         }
     }
 
     /// What an election changes besides the members. A voter must read this first.
-    func restructuringLines(_ proposal: ProposalJSON) -> [String] {
+    func restructuringLines(_ proposal: ProposalJSON) -> [Line] {
         guard let election = proposal.election,
             let sitting = election.committee.flatMap({ committees[$0] }),
             let seats = election.seats, let threshold = election.threshold
@@ -39,32 +41,33 @@ extension ProposalView {
             : "by ending its members' term early"
                 + (sitting.appointed == true ? " and making it an elected one" : "")
         return [
-            "WARNING   this election restructures the committee, " + change,
-            "          vote No to keep the present structure; a vote for a candidate counts as Yes",
+            .warning("this election restructures the committee, " + change),
+            .more("vote No to keep the present structure; a vote for a candidate counts as Yes"),
         ]
     }
 
     /// How the vote relates to a suspension or a ratification.
-    func oversightLines(_ proposal: ProposalJSON) -> [String] {
-        var lines = proposal.holdText(chain).map { ["hold      " + $0] } ?? []
+    func oversightLines(_ proposal: ProposalJSON) -> [Line] {
+        var lines = proposal.holdText(chain).map { [Line.field("hold", $0)] } ?? []
         if let election = proposal.ratifies {
-            lines.append("ratifies  the winners of election \(election)")
+            lines.append(.field("ratifies", "the winners of election \(election)"))
         }
         if let ratification = proposal.election?.ratification {
             if let id = ratification.proposal {
-                lines.append("ratified  by a yes/no vote: proposal \(id)")
+                lines.append(.field("ratified", "by a yes/no vote: proposal \(id)"))
             } else if !proposal.isOver, ratification.required || proposal.petitions.reopened {
-                lines.append("ratified  by a yes/no vote on the winners, after the timelock")
+                lines.append(
+                    .field("ratified", "by a yes/no vote on the winners, after the timelock"))
             }
         }
         if proposal.vetoCountsAsNo == true, proposal.status == .voting {
-            lines.append("veto      counts as No in this vote")
+            lines.append(.field("veto", "counts as No in this vote"))
         }
         return lines
     }
 
     /// Who joins and leaves through an appointment, or through an election that has passed.
-    func rosterLines(of action: ActionJSON, in proposal: ProposalJSON) -> [String] {
+    func rosterLines(of action: ActionJSON, in proposal: ProposalJSON) -> [Line] {
         let members: [AddressJSON]
         let threshold: UInt8
         if case .decision(.appointCommittee(_, let appointed, let needed, _)) = action {
@@ -80,19 +83,20 @@ extension ProposalView {
             return []
         }
         return RosterChange(sitting: sitting, members: members, threshold: threshold)
-            .lines(names, width: 10)
+            .lines(names)
     }
 
     /// Each candidate's votes, and the rules that decide the seats.
-    func standingLines(_ proposal: ProposalJSON) -> [String] {
+    func standingLines(_ proposal: ProposalJSON) -> [Line] {
         guard let count = ElectionForecast(proposal), let mandate = proposal.election?.mandate
         else { return [] }
         let (tally, winners) = (count.tally, count.winners)
         let ranked = tally.votes.indices.sorted { (tally.votes[$1], $0) < (tally.votes[$0], $1) }
         let rows = ranked.map { index in
             let votes = Amount(tally.votes[index])
-            return "votes     " + share(votes, of: proposal.tally.yes).padding(to: 10)
-                + chain.text(votes).padding(to: 22, gap: 2) + candidate(index, in: count)
+            return Line.cells(
+                "votes",
+                [share(votes, of: proposal.tally.yes), rounded(votes), candidate(index, in: count)])
         }
         let minimum = chain.text(Amount(tally.minimumVotes))
         let held =
@@ -102,47 +106,58 @@ extension ProposalView {
             ?? "too few candidates have the minimum"
         var lines =
             rows + [
-                "minimum   a seat needs 1/\(4 * Int(tally.seats)) of the "
-                    + "\(tally.fixedMinimum == nil ? "Yes votes" : "quorum"): \(minimum)",
-                "mandate   \(mandate.met ? "met" : "not met"): any \(tally.threshold) of the "
-                    + "winners together need \(chain.text(mandate.needed)) in votes; \(held)",
+                Line.field(
+                    "minimum",
+                    "a seat needs 1/\(4 * Int(tally.seats)) of the "
+                        + "\(tally.fixedMinimum == nil ? "Yes votes" : "quorum"): \(minimum)"),
+                .field(
+                    "mandate",
+                    "\(mandate.met ? "met" : "not met"): any \(tally.threshold) of the "
+                        + "winners together need \(chain.text(mandate.needed)) in votes; \(held)"),
             ]
         if !proposal.isOver {
-            let label = proposal.status == .voting ? "projected " : "winners   "
-            lines.append(label + result(of: count, isCertain: proposal.tally.passing))
+            let label = proposal.status == .voting ? "projected" : "winners"
+            lines.append(.field(label, result(of: count, isCertain: proposal.tally.passing)))
         }
         if !winners.isEmpty, winners.count < tally.leaders.count {
-            lines.append("vacant    the weakest seats stay empty to meet the mandate")
+            lines.append(.field("vacant", "the weakest seats stay empty to meet the mandate"))
         }
         if !proposal.isOver || proposal.status == .executed {
-            lines += unanimity(in: count).map { "warning   " + $0 }
-            lines += proposal.smallSeatWarning.map { ["warning   " + $0] } ?? []
+            lines += unanimity(in: count).map { Line.warning($0) }
+            lines += proposal.smallSeatWarning.map { [Line.warning($0)] } ?? []
         }
-        return lines + tie(in: count).map { "tie       " + $0 }
+        return lines + tie(in: count).map { Line.field("tie", $0) }
     }
 
     /// The review of an election ballot that each of the voters casts.
     func ballotLines(_ shares: [VoteShareJSON], by voters: [WeightJSON], on proposal: ProposalJSON)
-        -> [String]
+        -> [Line]
     {
         guard let before = ElectionForecast(proposal) else { return [] }
         let after = voters.reduce(into: before) { $0.cast(shares, by: $1) }
         let (old, new) = (before.winners, after.winners)
         var lines = shares.map {
-            "for " + PercentText.print(basisPoints: $0.weight).padding(to: 9)
-                + names.long($0.candidate.text)
+            Line.cells(
+                "for", [PercentText.print(basisPoints: $0.weight), names.long($0.candidate.text)])
         }
         lines.append(
-            "projected    \(old == new ? "unchanged" : "with this ballot"): "
-                + result(of: after, isCertain: false))
-        lines += new.filter { !old.contains($0) }.map { "gains a seat " + candidate($0, in: after) }
-        lines += old.filter { !new.contains($0) }.map { "loses a seat " + candidate($0, in: after) }
-        lines += tie(in: after).map { "tie          " + $0 }
-        lines += unanimity(in: after).map { "WARNING      " + $0 }
+            .field(
+                "projected",
+                "\(old == new ? "unchanged" : "with this ballot"): "
+                    + result(of: after, isCertain: false)))
+        lines += new.filter { !old.contains($0) }.map {
+            .field("seat gained", candidate($0, in: after))
+        }
+        lines += old.filter { !new.contains($0) }.map {
+            .field("seat lost", candidate($0, in: after))
+        }
+        lines += tie(in: after).map { Line.field("tie", $0) }
+        lines += unanimity(in: after).map { Line.warning($0) }
         if !shares.isEmpty, shares.count < after.tally.threshold {
             lines.append(
-                "WARNING      you back fewer than the \(after.tally.threshold) members who can "
-                    + "approve a motion; if most voters do, a minority can win control")
+                .warning(
+                    "you back fewer than the \(after.tally.threshold) members who can "
+                        + "approve a motion; if most voters do, a minority can win control"))
         }
         return lines
     }
@@ -173,7 +188,7 @@ extension ProposalView {
     }
 
     private func candidate(_ index: Int, in count: ElectionForecast) -> String {
-        "candidate \(index + 1), " + names.short(count.candidates[index].text)
+        "candidate \(index + 1), " + names.brief(count.candidates[index].text)
     }
 }
 

@@ -51,7 +51,7 @@ extension GovernanceCommand {
                 try await builder.send(
                     [.committee(.withdrawCandidacy(proposal.id))],
                     summary: "withdraw from " + subject,
-                    effects: ["refund       " + chain.text(held ?? .zero)])
+                    effects: [.field("refund", chain.text(held ?? .zero))])
                 return
             }
             let isCandidate = held != nil
@@ -71,19 +71,23 @@ extension GovernanceCommand {
                     + [.committee(.stand(proposal.id, deposit: amount))],
                 summary: (isCandidate ? "raise your deposit in " : "stand in ") + subject,
                 effects: [
-                    "candidacy    a deposit of \(chain.text(amount)) in total",
-                    "at risk      a fifth, if you miss the minimum share of the votes, or if the "
-                        + "election fails with all \(CandidateList.countMax) places taken",
-                    "binding      you cannot withdraw after "
-                        + WhenText.print(at: proposal.discussion?.revisableUntilMs)
-                        + ", or while all places are taken",
+                    .field("candidacy", "a deposit of \(chain.text(amount)) in total"),
+                    .field(
+                        "at risk",
+                        "a fifth, if you miss the minimum share of the votes, or if the "
+                            + "election fails with all \(CandidateList.countMax) places taken"),
+                    .field(
+                        "binding",
+                        "you cannot withdraw after "
+                            + WhenText.print(at: proposal.discussion?.revisableUntilMs)
+                            + ", or while all places are taken"),
                 ]
                     + (shown.isEmpty
-                        ? ["WARNING      voters see only your address; add --name and --statement"]
-                        : shown.lines(labelWidth: 13)),
+                        ? [Line.warning("voters see only your address; add --name and --statement")]
+                        : shown.lines),
                 details: { simulation in
                     for case .candidacyEnded(_, let other, true) in simulation.events {
-                        return ["  displaces    " + builder.names.long(other.text)]
+                        return [.field("displaces", builder.names.long(other.text))]
                     }
                     return []
                 })

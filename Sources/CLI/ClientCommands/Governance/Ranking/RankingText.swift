@@ -41,12 +41,13 @@ struct RankingText {
     }
 
     /// What the voter confirms.
-    func lines(_ ranking: Ranking) -> [String] {
+    func lines(_ ranking: Ranking) -> [Line] {
         let none = ranking.ranks.last ?? 0
-        return [("accepts      ", true), ("rejects      ", false)].map { label, isAccepted in
+        return [("accepts", true), ("rejects", false)].map { label, isAccepted in
             let names = zip(labels, ranking.ranks).filter { ($1 < none) == isAccepted }
-            return label
-                + (names.isEmpty ? "no option" : printable(names.map(\.0).joined(separator: ", ")))
+            return .field(
+                label,
+                names.isEmpty ? "no option" : printable(names.map(\.0).joined(separator: ", ")))
         }
     }
 

@@ -124,8 +124,8 @@ struct BulkSender {
         } else if batches.count > 1, options.feePayer == nil {
             try await checkBalance(for: rows, fees)
         }
-        if batches.count > 1 { options.note(["transactions to sign: \(batches.count)"]) }
-        options.note(["maximum fees: \(builder.chain.text(fees)) at the current gas price"])
+        if batches.count > 1 { options.note("transactions to sign: \(batches.count)") }
+        options.note("maximum fees: \(builder.chain.text(fees)) at the current gas price")
         let question = options.committee.map { "Submit this list to \($0), with your approval?" }
         if options.sends, !options.yes { try builder.chain.confirm(question ?? "Pay this list?") }
         builder.isReviewed = options.sends
@@ -172,7 +172,7 @@ struct BulkSender {
                 "the motions need deposits of \(chain.text(deposits)), but after fees you have "
                     + chain.text(spendable), hint: "nothing was sent")
         }
-        options.note(["the list needs \(batches.count) motions, which members approve separately"])
+        options.note("the list needs \(batches.count) motions, which members approve separately")
     }
 
     /// `march.json` becomes `march-2.json`.

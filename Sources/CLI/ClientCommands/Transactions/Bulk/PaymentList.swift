@@ -81,7 +81,7 @@ extension AssetBook {
         _ rows: [(label: String, funds: AssetBalance)], summary: [String], _ options: WriteOptions
     ) {
         let cells = rows.map { ["  " + $0, text($1.amount, of: $1.asset)] }
-        options.note(TextTable(rows: cells).lines)
+        options.note(TextTable(rows: cells).lines.map(Line.text))
         // With --quiet too, the user must learn what was left out.
         summary.dropFirst(options.client.quiet ? 1 : 0).forEach(Console.note)
         let totals = rows.map(\.funds).totals
@@ -95,7 +95,7 @@ extension AssetBook {
             return own.map(\.funds.amount).extremes { text($0, of: total.asset) }
                 + largest.map { "check first: \(text($1.amount, of: $1.asset)) on \($0)" }
         }
-        options.note(["\(count), total \(sums)"] + extremes)
+        options.note((["\(count), total \(sums)"] + extremes).map(Line.text))
     }
 }
 

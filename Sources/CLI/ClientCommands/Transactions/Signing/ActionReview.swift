@@ -27,29 +27,32 @@ struct ActionReview {
     }
 
     /// Leaves a motion's actions to `MotionReview`.
-    func lines() async -> [String] {
-        let sentences = zip(actions, told).flatMap { action, json -> [String] in
+    ///
+    /// - Parameter isNested: for the actions of a motion, which has the title.
+    func lines(isNested: Bool = false) async -> [Line] {
+        func heading(_ text: String) -> Line { isNested ? .field("action", text) : .title(text) }
+        let sentences = zip(actions, told).flatMap { action, json -> [Line] in
             if case .account(let change) = action { return rights.lines(change) }
-            if case .committee(.open) = action { return [text.headline(json)] }
-            return [text.sentence(json)] + ProposalView.bodyLines(action.proposalDraft?.body ?? "")
+            if case .committee(.open) = action { return [heading(text.headline(json))] }
+            return [heading(text.sentence(json)), .quote(action.proposalDraft?.body ?? "")]
         }
         return await sentences + subjects(of: told)
     }
 
     /// What the node calls the proposals and validators that the bytes name by number and address.
-    private func subjects(of actions: [ActionJSON]) async -> [String] {
+    private func subjects(of actions: [ActionJSON]) async -> [Line] {
         let json = JSON(sent: actions)
-        var lines: [String] = []
+        var lines: [Line] = []
         for id in Set(json.values(named: "proposal").compactMap(\.integer)).sorted() {
             guard let found = try? await client?.get(Routes.proposal, id) else { continue }
-            lines.append("  proposal \(id)".padding(to: 14) + " “\(printable(found.value.title))”")
+            lines.append(.field("proposal", "\(id) “\(printable(found.value.title))”"))
         }
         for address in Set(json.values(named: "validator").compactMap(\.text)).sorted() {
             guard let found = try? await client?.get(Routes.validator, address),
                 let moniker = found.json["moniker"]?.text
             else { continue }
             lines.append(
-                "  validator    \(printable(address)) has the moniker \(printable(moniker))")
+                .field("validator", "\(printable(address)) has the moniker \(printable(moniker))"))
         }
         return lines
     }

@@ -85,15 +85,15 @@ struct SignerView {
     func show(_ shared: SharedTransaction) async throws {
         let transaction = shared.transaction
         let review = try await ActionReview(transaction.actions, names, client, chain)
-        await review.lines().forEach(Console.note)
-        let motionWarnings = try await showMotions(in: transaction)
+        let (motionLines, motionWarnings) = try await motions(in: transaction)
+        var lines = await review.lines() + motionLines
         let trial = try await client?.simulate(transaction).marked
         var lookAlikes = LookAlikes(chain, home: home, client)
         var warnings = await lookAlikes.warnings(about: transaction) + motionWarnings
         if let client, let trial {
-            try await TransactionBuilder.movements(trial.events, review.book, names, client)
-                .forEach(Console.note)
-            TransactionBuilder.effects(of: trial.events).forEach(Console.note)
+            lines += try await TransactionBuilder.movements(
+                trial.events, review.book, names, client)
+            lines += TransactionBuilder.effects(of: trial.events)
             if let error = await client.orderError(for: transaction) {
                 warnings.append(error.message)
             }
@@ -101,18 +101,18 @@ struct SignerView {
                 !motionWarnings.contains($0)
             }
         }
-        try await facts(of: shared).forEach(Console.note)
+        lines += try await facts(of: shared)
         let outcome = trial.map { names.relabel(printable($0.error ?? $0.code)) }
-        Console.note("  dry run      \(outcome ?? "skipped (offline)")")
+        Console.note(lines + [.field("dry run", outcome ?? "skipped (offline)")], isVerbose: true)
         for warning in warnings { Console.note("warning: " + warning) }
         try await client?.checkIsUsable(transaction, dryRun: trial?.code)
     }
 
     /// Reviews each motion that the transaction opens, approves or executes.
-    ///
-    /// - Returns: the warnings.
-    private func showMotions(in transaction: Transaction) async throws -> [String] {
-        var warnings: [String] = []
+    private func motions(in transaction: Transaction) async throws
+        -> (lines: [Line], warnings: [String])
+    {
+        var (lines, warnings) = ([Line](), [String]())
         var seen: Set<CommitteeAction> = []
         for case .committee(let action) in transaction.actions {
             var review = MotionReview(names, client, chain, home: home)
@@ -128,10 +128,10 @@ struct SignerView {
                 .castAllocation:
                 continue
             }
-            review.lines.forEach(Console.note)
+            lines += review.lines
             warnings += review.warnings
         }
-        return warnings
+        return (lines, warnings)
     }
 
     /// Without a node nobody can say that the chain's tokens are worth nothing.
@@ -145,7 +145,7 @@ struct SignerView {
         try chain.confirm("Sign it?")
     }
 
-    private func facts(of shared: SharedTransaction) async throws -> [String] {
+    private func facts(of shared: SharedTransaction) async throws -> [Line] {
         let transaction = shared.transaction
         var end = "height \(transaction.validUntil)"
         if let time = transaction.expiresAt {
@@ -176,8 +176,8 @@ struct SignerView {
             ("rights", transaction.rightsVersion.map { "version \($0); a key change voids it" }),
             ("memo", memo.isEmpty ? nil : memo),
         ]
-        return rows.compactMap { name, value in value.map { "  " + name.padding(to: 13) + $0 } }
-            + shared.keys.map { "  signed by    \(names.long($0))" }
+        return rows.compactMap { name, value in value.map { Line.field(name, $0) } }
+            + shared.keys.map { Line.field("signed by", names.long($0)) }
     }
 
     /// Prints who is missing, and what to do next.
@@ -189,10 +189,13 @@ struct SignerView {
             "signed": .array(shared.keys.map { .string($0.text) }),
         ])
         output.show(json, id: file) {
-            guard let missing else { return ["connect to a node to see who else must sign"] }
-            return missing.isEmpty ? ["enough keys have signed"] : missing.map { "missing \($0)" }
+            guard let missing else {
+                return [.sentence("connect to a node to see who else must sign")]
+            }
+            return missing.isEmpty
+                ? [.success("enough keys have signed")] : missing.map { .field("missing", $0) }
         }
         guard isComplete == true else { return }
-        output.note(["to submit it: " + NextCommand.text(["tx", "submit", file])])
+        output.note("to submit it: " + NextCommand.text(["tx", "submit", file]))
     }
 }

@@ -39,7 +39,7 @@ extension TransactionCommand {
             if !yes { try view.confirm() }
             try await shared.sign(with: keystore.signer(keystore.entry(key), password))
             try TransactionBuilder.write([shared.text], to: file)
-            options.client.output.note(["signed with \(key)"])
+            options.client.output.note("signed with \(key)")
             view.report(shared, in: file, options.client.output)
         }
     }

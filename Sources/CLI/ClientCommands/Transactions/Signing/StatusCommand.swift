@@ -48,22 +48,22 @@ extension TransactionCommand {
             let note = isFile ? " (not submitted)" : " (not in this node's mempool)"
             options.output.show(answer, id: value.status.rawValue) {
                 [
-                    "status  \(value.status.rawValue)" + (value.unused ? note : ""),
+                    Line.field("status", "\(value.status.rawValue)" + (value.unused ? note : "")),
                     value.hash.map {
-                        (value.status == .replaced ? "by      " : "hash    ") + $0.hex
+                        Line.field(value.status == .replaced ? "by" : "hash", $0.hex)
                     },
-                    printable(value.detail),
+                    .text(printable(value.detail)),
                 ].compactMap(\.self) + (open.map(advice) ?? [])
             }
         }
 
         /// For a signature that a node has seen, and may have kept.
-        private func advice(for open: Transaction) -> [String] {
+        private func advice(for open: Transaction) -> [Line] {
             [
                 "It can still execute until block \(open.validUntil), so do not create a new one.",
                 "to resubmit it: " + NextCommand.text(["tx", "wait", transaction]),
-                "to cancel it:   " + NextCommand.text(["tx", "cancel", transaction]),
-            ]
+                "to cancel it: " + NextCommand.text(["tx", "cancel", transaction]),
+            ].map { .sentence($0) }
         }
     }
 

@@ -69,7 +69,7 @@ extension DevnetCommand {
                 "milliseconds": .number(milliseconds),
             ])
             output.show(json, id: scenario) {
-                ["\(scenario): passed in \(DurationText.print(milliseconds))"]
+                [.text("\(scenario): passed in \(DurationText.print(milliseconds))")]
             }
         }
 

@@ -158,8 +158,11 @@ extension NodeCommand {
         ) throws {
             let hash = genesis.hash
             Console.note(
-                "chain    \(genesis.chainID) (\(genesis.kind.name)), block \(status.height)")
-            Console.note("genesis  \(hash)")
+                [
+                    .field(
+                        "chain", "\(genesis.chainID) (\(genesis.kind.name)), block \(status.height)"
+                    ), .field("genesis", "\(hash)"),
+                ])
             guard status.genesisHash == hash else {
                 throw CommandError(
                     "genesis.other_chain", "the node's genesis hash is \(status.genesisHash)",

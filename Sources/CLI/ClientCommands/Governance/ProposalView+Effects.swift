@@ -1,0 +1,153 @@
+import API
+import Chain
+import CommandSupport
+import Cryptography
+import Terminal
+import Texts
+
+// What a proposal does: its actions, their dry run and the warnings about both.
+extension ProposalView {
+    func actionLines(_ proposal: ProposalJSON) -> [Line] {
+        var lines =
+            proposal.options == nil
+            ? decisionLines(proposal, isExecuted: proposal.status == .executed)
+            : optionLines(proposal)
+        lines += upgradeLines
+        lines += paidContracts.map {
+            .warning("\(printable($0)) is a contract; plain payments to it are usually lost")
+        }
+        lines += warnings.map { .warning("\(names.relabel(printable($0))) (unverified)") }
+        return lines + proposal.conditions.map { .field("only if", text.condition($0)) }
+    }
+
+    func decisionLines(_ proposal: ProposalJSON, isExecuted: Bool) -> [Line] {
+        var lines: [Line] = []
+        for (index, action) in proposal.actions.enumerated() {
+            guard case .decision(.spend(let payments)) = action else {
+                lines.append(.field("action", text.action(action)))
+                lines += rosterLines(of: action, in: proposal)
+                guard case .contract(.createContract) = action, isExecuted else { continue }
+                let contract = Address(
+                    creator: ModuleID.treasury.address, lane: 0, sequence: proposal.id.value,
+                    actionIndex: UInt16(clamping: index))
+                lines.append(.field("contract", chain.text(contract)))
+                continue
+            }
+            let label = isExecuted ? "paid" : proposal.isOver ? "proposed" : "pays"
+            lines += paymentLines(payments, label: label)
+        }
+        return lines
+    }
+
+    private func paymentLines(_ payments: [PaymentJSON], label: String) -> [Line] {
+        var totals: [AssetBalance] = []
+        var lines: [Line] = []
+        for payment in payments {
+            totals.add(AssetBalance(asset: payment.asset, amount: payment.amount))
+            let amount = book.text(payment.amount, of: payment.asset)
+            let payee = names.long(payment.recipient.text)
+            lines.append(.field(label, "\(amount) from the treasury to \(payee)"))
+        }
+        let sums = totals.map { book.text($0.amount, of: $0.asset) }.joined(separator: " and ")
+        return lines + (payments.count > 1 ? [.field("total", sums)] : [])
+    }
+
+    /// What a proposal's dry run says. Those of a ranked proposal are in its `optionLines`.
+    ///
+    /// - Parameter isPresent: whether it was tried now, also if the proposal has ended.
+    func dryRunLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [Line] {
+        proposal.options == nil ? runLines(of: proposal, isPresent: isPresent) : []
+    }
+
+    func runLines(of proposal: ProposalJSON, isPresent: Bool = false) -> [Line] {
+        guard let run = proposal.dryRun else { return [] }
+        let isPast = proposal.isOver && !isPresent
+        let verb = proposal.status == .executed ? "did" : isPast ? "proposed" : "would do"
+        var lines = changes(of: proposal).map { Line.field(verb, $0) }
+        if run.changesOmitted > 0, !isPast { lines.append(.more("and \(run.changesOmitted) more")) }
+        if !isPresent, proposal.actions.allSatisfy(\.statesItsChanges) { lines = lines.verbose }
+        guard !isPast else { return lines }
+        if let step = proposal.history.last, step.code == "gov.outflow_wait" {
+            lines.append(.warning(printable(step.reason)))
+        }
+        lines += sideEffectLines(proposal)
+        if let error = run.error { lines.append(.warning("it would fail now: \(reason(error))")) }
+        if let error = run.falseGuard {
+            lines.append(.warning("it would expire now: \(reason(error))"))
+        }
+        return lines
+            + run.unknownRecipients.map {
+                .warning("the account \(printable($0)) has never been used")
+            }
+    }
+
+    func sideEffectLines(_ proposal: ProposalJSON) -> [Line] {
+        proposal.actions.compactMap(sideEffect).map { .warning($0) }
+    }
+
+    func reason(_ reason: ReasonJSON) -> String {
+        "\(printable(reason.code)): \(names.relabel(printable(reason.message)))"
+    }
+
+    /// A consequence that the dry run's changes do not show.
+    private func sideEffect(of action: ActionJSON) -> String? {
+        if case .decision(.pauseContract) = action {
+            return chain.revision.stopsContractClock && !chain.revision.isolatesContractPauses
+                ? "deadlines and interest stop in all contracts during the pause"
+                : "the contract's deadlines and interest keep running while nobody can call it"
+        }
+        guard case .decision(.setParameter(let name, .digits(let bond), _, _, _)) = action,
+            name == ParameterID.general(.minSelfBond).name,
+            bond.value > chain.parameters.minSelfBond.value
+        else { return nil }
+        return "a validator with a smaller self-bond must add to it before it can leave jail"
+    }
+
+    /// `key: old → new`, records that mean nothing to people left out.
+    func changes(of proposal: ProposalJSON) -> [String] {
+        let book = book.adding(of: proposal)
+        return (proposal.dryRun?.changes ?? []).flatMap { change -> [String] in
+            guard change.type != "other" else {
+                return change.key.contains("contracts") ? contractLines(proposal, change) : []
+            }
+            let key = names.relabel(printable(change.key))
+            guard let asset = change.asset, let old = change.oldAmount, let new = change.newAmount
+            else { return ["\(key): \(printable(change.old)) → \(printable(change.new))"] }
+            let difference = new > old ? new.lowered(by: old.value) : old.lowered(by: new.value)
+            let line =
+                key + (change.type == "supply" ? " of \(book.symbol(of: asset))" : "")
+                + ": \(book.text(old, of: asset)) → \(book.text(new, of: asset))"
+                + " (\(new > old ? "+" : "−")\(book.text(difference, of: asset)))"
+            return [line]
+        }
+    }
+
+    /// A dry run only counts the records of contracts. The ledger performs all decisions or none,
+    /// so the actions tell what became of each contract, except for what its own code wrote.
+    private func contractLines(_ proposal: ProposalJSON, _ count: DryRunChangeJSON) -> [String] {
+        var lines: [String] = []
+        for action in proposal.actions {
+            if case .decision(.pauseContract(let contract, let duration)) = action {
+                lines.append(
+                    "contract \(printable(contract)): paused for "
+                        + DurationText.print(duration.value))
+            } else if case .decision(.resumeContract(let contract)) = action {
+                lines.append("contract \(printable(contract)): no longer paused")
+            } else if case .contract(.setKeeper(let contract, let keeper)) = action {
+                let name = keeper.wrappedValue.map { names.long($0.text) } ?? "nobody"
+                lines.append("contract \(printable(contract)): admin \(name)")
+            }
+        }
+        let isAll = !lines.isEmpty && lines.count == proposal.actions.count
+        return isAll ? lines : lines + ["contracts: \(printable(count.new))"]
+    }
+}
+
+extension ActionJSON {
+    /// Whether a dry run's changes would only repeat the action's own description.
+    fileprivate var statesItsChanges: Bool {
+        if case .decision(.spend) = self { return true }
+        guard case .decision(.setParameter(_, _, _, _, let old)) = self else { return false }
+        return old.wrappedValue != nil
+    }
+}

@@ -1,0 +1,89 @@
+import Testing
+
+@testable import Terminal
+
+@Suite struct RendererTests {
+    private let view: [Line] = [
+        .title("propose “Roof”"), .field("pays", "5 ALT from the treasury to carol"),
+        .field("sequence", "7").verbose, .warning("never used"), .gap, .success("done"),
+    ]
+
+    @Test func `a terminal gets one indented, capitalised and wrapped label column`() {
+        #expect(
+            Renderer(columns: 36).render(view) == [
+                "Propose “Roof”", "  Pays     5 ALT from the treasury", "           to carol",
+                "  WARNING  never used", "", "✓ Done",
+            ])
+    }
+
+    @Test func `a pipe gets whole lines that start with their labels`() {
+        #expect(
+            Renderer().render(view) == [
+                "propose “Roof”", "pays     5 ALT from the treasury to carol",
+                "WARNING  never used", "", "done",
+            ])
+    }
+
+    @Test func `verbose lines appear only on request`() {
+        #expect(Renderer(isVerbose: true).render(view).contains("sequence  7"))
+    }
+
+    @Test func `only titles, states and warnings have colour`() {
+        let rows = Renderer(columns: 80, hasColour: true).render(view)
+        #expect(rows.map { $0.contains("\u{1B}") } == [true, false, true, false, true])
+    }
+
+    @Test func `a later line continues the label column`() {
+        #expect(Renderer().render([.field("hash", "ab")], after: view) == ["hash     ab"])
+    }
+
+    @Test func `omitted sections leave no gaps`() {
+        let lines: [Line] = [.text("a"), .gap, .quote(""), .gap, .text("b"), .gap]
+        #expect(Renderer().render(lines) == ["a", "", "b"])
+    }
+
+    @Test func `adjacent cells form columns, with percentages aligned right`() {
+        let lines: [Line] = [.cells("yes", ["会議", "100%", "a"]), .cells("no", ["b", "5%", "c"])]
+        #expect(Renderer().render(lines) == ["yes  会議  100%  a", "no   b       5%  c"])
+    }
+
+    @Test func `no text can steer the terminal`() {
+        let text = "a\u{1B}[2J\rb\u{202E}"
+        let lines: [Line] = [
+            .title(text), .text(text), .verbatim(text), .field(text, text), .quote(text),
+            .cells("", [text, text]), .table(TextTable([text], rows: [[text]])),
+        ]
+        let scalars = Renderer(columns: 80).render(lines).joined().unicodeScalars
+        #expect(!scalars.contains { ["\u{1B}", "\r", "\u{202E}"].contains($0) })
+    }
+
+    @Test(arguments: [20, 50, 80]) func `every row of a quote is marked and fits`(columns: Int) {
+        let text = "  Pays  5 ALT\n" + String(repeating: "界", count: 90) + " althing x"
+        let rows = Renderer(columns: columns).render([.quote(text)])
+        #expect(rows.allSatisfy { $0.hasPrefix("  > ") && $0.columnCount <= columns })
+    }
+
+    @Test func `an excerpt says how much is left`() {
+        let rows = Renderer().render([.quote("a\n\nb\nc\nd", linesMax: 2)])
+        #expect(rows == ["  > a", "  > b", "  (2 more lines)"])
+    }
+
+    @Test func `text without spaces wraps, but a command moves left instead`() {
+        let rows = Renderer(columns: 30).render([
+            .field("title", String(repeating: "界", count: 20)),
+            .field("fix", "althing gov claim 1234 -y"),
+        ])
+        #expect(rows.allSatisfy { $0.columnCount <= 30 })
+        #expect(rows.suffix(2) == ["  Fix", "     althing gov claim 1234 -y"])
+    }
+
+    @Test(arguments: [
+        ("949977.49978 ALT", "949 977.49 ALT"), ("1000 ALT", "1000 ALT"), ("1.234 ALT", "1.23 ALT"),
+        ("1000000.001 ALT", "1 000 000 ALT"), ("0.000129 ALT", "0.000129 ALT"),
+        ("10.5 ALT", "10.5 ALT"), ("100.009 ALT", "100 ALT"),
+    ])
+    func `amounts are rounded down, and grouped without ambiguity`(exact: String, shown: String) {
+        #expect(RoundedAmount.print(exact) == shown)
+        #expect(FittedText.words(of: "has \(shown) left") == ["has", shown, "left"])
+    }
+}
