@@ -70,6 +70,18 @@ def full_disk(cluster):
 
 
 @trial
+def doctor_reads_environment(cluster):
+    """A container sets the API's address in a variable, which overrides the settings file."""
+    node = sole_validator(cluster)
+    cluster.start()
+    node.output(f"node config set api.listen {new_host()}")
+    moved = {"ALTHING_API_LISTEN": node.api.removeprefix("http://")}
+    for environment, is_found in ({}, False), (moved, True):
+        result = cluster.attempt(f"doctor --home {node.home} -o table", env=environment)
+        assert bool(re.search(r"(?m)^WRONG +node:", result.stdout)) != is_found, result.stdout
+
+
+@trial
 def container(cluster):
     node = sole_validator(cluster)
     other = cluster.follower("other")
