@@ -13,6 +13,7 @@ let system: [Target] = [
     .systemLibrary(
         name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
     .systemLibrary(name: "CPrefetch"),
+    .target(name: "CEd25519Lanes"),
 ]
 
 /// Deterministic code: no I/O, clock, randomness, tasks or Foundation.
@@ -20,7 +21,9 @@ let core: [Target] = [
     .target(name: "Mutants"),
     .target(name: "Codec", dependencies: ["CPrefetch"]),
     .target(name: "Machine"),
-    .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
+    .target(
+        name: "Cryptography",
+        dependencies: ["Mutants", "Codec", "CEd25519Lanes", "COpenSSL", "CSodium"]),
     .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),
     .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
     .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),
