@@ -22,8 +22,7 @@ bool ed25519_lanes_are_supported(void) {
 
 #pragma clang attribute push(__attribute__((target("avx512f,avx512ifma"))), apply_to = function)
 
-#include "Vector.h"
-#include "Verify.h"
+#include "Lanes.h"
 
 static Vector add_low_product(Vector sum, Vector a, Vector b) {
     return (Vector)_mm512_madd52lo_epu64((__m512i)sum, (__m512i)a, (__m512i)b);
@@ -33,7 +32,7 @@ static Vector add_high_product(Vector sum, Vector a, Vector b) {
     return (Vector)_mm512_madd52hi_epu64((__m512i)sum, (__m512i)a, (__m512i)b);
 }
 
-uint8_t ed25519_lanes_verify(const Ed25519Lane *lanes) { return verify(lanes); }
+uint8_t ed25519_lanes_verify(const Ed25519Lane *lanes) { return verify_lanes(lanes); }
 
 #pragma clang attribute pop
 

@@ -1,5 +1,5 @@
-// Eight unsigned 64-bit integers, and every operation that the verifier applies to them. The other
-// headers never look inside a Vector, so that the overflow proof can replace this file.
+// Eight unsigned 64-bit integers, and every operation that the verifier applies to them. Field.h,
+// Point.h and Verify.h never look inside a Vector, so the overflow proof can replace this file.
 #pragma once
 
 #include "CEd25519Lanes.h"
@@ -10,12 +10,6 @@ typedef int64_t Mask __attribute__((vector_size(8 * ED25519_LANE_COUNT)));
 
 /// The same value in every lane.
 static Vector splat(uint64_t value) { return (Vector){0} + value; }
-
-static Vector load(const uint64_t values[ED25519_LANE_COUNT]) {
-    Vector result = {0};
-    for (int lane = 0; lane < ED25519_LANE_COUNT; lane++) result[lane] = values[lane];
-    return result;
-}
 
 // These three must never wrap around.
 static Vector add(Vector a, Vector b) { return a + b; }
@@ -40,11 +34,4 @@ static Mask is_less(Vector a, Vector b) { return a < b; }
 static Vector choose(Mask mask, Vector a, Vector b) {
     Vector bits = (Vector)(mask != 0);
     return (a & bits) | (b & ~bits);
-}
-
-/// Bit i is the truth value of lane i.
-static uint8_t lane_bits(Mask mask) {
-    uint8_t bits = 0;
-    for (int lane = 0; lane < ED25519_LANE_COUNT; lane++) bits |= (mask[lane] != 0) << lane;
-    return bits;
 }

@@ -1,7 +1,6 @@
 // The signature rule, in each lane. `verify`, at the end, states it.
 #pragma once
 
-#include "CEd25519Lanes.h"
 #include "Point.h"
 
 /// Whether a number is below L = 2^252 + 27742317777372353535851937790883648493.
@@ -81,28 +80,7 @@ typedef struct {
     Words key, r, s, k;
 } Inputs;
 
-/// Puts signature i into lane i.
-static Inputs load_inputs(const Ed25519Lane *lanes) {
-    Inputs inputs;
-    for (int i = 0; i < 4; i++) {
-        uint64_t key[ED25519_LANE_COUNT], r[ED25519_LANE_COUNT];
-        uint64_t s[ED25519_LANE_COUNT], k[ED25519_LANE_COUNT];
-        for (int lane = 0; lane < ED25519_LANE_COUNT; lane++) {
-            key[lane] = lanes[lane].key[i];
-            r[lane] = lanes[lane].r[i];
-            s[lane] = lanes[lane].s[i];
-            k[lane] = lanes[lane].k[i];
-        }
-        inputs.key.word[i] = load(key);
-        inputs.r.word[i] = load(r);
-        inputs.s.word[i] = load(s);
-        inputs.k.word[i] = load(k);
-    }
-    return inputs;
-}
-
-static uint8_t verify(const Ed25519Lane *lanes) {
-    Inputs inputs = load_inputs(lanes);
+static Mask verify(Inputs inputs) {
     Encoding key = encoding_from_words(inputs.key), r = encoding_from_words(inputs.r);
 
     // 1. S is below L. So is k, unless the caller is wrong.
@@ -117,5 +95,5 @@ static uint8_t verify(const Ed25519Lane *lanes) {
     Point expected = expected_r(&inputs.s, &inputs.k, a);
     is_valid &= encoding_is_identical(point_encode(&expected), r);
 
-    return lane_bits(is_valid);
+    return is_valid;
 }

@@ -5,12 +5,12 @@
 // whole interval. A Mask carries no information, and `choose` covers both alternatives.
 //
 // One run covers all inputs, because no lane's value can decide a branch: C cannot branch on the
-// real Mask, which is a vector, and cannot index the Mask or the Vector of this file. The only plain
-// numbers from a lane are the inputs, which `load_inputs` copies, and the result of `verify`.
+// real Mask, which is a vector, and cannot index the Mask or the Vector of this file. Only Lanes.h
+// has plain numbers from a lane. It is omitted here, so code that uses them does not compile.
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
-
-#include "CEd25519Lanes.h"
 
 typedef unsigned __int128 Wide;
 typedef struct {
@@ -46,11 +46,6 @@ static Vector remainders(Wide min, Wide max, int count) {
 }
 
 static Vector splat(uint64_t value) { return interval(value, value); }
-
-static Vector load(const uint64_t values[ED25519_LANE_COUNT]) {
-    (void)values;
-    return interval(0, UINT64_MAX);
-}
 
 static Vector add(Vector a, Vector b) { return interval((Wide)a.min + b.min, (Wide)a.max + b.max); }
 
@@ -91,7 +86,6 @@ static Vector add_high_product(Vector sum, Vector a, Vector b) {
 
 static Mask is_equal(Vector a, Vector b) { return (void)a, (void)b, 0; }
 static Mask is_less(Vector a, Vector b) { return (void)a, (void)b, 0; }
-static uint8_t lane_bits(Mask mask) { return (void)mask, 0; }
 
 static Vector choose(Mask mask, Vector a, Vector b) {
     (void)mask;
@@ -99,6 +93,11 @@ static Vector choose(Mask mask, Vector a, Vector b) {
 }
 
 #include "Verify.h"
+
+static Words any_words(void) {
+    Vector word = interval(0, UINT64_MAX);
+    return (Words){{word, word, word, word}};
+}
 
 static Field limbs_below(Wide bound) {
     Vector limb = interval(0, bound - 1);
@@ -113,8 +112,7 @@ static void require_below(Field a, Wide bound) {
 static void prove_stated_bounds(void) {
     const Wide carried = POWER(51) + POWER(18);
     Field a = limbs_below(carried);
-    Vector word = interval(0, UINT64_MAX);
-    require_below(field_from_words((Words){{word, word, word, word}}), POWER(51));
+    require_below(field_from_words(any_words()), POWER(51));
     require_below(field_carry(limbs_below(POWER(64))), carried);
     require_below(field_add(a, a), carried);
     require_below(field_subtract(a, a), carried);
@@ -124,8 +122,7 @@ static void prove_stated_bounds(void) {
 }
 
 int main(void) {
-    const Ed25519Lane ignored[ED25519_LANE_COUNT] = {0};
-    verify(ignored);
+    verify((Inputs){any_words(), any_words(), any_words(), any_words()});
     long count = operation_count;
     prove_stated_bounds();
     require(unpaired_count == 0, "a product can lose its high half");

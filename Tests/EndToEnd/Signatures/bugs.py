@@ -15,6 +15,12 @@ OVERFLOWS = [
     ("Verify.h", "subtract(splat(16), value)", "subtract(splat(15), value)"),
 ]
 
+# One run of the proof would follow only one side of such a branch, so one build must reject each.
+BRANCHES = [
+    ("Verify.h", "    // 3. ", f"    if ({condition}) return is_valid;\n    // 3. ")
+    for condition in ("!lane_bits(is_valid)", "is_valid", "is_valid[0]", "inputs.s.word[0].min")
+]
+
 # Ordinary signatures reveal few of these.
 MISTAKES = [
     ("Field.h", "Vector q = splat(19);", "Vector q = splat(18);"),
@@ -40,12 +46,12 @@ MISTAKES = [
     ("Verify.h", "~has_small_order(key) & ", ""),
     ("Verify.h", " & ~has_small_order(r)", ""),
     ("Verify.h", "int i = 63; i >= 0", "int i = 62; i >= 0"),
-    ("Verify.h", "s[lane] = lanes[lane].s[i]", "s[lane] = lanes[lane == 7 ? 6 : lane].s[i]"),
+    ("Lanes.h", "s[lane] = lanes[lane].s[i]", "s[lane] = lanes[lane == 7 ? 6 : lane].s[i]"),
 ]
 
 
 def plant(bugs, directory, check):
-    """`check` takes a build, and must fail an assertion. A compiler error does not count."""
+    """`check` takes a build, and must fail an assertion, not merely raise an error."""
     for number, (name, old, new) in enumerate(bugs):
         build = Build(directory / str(number))
         text = (build.source / name).read_text()

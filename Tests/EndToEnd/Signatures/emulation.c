@@ -1,7 +1,6 @@
 // The verifier on any CPU. Only the two IFMA instructions are replaced; the compiler lowers the
 // other vector operations to whatever the CPU has.
-#include "Vector.h"
-#include "Verify.h"
+#include "Lanes.h"
 
 #define LOW_52 ((UINT64_C(1) << 52) - 1)
 
@@ -21,7 +20,7 @@ static Vector add_high_product(Vector sum, Vector a, Vector b) {
 
 bool ed25519_lanes_are_supported(void) { return true; }
 
-uint8_t ed25519_lanes_verify(const Ed25519Lane *lanes) { return verify(lanes); }
+uint8_t ed25519_lanes_verify(const Ed25519Lane *lanes) { return verify_lanes(lanes); }
 
 /// Applies each field operation to limbs of the test's choice, which signatures would never reach.
 void field_operations(const uint64_t operands[2][5], uint64_t results[6][5]) {

@@ -65,6 +65,14 @@ class Build:
         assert result.returncode == 0, result.stdout
         return result.stdout.strip()
 
+    def check_branches(self):
+        """Only code that cannot branch on a lane compiles on both vectors and intervals."""
+        for file in ("bounds.c", "emulation.c"):
+            command = [compiler(), "-std=c2x", "-fsyntax-only", HERE / file]
+            command += ["-I", self.source, "-I", self.source / "include"]
+            result = subprocess.run(command, capture_output=True, text=True)
+            assert result.returncode == 0, result.stderr
+
     def compile_for_arm(self):
         flags = ["--target=aarch64-linux-gnu", "-ffreestanding", "-c"]
         self.compile("arm.o", *flags, self.source / "CEd25519Lanes.c")

@@ -3,8 +3,8 @@
 // Each lane evaluates the rule of Cryptography/SignatureRule.swift on its own: no operation
 // combines two lanes, and there is no batch equation. A false acceptance would fork the chain.
 //
-// Read Vector.h, Field.h, Point.h and Verify.h, in this order. They keep no state, and no input
-// decides a branch or an address. Tests/EndToEnd/Signatures relies on that: it runs these files
+// Read Vector.h, Field.h, Point.h, Verify.h and Lanes.h, in this order. They keep no state, and no
+// input decides a branch or an address. Tests/EndToEnd/Signatures relies on that: it runs `verify`
 // once on intervals instead of numbers, which proves for all inputs that nothing overflows.
 #pragma once
 
@@ -23,5 +23,5 @@ typedef struct {
 bool ed25519_lanes_are_supported(void);
 
 /// Takes ED25519_LANE_COUNT signatures, and sets bit i of the result if signature i is valid.
-/// Call it only if `ed25519_lanes_are_supported()`.
+/// Call it only if `ed25519_lanes_are_supported()`. An optimised build needs about 45 kB of stack.
 uint8_t ed25519_lanes_verify(const Ed25519Lane *_Nonnull lanes);
