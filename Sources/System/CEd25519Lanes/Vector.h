@@ -27,8 +27,8 @@ static Vector add_low_product(Vector sum, Vector a, Vector b);
 /// VPMADD52HUQ: sum + ⌊a·b / 2^52⌋.
 static Vector add_high_product(Vector sum, Vector a, Vector b);
 
-static Mask is_equal(Vector a, Vector b) { return a == b; }
-static Mask is_less(Vector a, Vector b) { return a < b; }
+static Mask is_equal(Vector a, Vector b) { return (Mask)(a == b); }
+static Mask is_less(Vector a, Vector b) { return (Mask)(a < b); }
 
 /// In each lane, `mask ? a : b`.
 static Vector choose(Mask mask, Vector a, Vector b) {

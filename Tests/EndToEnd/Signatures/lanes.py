@@ -44,6 +44,7 @@ class Build:
 
     def compile(self, output, *arguments):
         command = [compiler(), "-std=c2x", "-Wall", "-Wextra", "-Werror", "-Wno-psabi"]
+        command += ["-flax-vector-conversions=none"]
         command += ["-I", self.source, "-I", self.source / "include", *arguments]
         subprocess.run([*command, "-o", self.source / output], check=True)
         return self.source / output
