@@ -13,7 +13,9 @@ let system: [Target] = [
     .systemLibrary(
         name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
     .systemLibrary(name: "CPrefetch"),
-    .target(name: "CEd25519Lanes"),
+    // Unoptimised, it is over ten times slower than libsodium.
+    .target(
+        name: "CEd25519Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
 ]
 
 /// Deterministic code: no I/O, clock, randomness, tasks or Foundation.
