@@ -27,19 +27,50 @@ static void fill(uint8_t *bytes, size_t count) {
     for (size_t i = 0; i < count; i++) bytes[i] = (uint8_t)next();
 }
 
+typedef struct {
+    uint8_t scalar[32], point[32];
+} KeyPair;
+
+static KeyPair new_pair(void) {
+    KeyPair pair;
+    uint8_t wide[64];
+    fill(wide, sizeof wide);
+    crypto_core_ed25519_scalar_reduce(pair.scalar, wide);
+    if (crypto_scalarmult_ed25519_base_noclamp(pair.point, pair.scalar)) abort();
+    return pair;
+}
+
+static KeyPair signer;
+
 static void start(uint64_t seed) {
     if (sodium_init() < 0) abort();
     state = seed;
+    signer = new_pair();
 }
 
-/// A valid signature by a new key.
+/// k = SHA-512(R ‖ A ‖ M) mod L.
+static void challenge(uint8_t k[32], const Signed *one) {
+    uint8_t hashed[96], hash[64];
+    memcpy(hashed, one->signature, 32);
+    memcpy(hashed + 32, one->key, 32);
+    memcpy(hashed + 64, one->message, 32);
+    crypto_hash_sha512(hash, hashed, sizeof hashed);
+    crypto_core_ed25519_scalar_reduce(k, hash);
+}
+
+/// A valid signature with a new key and a new R. Its nonce becomes the next signature's key, which
+/// saves one of two base point multiplications.
 static Signed fresh(void) {
     Signed made;
-    uint8_t seed[32], secret[64];
-    fill(seed, sizeof seed);
+    KeyPair nonce = new_pair();
     fill(made.message, sizeof made.message);
-    crypto_sign_seed_keypair(made.key, secret, seed);
-    crypto_sign_detached(made.signature, NULL, made.message, sizeof made.message, secret);
+    memcpy(made.key, signer.point, 32);
+    memcpy(made.signature, nonce.point, 32);
+    uint8_t k[32], product[32];
+    challenge(k, &made);
+    crypto_core_ed25519_scalar_mul(product, k, signer.scalar);
+    crypto_core_ed25519_scalar_add(made.signature + 32, product, nonce.scalar);
+    signer = nonce;
     return made;
 }
 
@@ -67,12 +98,7 @@ static bool sodium_accepts(const Signed *one) {
 static uint8_t lanes_accept(const Signed *group) {
     Ed25519Lane lanes[ED25519_LANE_COUNT];
     for (int i = 0; i < ED25519_LANE_COUNT; i++) {
-        uint8_t hashed[96], hash[64];
-        memcpy(hashed, group[i].signature, 32);
-        memcpy(hashed + 32, group[i].key, 32);
-        memcpy(hashed + 64, group[i].message, 32);
-        crypto_hash_sha512(hash, hashed, sizeof hashed);
-        crypto_core_ed25519_scalar_reduce((uint8_t *)lanes[i].k, hash);
+        challenge((uint8_t *)lanes[i].k, &group[i]);
         memcpy(lanes[i].key, group[i].key, 32);
         memcpy(lanes[i].r, group[i].signature, 32);
         memcpy(lanes[i].s, group[i].signature + 32, 32);
