@@ -8,7 +8,7 @@ import Synchronization
 /// A key gets its table (`KeyTable`) when another signature follows a valid one, since making it
 /// costs more than it saves on one signature. Only what libsodium refuses as well is refused, so
 /// that no mistake in the tables can make this node refuse what others accept. Debug builds ask
-/// libsodium about every result of a table.
+/// libsodium about every result of a table or a lane.
 ///
 /// With AVX-512, each full group of eight goes to `SignatureLanes` instead, whatever its keys. A
 /// pass costs as much as seven signatures with tables, so fewer could make repeat senders slower.

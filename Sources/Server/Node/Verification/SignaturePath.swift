@@ -35,6 +35,10 @@ public enum SignaturePath: Sendable {
 
     var lanes: KnownKeys.Lanes? {
         guard case .avx512(let lanes) = self else { return nil }
-        return { signed in lanes.areValid(signed) }
+        return { signed in
+            let results = lanes.areValid(signed)
+            assert(results == signed.map(\.isValid), "the lanes follow the rule: \(signed)")
+            return results
+        }
     }
 }
