@@ -50,10 +50,12 @@ public struct Line: Sendable {
     public static func more(_ value: String) -> Line { field("", value) }
 
     /// A field whose cells are aligned with those of the adjacent fields.
-    public static func cells(_ label: String, _ cells: [String]) -> Line {
+    public static func cells(_ label: String, _ cells: [String], _ style: Span.Style = .plain)
+        -> Line
+    {
         Line(
             content: .field(label: label, moreCells: Array(cells.dropFirst())),
-            value: cells.first ?? "")
+            value: cells.first ?? "", style: style)
     }
 
     /// - Parameter label: in upper case, so that it stands out without colour.

@@ -84,7 +84,7 @@ public struct Renderer: Sendable {
         var values: [String] = []
         var rest = lines[...]
         while let first = rest.first {
-            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map { printable($0) } }
+            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map { printable($0, keeping: ["\n"]) } }
             values += grid.isEmpty ? [printable(first.value, keeping: ["\n"])] : aligned(grid)
             rest = rest.dropFirst(max(1, grid.count))
         }

@@ -16,12 +16,12 @@ class OutputTests(unittest.TestCase):
         body = "\n\n".join(f"Article {number}" for number in range(1, 11))
         result = run("gov propose text Bylaws --from heidi --dry-run -o table --body", body)
         self.assertIn("  > Article 3\n  > Article 4\n  (6 more lines)\n", result.stderr)
-        self.assertNotIn("Confirmed", result.stderr)
+        self.assertNotIn("succeeded", result.stdout + result.stderr)
 
     def test_a_transaction_ends_with_its_outcome(self) -> None:
         result = run("send bob 1alt --from heidi -o table")
-        self.assertIn("succeeded in block", result.stdout)
-        self.assertRegex(result.stderr, r"Confirmed: send 1 ALT to bob .*\n$")
+        self.assertRegex(result.stdout, r"^hash +\w{64}\nsucceeded in block .*\n$")
+        self.assertRegex(result.stderr, r"^send 1 ALT\nto +bob \(alth1\w{58}\)\n")
 
     def test_a_transaction_file_does_not_replace_a_key(self) -> None:
         with tempfile.TemporaryDirectory() as home:

@@ -120,7 +120,7 @@ def ten_commands(cluster):
         command = f"{instructions(nodes[0])[0]} --endpoint {endpoint}"
         cluster.expect_error(command, "endpoint.invalid")
     summary = cluster.output(CREATE)
-    for text in ["cafe-harbour (main)", "5 % of the stake (455 HBR at launch)", "24 % can empty"]:
+    for text in ["cafe-harbour (main)", "5% of the stake (455 HBR at launch)", "24% can empty"]:
         assert text in summary, summary
     launch(nodes, summary)
     nodes[0].wait_height(1)
@@ -264,7 +264,7 @@ def nothing_unsaid(cluster):
         cluster.output(instructions(node)[0].replace("--new-key", ""))
     cluster.output(f"{instructions(Node(cluster, 'v4'))[0]} --commission 100%")
     told = create()
-    for text in ["v4 keeps 100 % of its delegators' rewards", "v1: 5 % commission"]:
+    for text in ["v4 keeps 100% of its delegators' rewards", "v1: 5% commission"]:
         assert text in told, told
     equal(read(cluster, LINKS).count("https://dao.example.org"), 40)
 

@@ -79,7 +79,7 @@ def doctor_reads_environment(cluster):
     moved = {"ALTHING_API_LISTEN": node.api.removeprefix("http://")}
     for environment, is_found in ({}, False), (moved, True):
         result = cluster.attempt(f"doctor --home {node.home} -o table", env=environment)
-        assert bool(re.search(r"(?m)^WRONG +node:", result.stdout)) != is_found, result.stdout
+        assert bool(re.search(r"(?m)^WRONG +node ", result.stdout)) != is_found, result.stdout
 
 
 @trial

@@ -10,10 +10,11 @@ extension ProposalView {
     /// - Parameter deposit: what the signer pays, which does not come from the node.
     func review(
         _ proposal: ProposalJSON, deposit: String, _ earliest: EarliestVote = .none,
-        decisions: [Decision] = []
+        decisions: [Decision] = [], isDryRun: Bool = false
     ) -> [Line] {
         let opening = earliest.opening(of: proposal)
-        var lines = restructuringLines(proposal) + actionLines(proposal) + dryRunLines(of: proposal)
+        var lines = restructuringLines(proposal) + actionLines(proposal)
+        lines += dryRunLines(of: proposal, isPresent: isDryRun)
         lines += NextText(view: self).schedule(ofDraft: proposal).map { .field("schedule", $0) }
         if let opening {
             lines.append(

@@ -77,7 +77,9 @@ struct Proposer {
                     return [.field("deposit", paid)]
                 }
                 return try await view.knowing(proposal, builder.client, isSubmitted: false)
-                    .review(proposal, deposit: paid, earliest, decisions: decisions)
+                    .review(
+                        proposal, deposit: paid, earliest, decisions: decisions,
+                        isDryRun: options.write.dryRun)
             })
         for result in results {
             try await report(result, view, earliest)

@@ -62,13 +62,13 @@ package struct DoctorCommand: AsyncParsableCommand {
     }
 
     private static func lines(_ finding: Finding) -> [Line] {
-        let text = "\(finding.check): \(finding.message)"
+        let cells = [finding.check, finding.message]
         let line: Line =
             switch finding.state {
-            case .fine: .field("ok", text)
-            case .wrong: .warning(text, label: "WRONG")
-            case .unknown: .field("?", text)
+            case .fine: .cells("ok", cells)
+            case .wrong: .cells("WRONG", cells, .bad)
+            case .unknown: .cells("?", cells)
             }
-        return [line] + (finding.cure.map { [.field("fix", $0)] } ?? [])
+        return [line] + (finding.cure.map { [.cells("", ["fix", $0])] } ?? [])
     }
 }
