@@ -99,13 +99,13 @@ extension Sentences {
             - Ask the other members. Anyone whose keys changed after approving must approve again.
         motion.waiting
             Motion {motion} waits until {until}, so that holders can object.
-            - Run `committee execute {motion}` after that time.
+            - Run `committee execute` after that time.
         motion.held
             Motion {motion} is held until proposal {proposal}, a suspension, has ended.
-            - `gov show {proposal}` gives the end of that vote.
+            - `gov show` gives the end of that vote.
         motion.needs_wait
             Motion {motion} must wait for objections, but its wait has lapsed or never began.
-            - Run `committee approve {motion}` again to start the wait.
+            - Run `committee approve` again to start the wait.
         election.seats
             An election needs 1 to 16 seats, and a threshold that is a majority of them.
             - For example, use 5 seats and a threshold of 3.

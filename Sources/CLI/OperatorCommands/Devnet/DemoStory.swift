@@ -53,8 +53,8 @@ enum DemoStory {
             one("gov propose election board --seats 3 --threshold 2 --term 365d", by: "alice"),
             .run(statements.map { command("gov stand 1 --statement", $1, by: $0) }), .wait(days: 8),
             .run([
-                command("gov vote 1 --for grace,heidi,ivan", by: "alice,bob,carol,dave,grace"),
-                command("gov vote 1 --for heidi,ivan,judy", by: "erin,frank,heidi,ivan,judy"),
+                command("gov vote 1 --for grace,heidi,ivan", by: "alice,bob,carol,dave,grace,ivan"),
+                command("gov vote 1 --for heidi,ivan,judy", by: "erin,frank,judy"),
             ]), .wait(days: 6), .wait(days: 4),
             one(
                 "gov propose budget board 7200alt --over 365d --expires 395d --title",
@@ -96,17 +96,19 @@ enum DemoStory {
         -> [Step]
     {
         [
-            .wait(days: 24),
+            .wait(days: 22),
             .run([
                 command("send treasury 150alt --memo Dues", by: "alice,bob,carol,dave,erin,frank"),
                 command("stream pay 1 \(bill) --as board --memo", memo, by: "grace"),
             ]), one("committee approve \(motion)", by: "heidi"),
-        ] + vote + [.wait(days: 6), one("committee execute \(motion)", by: "ivan")]
+        ] + vote + [
+            .wait(days: 4), one("committee execute \(motion)", by: "ivan"), .wait(days: 2),
+            .wait(days: 2),
+        ]
     }
 
     private static var openBusiness: [Step] {
         [
-            .wait(days: 2),
             .run([
                 command(
                     "gov propose choice --option Saturday --option Sunday",
