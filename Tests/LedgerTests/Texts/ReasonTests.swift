@@ -23,6 +23,7 @@ import Texts
             #expect(!words.text.isEmpty)
             #expect(words.hint.isEmpty == Self.steps.contains(reason), "\(reason.code)")
             #expect(words.hint.isEmpty || words.text.last == ".", "\(reason.code)")
+            #expect(!words.hint.contains("{"), "hints take no facts: \(reason.code)")
         }
     }
 
