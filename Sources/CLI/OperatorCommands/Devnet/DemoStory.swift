@@ -113,7 +113,7 @@ enum DemoStory {
                 command(
                     "gov propose choice --option Saturday --option Sunday",
                     "Which day should the open house be?", by: "judy"),
-                command("stream pay 1 frank 600alt --as board --memo", "Safety gear", by: "grace"),
+                command("stream pay 1 frank 300alt --as board --memo", "Safety gear", by: "grace"),
             ]),
             .run([
                 command(
