@@ -400,7 +400,8 @@ function bystander({ voter, weight, outlook }) {
     link('validators', 'Stake for future votes', 'button plain'));
   }
   return weighs(powerTitle(voter), 'None', start
-    ? [bold(sure(null, votingStartText(start))), ` ${warmUpText(start)}`]
+    ? ['Your stake is too new for this vote. ', bold(sure(null, votingStartText(start))),
+      ` ${warmUpText(start)}`]
     : 'Your stake is too new for this vote. It counts in votes that open from now on.',
   me.testChain && link('try', 'Find a vote for your test wallet', 'button plain'));
 }

@@ -40,7 +40,7 @@ const BONDING_EVENTS = ['delegated', 'unbondingCancelled', 'validatorCreated'];
  */
 export function votingDate({ atMs, isEstimate }) {
   if (!isEstimate) return date(atMs);
-  return atMs - chainNow() > 2 * 86_400_000 ? day(atMs) : `about ${date(atMs)}`;
+  return atMs - chainNow() > 86_400_000 ? day(atMs) : `about ${date(atMs)}`;
 }
 
 /** @param {VotingStart} start */
