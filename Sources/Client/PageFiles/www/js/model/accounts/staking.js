@@ -18,7 +18,7 @@ const ORDINARY_TRACKS = ['text', 'spendSmall', 'spendMedium', 'people'];
 export const feeReserve = () => atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
 
 /** Fees, comments and the deposit of an ordinary proposal. */
-export function wantedReserve() {
+function wantedReserve() {
   const factor = Math.max(
     ...ORDINARY_TRACKS.map((track) => Number(chain.parameter(`gov.${track}Deposit`))),
   );

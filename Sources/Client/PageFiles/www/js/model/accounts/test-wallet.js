@@ -24,7 +24,7 @@ import {
   openAccounts,
 } from '../session.js';
 import { submit } from '../transactions/transaction.js';
-import { validatorsWithCapacity, stakeAfterReserve, wantedReserve } from './staking.js';
+import { feeReserve, stakeAfterReserve, validatorsWithCapacity } from './staking.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -47,12 +47,11 @@ const SAMPLE_POLL = {
 /** @param {bigint[]} amounts */
 const largest = (...amounts) => amounts.reduce((most, each) => (each > most ? each : most));
 
-/** 1,000 tokens, or more if the chain's parameters make that too little to stake and propose. */
+/** 1,000 tokens, or more if the chain's parameters make that too little to stake. */
 export const faucetGift = () =>
   largest(
     1_000n * 10n ** BigInt(chain.decimals),
-    4n * wantedReserve(),
-    2n * BigInt(chain.parameter('staking.minDelegation')),
+    2n * (BigInt(chain.parameter('staking.minDelegation')) + feeReserve()),
   );
 
 async function faucetKey() {
