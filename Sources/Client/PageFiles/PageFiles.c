@@ -131,8 +131,14 @@ static const struct PageFile files[] = {
     {"js/client/wordlist.js", (const unsigned char[]){
 #embed "www/js/client/wordlist.js" suffix(, 0)
     }},
+    {"js/components/activity.js", (const unsigned char[]){
+#embed "www/js/components/activity.js" suffix(, 0)
+    }},
     {"js/components/budget-choice.js", (const unsigned char[]){
 #embed "www/js/components/budget-choice.js" suffix(, 0)
+    }},
+    {"js/components/cards.js", (const unsigned char[]){
+#embed "www/js/components/cards.js" suffix(, 0)
     }},
     {"js/components/cash-flow.js", (const unsigned char[]){
 #embed "www/js/components/cash-flow.js" suffix(, 0)
@@ -289,6 +295,9 @@ static const struct PageFile files[] = {
     }},
     {"js/model/accounts/test-wallet.js", (const unsigned char[]){
 #embed "www/js/model/accounts/test-wallet.js" suffix(, 0)
+    }},
+    {"js/model/activity.js", (const unsigned char[]){
+#embed "www/js/model/activity.js" suffix(, 0)
     }},
     {"js/model/bulk/guests.js", (const unsigned char[]){
 #embed "www/js/model/bulk/guests.js" suffix(, 0)

@@ -9,6 +9,7 @@ from founding import COMMUNITY
 from harness.browser import Browser
 from harness.dao import PRUNED
 from harness.expect import wait_for
+from selenium.webdriver.common.keys import Keys
 
 # Tabbing through every comment is slow.
 REVEAL_MORE = """
@@ -94,8 +95,15 @@ def comment(net: Community, proposal: int, text: str) -> None:
 def rank(net: Community, proposal: int, ranking: str) -> None:
     with visit(net, f"proposals/{proposal}") as browser:
         see(browser, "Rank the options")
-        for place, label in enumerate(ranking.split(","), 1):
-            browser.fill("None" if label == "none" else f"“{label}”", str(place))
+        labels = ranking.split(",")
+        cut = labels.index("none")
+        for place, label in enumerate(labels[:cut], 1):
+            browser.fill(f"“{label}”", str(place))
+        # The last option keeps the default, which is the lowest rank.
+        if rejected := labels[cut + 1 : -1]:
+            browser.press("Order the rejected options")
+        for place, label in enumerate(rejected, 1):
+            browser.fill(f"“{label}”", Keys.DOWN * place)
         browser.press("Review vote")
         sign(browser, "You accept", "Vote recorded")
 

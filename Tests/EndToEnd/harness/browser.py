@@ -167,8 +167,9 @@ class Browser:
         wide = self.run(TOO_WIDE)
         assert not wide, f"{self.run('return location.hash')} is too wide: {wide}"
 
-    def check_height(self, limit):
-        height = self.run(HEIGHT_WITHOUT_USER_TEXT)
+    def check_height(self, limit, with_user_text=False):
+        height = self.run(
+            "return document.body.offsetHeight" if with_user_text else HEIGHT_WITHOUT_USER_TEXT)
         assert height <= limit, f"{self.driver.current_url} is {height} px long, not {limit}"
 
     def check_first_screen(self, selector="main form button"):

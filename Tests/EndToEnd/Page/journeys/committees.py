@@ -222,6 +222,17 @@ class Crew:
         self.proxy.change = lambda _, body: body
         browser.wait("bob", "#switcher summary")
 
+    def find_ballot_motion(self) -> None:
+        """a committee's ballot links to the motion that would cast it"""
+        self.send("stake delegate validator1 100alt", "dave")
+        self.send(f"gov represent add {self.address}=100%", "dave")
+        proposal = self.net.output("gov propose text 'Open on Sundays?' --from dave -y -q")
+        self.send(f"gov vote {proposal} yes --as {self.address}", "carol")
+        motion = self.net.items(f"committees/{self.address}/motions", status="open")[0]["id"]
+        self.browser.go(f"#/proposals/{proposal}?as={self.address}", "is deciding its vote")
+        self.press(f"motion {motion}", "Approve and execute")
+        self.send(f"committee withdraw {motion}", "carol")
+
     def resign(self) -> None:
         """a resignation that would freeze the committee is refused"""
         self.send(f"committee resign {self.address}", "carol")
@@ -270,11 +281,12 @@ def main() -> None:
         Crew.meet_hostile_node,
         Crew.approve,
         Crew.resume_payroll,
+        Crew.find_ballot_motion,
         Crew.resign,
         Crew.rotate_key,
     ]
     with Devnet("committees") as net:
-        net.up()
+        net.up("gov.textPeriod=1h")
         with Proxy(net.node) as proxy, Browser() as browser:
             browser.allowed.add(proxy.host)
             audit = Audit(browser)

@@ -13,6 +13,7 @@ from community import SETTINGS, Story
 from harness.expect import wait_for
 from harness.steps import play, step
 from proxy import Proxy
+from selenium.webdriver.common.keys import Keys
 from story import add_contacts, sign, visit
 
 # An option without actions brings in the rules of the text track.
@@ -194,11 +195,14 @@ class Debate(Story):
         ]
         result = browser.driver.execute_async_script(SEND_WITH_SESSION_KEY, sender, actions)
         assert result == "ok", result
+        browser.press("Review vote")
+        browser.wait_for_mistake("Rank at least one option")
+        browser.press("Order the rejected options")
+        browser.fill("“Wait a year”", Keys.DOWN)
+        browser.wait("“Wait a year”, then", ".preview")
         browser.fill("“Carol”", "1")
         browser.fill("“Crew”", "1")
-        browser.press("Review vote")
-        browser.wait_for_mistake("Rank every option and None")
-        browser.press("Reject unranked options")
+        assert browser.text(".ranks").count("in favour") == 2
         browser.wait("Cheaper.")
         self.see("ranked", "A slate’s signers have changed")
         browser.press("Review vote")

@@ -17,6 +17,10 @@ from story import visit
 
 SETTINGS = "gov.peoplePeriod=1d", "gov.peopleConfirm=1h", "gov.peopleDelay=1h"
 RIVALS = {"bob": "Bob", "carol": "Carol", "dave": "Dave", "erin": "B0b"}
+STATEMENT = (
+    "I have run the Saturday shift for three years. "
+    "I want open books, fair prices for growers and a better rota."
+)
 
 
 class Election(Debate):
@@ -158,7 +162,7 @@ class Election(Debate):
         self.cli(f"gov propose election {plan} --title 'Council election' --from alice")
         names = ["Ada", "Ben", "Cleo", "Dora", "Emil", "Fatima", "Goran", "Hana", "Ivo"]
         for name in names:
-            key, profile = name.lower(), f"--name '{name} Lindberg' --statement 'Open books.'"
+            key, profile = name.lower(), f"--name '{name} Lindberg' --statement '{STATEMENT}'"
             self.cli(f"keys new {key} --unencrypted")
             self.cli(f"send {key} 200alt --from alice")
             self.cli(f"gov stand 4 {profile} --from {key}")
@@ -167,10 +171,12 @@ class Election(Debate):
         self.cli("gov vote 4 --for ada,ben,cleo,dora,emil --from validator1")
         browser.open(f"{self.net.page}/#/proposals/4", "Choose up to 5 of 9")
         equal(browser.text().count("Lindberg"), 9)
+        browser.wait("divided equally among those you choose")
+        equal(browser.text(".candidates").count("20% · 1 voter"), 5)
         for name in names[1:6]:
             browser.tap(f"“{name}", "input")
         self.see("five-of-nine", "20% of your votes")
-        browser.check_height(2_500)
+        browser.check_height(2_500, with_user_text=True)
         browser.tap("Review vote")
         self.see("five-of-nine-review", "Signing account")
         browser.check_first_screen()

@@ -185,6 +185,24 @@ class Tour:
         sign(self.browser, "Milestone approved")
         self.audit.inspect("receipt")
 
+    def measure_spending_votes(self) -> None:
+        """a grant, and a payment with a comment, stay short on a phone"""
+        browser, net = self.browser, self.net
+        body = "The compressor failed twice in December. Paul has a quote for parts and labour."
+        milestones = "--milestone Design=100alt --milestone Launch=200alt"
+        for plan in "spend paul 120alt", f"grant paul {milestones} --reviewer nora --expires 180d":
+            command = f"gov propose {plan} --title 'Repair the cold room' --body '{body}'"
+            number = net.output(f"{command} --from nora -y -q")
+            net.send(f"gov comment {number} 'Is there a second quote?'", "paul")
+            net.send(f"gov vote {number} yes", "nora")
+            self.go(f"proposals/{number}")
+            browser.wait("ALT · 1 voter", ".shares")
+            browser.wait("Votes count by stake", "#ballot")
+            browser.check_height(1_800, with_user_text=True)
+            browser.tap("Yes")
+            browser.wait("Signing account")
+            browser.check_first_screen()
+
     def explore(self) -> None:
         self.show(
             {
@@ -192,7 +210,8 @@ class Tour:
                 "accounts/<board>": "Paul Pereira",
                 "validators": "Staking timeline",
                 "validators/<v1>": "Commission",
-                "blocks": "latest finalized blocks",
+                "blocks": "Transaction in block",
+                "blocks?all": "latest finalized blocks",
                 "blocks/<height>": "Signed by",
                 "txs/<hash>": "Nora Nyberg",
                 "epochs/latest": "In progress",
@@ -361,7 +380,7 @@ CHAPTERS = {
         Tour.measure_home,
         Tour.warn_of_a_short_term,
     ),
-    "dev": (Tour.restore_wallet, Tour.read_books),
+    "dev": (Tour.restore_wallet, Tour.read_books, Tour.measure_spending_votes),
 }
 
 

@@ -89,9 +89,9 @@ test('the to-do list counts only votes that the visitor can still cast', () => {
 });
 
 test('Home marks the open votes in which the visitor has no voting power', async () => {
-  const { briefList } = await module('components/proposals');
+  const { voteCards } = await module('components/cards');
   const text = (power) =>
-    mainText(briefList([recorded('executed', { status: 'voting', mine: { power, lent: [] } })]));
+    mainText(voteCards([recorded('executed', { status: 'voting', mine: { power, lent: [] } })]));
   assert.match(text('0'), /no eligible stake/);
   assert.doesNotMatch(text('1'), /no eligible stake/);
 });

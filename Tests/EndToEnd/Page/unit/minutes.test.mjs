@@ -13,7 +13,7 @@ const { short } = await module('client/address');
 const { changes, phaseOf } = await module('components/proposals');
 const ballotScreen = await module('screens/ballots');
 const { view } = await module('screens/proposal');
-const { proposalList } = await module('screens/proposals');
+const { proposalList } = await module('components/cards');
 
 const executed = recorded('executed');
 const ballots = recorded('votes').items;

@@ -10,7 +10,7 @@ const ranking = await module('client/governance/ranking');
 const { intents, labelledRanking } = await module('components/intents');
 const deeds = await module('screens/deeds');
 const { effect } = await module('screens/proposal');
-const { proposalList } = await module('screens/proposals');
+const { proposalList } = await module('components/cards');
 
 const proposal = recorded('ranked');
 responses['gov/proposals/2'] = proposal;

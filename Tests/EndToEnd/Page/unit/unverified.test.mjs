@@ -10,7 +10,7 @@ const { changes } = await module('components/proposals');
 const { effects } = await module('components/say');
 const { markedOnce, sure } = await module('components/verification');
 const { view } = await module('screens/proposal');
-const { proposalList } = await module('screens/proposals');
+const { proposalList } = await module('components/cards');
 
 test('the end of a timelock is marked wherever it appears', () => {
   const forged = { isReceipt: false, status: 'queued', etaMs: Date.now() + 9.5 * 86_400_000 };

@@ -14,8 +14,8 @@ import { accounts, actAs, begin, chain, community, me, nameOf, offeredMembership
 import { migrateRecords } from './model/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
-import { bdi, button, caution, heading, icon, identicon, link, paragraph, paragraphs, trouble }
-  from './components/parts.js';
+import { accentOf, bdi, button, caution, chainBadge, emblem, heading, icon, identicon, link,
+  paragraph, paragraphs, trouble } from './components/parts.js';
 import { seal, warning } from './components/verification.js';
 
 /**
@@ -36,7 +36,7 @@ for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'con
   'delegates', 'restart']) pages[name] = [name, name];
 
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher',
-  'people', 'tabs'].map((id) => [id, document.getElementById(id)]));
+  'people', 'tabs', 'emblem'].map((id) => [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
 let visit;
 let status;
@@ -281,8 +281,18 @@ const switcher = () => html`<summary><span class="hear">Active account: </span>$
   <ul>${[...accounts, ...offeredMemberships()].map(switcherEntry)}
     <li>${link('wallet?new', 'Add a wallet')}${link('discover', 'Find my accounts')}</li></ul>`;
 
-function showFrame() {
+/** An unconfirmed restart has no identity yet. */
+function showIdentity() {
+  const hash = !showsRestart() && chain?.genesisHash;
+  const { hue = '', chroma = '' } = hash ? accentOf(hash) : {};
+  document.documentElement.style.setProperty('--hue', hue);
+  document.documentElement.style.setProperty('--chroma', chroma);
+  draw(places.emblem, hash && emblem(hash));
   draw(places.brand, siteName());
+}
+
+function showFrame() {
+  showIdentity();
   places.switcher.hidden = !me || showsRestart();
   places.pulse.hidden = showsRestart();
   // Any text from the node could suggest a genesis hash.
@@ -302,7 +312,7 @@ function showFrame() {
     draw(places.foot, paragraphs([seal(), places.main.querySelector('.verifying')
       && 'Underlined values are not verified yet.', places.main.querySelector('.declared')
       && 'Names in quotation marks are self-declared. Check the address.',
-    html`Connected only to ${location.host}.
+    html`${chain && chainBadge(chain)} Connected only to ${location.host}.
       Chain ${bdi(status.chainID)}, version ${status.version}.
       ${link('blocks', 'Explorer')}`]));
   }

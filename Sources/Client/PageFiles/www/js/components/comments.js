@@ -76,8 +76,11 @@ function commentForm(page) {
     startedOn !== contentHash &&
     caution('care', 'The draft was revised while you were writing.', 'Read the changes first.');
   return html`<form class="stack" @submit="${submit}"><div class="field">
-      <label for="comment">${replyTo ? `Your reply to comment ${replyTo}` : 'Your comment'}</label>
+      <label for="comment" class="${!replyTo && 'hear'}">${
+        replyTo ? `Your reply to comment ${replyTo}` : 'Your comment'
+      }</label>
       <textarea id="comment" name="comment" rows="${text ? 4 : 1}" dir="auto"
+        placeholder="${!replyTo && 'Your comment'}"
         aria-describedby="comment-more" aria-invalid="${isTooLong}"
         .value="${text}" @input="${edit}"></textarea>
       <span id="comment-more" class="wrong">${isTooLong && limit}</span></div>

@@ -67,7 +67,7 @@ function prepare(strings) {
     markup += (isInTag ? `{{${index - 1}}}` : `<!--${index - 1}--><!---->`) + strings[index];
   }
   // The parser knows shapes only within an `svg`.
-  const isSVG = markup.startsWith('<rect');
+  const isSVG = /^<(rect|path)/.test(markup);
   if (isSVG) markup = `<svg>${markup}</svg>`;
   const template = document.createElement('template');
   template.innerHTML = policy ? policy.createHTML(markup) : markup;

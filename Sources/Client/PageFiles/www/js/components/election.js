@@ -47,18 +47,20 @@ import {
   note,
   numbered,
   paragraph,
+  profileStatement,
   quoted,
   section,
   small,
   soft,
 } from './parts.js';
-import { profileStatement } from './profile.js';
 import { ballotPath, petitionTitle, rosterChange, voteLinks } from './proposals.js';
+import { headsOf, stakeAndHeads } from './results.js';
 import { series } from './say.js';
-import { markedOnce, sure } from './verification.js';
+import { markedOnce, sure, surePower } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @typedef {ReturnType<typeof countElection>} Count */
+/** @typedef {ReturnType<typeof headsOf>} Heads */
 
 /** @type {(proposal: Fields, addresses: string[]) => unknown} */
 const candidateNames = (proposal, addresses) =>
@@ -87,20 +89,33 @@ function standing(proposal, count, { account, seated, votes, deposit }) {
   return BigInt(votes) < count.minimum ? 'Too few votes' : 'No seat';
 }
 
-/** @param {Fields} candidate */
+/**
+ * Folded to its first line, so that a long statement gains no space over the others.
+ * @param {Fields} candidate
+ */
 function statementOf({ profile = {} }) {
   const statement = profileStatement(profile);
-  return statement && html`<blockquote class="said">${statement}</blockquote>`;
+  return (
+    statement &&
+    html`<details class="statement"><summary><span>Statement</span>
+      <bdi aria-hidden="true">${profile.statement}</bdi></summary>
+      <blockquote class="said">${statement}</blockquote></details>`
+  );
 }
 
-/** @type {(proposal: Fields, count: Count | null, candidate: Fields) => unknown} */
-function row(proposal, count, candidate) {
+/** @type {(proposal: Fields, count: Count | null, heads: Heads, candidate: Fields) => unknown} */
+function row(proposal, count, heads, candidate) {
   const { account, votes } = candidate;
   const { yes } = proposal.tally;
   const support = count &&
     yes !== '0' && [
       bar([['yes', part(votes, yes)]], Math.min(1, part(count.minimum, yes))),
-      small(counted(proposal, `${chain.staked(votes)}, ${percent(votes, yes)} of the Yes votes`)),
+      small(
+        stakeAndHeads(
+          counted(proposal, `${chain.staked(votes)} (${percent(votes, yes)})`),
+          heads.text(heads.candidates.get(account)),
+        ),
+      ),
     ];
   return html`<p class="threshold"><b>${accountTag(candidateIdentity(proposal, account))}</b>
     <span>${sure(proposal, standing(proposal, count, candidate))}</span></p>${support}
@@ -236,8 +251,9 @@ export function countingRules({ totalPower, election: { seats, threshold, ratifi
     can change their names and statements.`);
 }
 
-/** @param {Fields} proposal */
-export function candidateList(proposal) {
+/** @type {(proposal: Fields, votes?: Fields[]) => unknown} */
+export function candidateList(proposal, votes) {
+  const heads = headsOf({ proposal, votes });
   const { status, election } = proposal;
   const count = countOf(proposal);
   const ranked = [...election.candidates].sort((one, other) =>
@@ -249,8 +265,9 @@ export function candidateList(proposal) {
     markedOnce('the count', () => [
       count && tieNotice(proposal, count),
       count && (isLive(proposal) || status === 'executed') && unanimityNotice(proposal, count),
-      listed('stack support candidates', ranked, row.bind(null, proposal, count)),
+      listed('stack support candidates', ranked, row.bind(null, proposal, count, heads)),
     ]),
+    count && small('Each voter divides their stake among candidates, and the most stake wins.'),
   );
 }
 
@@ -447,9 +464,9 @@ function readSelection(proposal, { points, isUneven }) {
   return { shares, problem: allocationProblem(proposal, shares), field: chosen.at(-1) ?? all[0] };
 }
 
-/** @type {(page: Fields, shares: Share[], candidate: Fields) => unknown} */
-function candidateChoice(page, shares, candidate) {
-  const { proposal } = page.data;
+/** @type {(page: Fields, shares: Share[], heads: Heads, candidate: Fields) => unknown} */
+function candidateChoice(page, shares, heads, candidate) {
+  const { proposal, weight } = page.data;
   const { account, votes } = candidate;
   const {
     isUneven,
@@ -463,16 +480,25 @@ function candidateChoice(page, shares, candidate) {
   const isChosen = own !== undefined;
   const name = candidateNames(proposal, [account]);
   const share = shares.find((each) => each.candidate === account);
-  const status = counted(proposal, [
-    standing(proposal, countOf(proposal), candidate),
-    votes !== '0' && `, ${percent(votes, proposal.tally.yes)}`,
-  ]);
+  const status = [
+    counted(proposal, standing(proposal, countOf(proposal), candidate)),
+    votes !== '0' &&
+      stakeAndHeads(
+        [' · ', counted(proposal, percent(votes, proposal.tally.yes))],
+        heads.text(heads.candidates.get(account)),
+      ),
+  ];
+  const power = BigInt(weight.cappedPower ?? weight.power);
+  const given =
+    share &&
+    html`<b class="yes">${share.weight / 100}% of your votes ·
+      ${surePower(weight, chain.staked((power * BigInt(share.weight)) / 10_000n))}</b>`;
   const points = html`<div class="field points"><label for="points.${account}">Points<span
     class="hear"> for ${name}</span></label><input id="points.${account}" inputmode="numeric"
     autocomplete="off" .value="${own}" @input="${edit}"></div>`;
   return html`<div class="answers"><label><input type="checkbox" name="${account}"
       .checked="${isChosen}" @change="${() => give(isChosen ? null : '1')}">${name}
-      <small>${share ? bold(`${share.weight / 100}% of your votes`) : status}</small></label>
+      <small>${given ?? status}</small></label>
     ${isUneven && isChosen && points}${statementOf(candidate)}</div>`;
 }
 
@@ -482,8 +508,10 @@ function candidateChoices(page, shares) {
   const { points, isUneven } = page.state.selection;
   const toggle = () => select(page, { points, isUneven: !isUneven });
   const label = isUneven ? 'Split evenly' : 'Split unevenly';
+  const choices = candidates.map(candidateChoice.bind(null, page, shares, headsOf(page.data)));
   return html`<fieldset class="candidates"><legend>Choose up to ${seats} of ${candidates.length}
-    candidates</legend>${candidates.map(candidateChoice.bind(null, page, shares))}</fieldset>
+    candidates</legend>${small(`Your voting power is divided ${isUneven ? 'by points' : 'equally'}
+    among those you choose, and the most stake wins.`)}${choices}</fieldset>
     ${(isUneven || shares.length > 1) && button(label, toggle, 'plain slim')}`;
 }
 

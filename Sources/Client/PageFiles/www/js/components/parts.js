@@ -50,6 +50,45 @@ export function identicon(address) {
 const avatar = (colour, path) => html`<span class="avatar"><svg viewBox="0 0 7 7" fill="${colour}"
   aria-hidden="true"><path d="M0 0h7v7H0z" opacity=".18"/><path d="${path}"/></svg></span>`;
 
+/**
+ * OKLCH hues for accents, as `[first, last, chroma]`. Each is at least 25° from every colour that
+ * means a vote or a state. style.css sets the lightness, and with it the contrast.
+ */
+const ACCENT_RANGES = [[116, 130, 0.11], [186, 228, 0.08], [288, 306, 0.15]];
+
+/** @type {(genesisHash: string, index: number) => number} */
+const hashByte = (genesisHash, index) => parseInt(genesisHash.substr(2 * index, 2), 16) || 0;
+
+/** @param {string} genesisHash */
+export function accentOf(genesisHash) {
+  const [first, last, chroma] = ACCENT_RANGES[hashByte(genesisHash, 0) % ACCENT_RANGES.length];
+  return { hue: first + Math.round(((last - first) * hashByte(genesisHash, 1)) / 255), chroma };
+}
+
+/** An emblem's petals, which point up from its centre. */
+const OUTER_PETALS = ['M0-5Q-10-13 0-20Q10-13 0-5', 'M0-9.5a4.8 4.8 0 1 0-.01 0',
+  'M0-6l-5-8 5-6 5 6z', 'M-3-11v-5a3 3 0 0 1 6 0v5a3 3 0 0 1-6 0', 'M0-6l-6-11q6-4 12 0z',
+  'M0-6l-4.5-8.5a4.8 4.8 0 1 1 9 0z'];
+const INNER_PETALS = ['M0-15a2.4 2.4 0 1 0-.01 0', 'M0-7Q-5-13 0-19Q5-13 0-7',
+  'M-1.2-8v-11h2.4v11z', 'M0-7a4.5 4.5 0 1 0-.01 0'];
+const EMBLEM_CORES = ['M0 4a4 4 0 1 0-.01 0', 'M0 5.5a5.5 5.5 0 1 0-.01 0M0 3a3 3 0 1 1 .01 0',
+  'M0 2a2 2 0 1 0-.01 0'];
+
+/**
+ * A community's rosette, which no account's identicon resembles. It helps members notice another
+ * chain, but proves nothing.
+ * @param {string} genesisHash
+ */
+export function emblem(genesisHash) {
+  const [count, outer, inner, core] = [[5, 6, 7, 8], OUTER_PETALS, INNER_PETALS, EMBLEM_CORES]
+    .map((choices, index) => choices[hashByte(genesisHash, 2 + index) % choices.length]);
+  const petals = Array.from({ length: 2 * count }, (_, index) =>
+    html`<path d="${index % 2 ? inner : outer}" opacity="${index % 2 ? 0.5 : 1}"
+      transform="rotate(${(180 * index) / count})"/>`);
+  return html`<svg class="emblem" viewBox="-26 -26 52 52" aria-hidden="true"><path
+    d="${core}"/>${petals}</svg>`;
+}
+
 /** A bank building, which no identicon resembles. */
 const internalAvatar = avatar('currentColor',
   'M3.5 1L6 2.7H1zM1.5 3.1h.8v1.8h-.8zM3.1 3.1h.8v1.8h-.8zM4.7 3.1h.8v1.8h-.8zM1 5.3h5V6H1z');
@@ -82,6 +121,17 @@ export const who = (address) => whoAt(address, `accounts/${address}`);
  */
 export const whoAt = (address, path) =>
   live(() => accountTag(identityOf(address.toLowerCase()), path));
+
+/**
+ * Like `who`, for a sentence that has the full address below it.
+ * @param {string} address
+ */
+export const nameOnly = (address) => live(() => {
+  const identity = identityOf(address.toLowerCase());
+  return !identity.name || identity.warning ? accountTag(identity)
+    : html`<span class="who">${quiet(`accounts/${identity.address}`,
+      avatarAndName(identity))}</span>`;
+});
 
 /** @param {string} name the purpose of an internal account that has no address yet */
 export const futureAccount = (name) => accountTag({ address: '', name, kind: 'module' }, null);
@@ -130,6 +180,17 @@ export const paragraph = (text, tone) => text && html`<p class="${tone}">${text}
 export const soft = (text) => paragraph(text, 'soft');
 export const small = (text) => paragraph(text, 'small soft');
 export const paragraphs = (lines) => lines.map((line) => paragraph(line));
+/** @type {(text: unknown, tone?: string) => unknown} a short state */
+export const badge = (text, tone) => html`<span class="badge ${tone}">${text}</span>`;
+/**
+ * Says that a chain is not real. `--demo` gives its chain ID this prefix.
+ * @param {{kind: string, chainID: string}} chain
+ */
+export const chainBadge = ({ kind, chainID }) =>
+  kind === 'dev' && badge(chainID.startsWith('demo-') ? 'Sample data' : 'Test network');
+/** @param {unknown[]} facts */
+export const metaLine = (facts) =>
+  paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
 export const listed = (tone, items, write) =>
   html`<ul class="${tone}">${items.map((item) => html`<li>${write(item)}</li>`)}</ul>`;
 
@@ -156,6 +217,10 @@ export function senderFlags(sender) {
 
 export const note = (tone, name, content) =>
   html`<div class="note ${tone}">${icon(name)}<div>${content}</div></div>`;
+
+/** @type {(head: string, text: string, actions?: unknown) => unknown} */
+export const emptyState = (head, text, actions) =>
+  html`<div class="empty">${paragraph(bold(head))}${soft(text)}${paragraph(actions, 'row')}</div>`;
 
 export const caution = (tone, head, text, rest) =>
   note(tone, 'alert', [paragraphs([bold(head), text]), rest]);
@@ -348,6 +413,21 @@ export function answered({ weights, ranks, options, allocation }) {
  */
 export const plainText = (text) =>
   html`<blockquote class="said raw" dir="auto">${text}</blockquote>`;
+
+/** @param {string} target */
+function website(target) {
+  const url = URL.canParse(target) && new URL(target);
+  // Credentials can make one host look like another.
+  if (!url || url.protocol !== 'https:' || url.username || url.password) return null;
+  return html`<p><a href="${url.href}" target="_blank"
+    rel="noopener noreferrer nofollow">${url.href}</a></p>`;
+}
+
+/** @param {{statement?: string, link?: string}} profile */
+export const profileStatement = ({ statement, link }) =>
+  (statement || link) &&
+  html`<div class="markdown">${statement && html`<p dir="auto">${statement}</p>`}
+    ${website(link)}</div>`;
 
 /**
  * A stacked bar with a threshold mark. All values are fractions of its width.

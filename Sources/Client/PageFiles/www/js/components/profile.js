@@ -4,7 +4,7 @@ import { short } from '../client/index.js';
 import { declaredIdentity, identityOf } from '../model/session.js';
 import { rememberProfileName } from '../model/text/labels.js';
 import { html } from './dom.js';
-import { accountTag } from './parts.js';
+import { accountTag, profileStatement } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {import('../model/light/seal.js').Profile} Profile */
@@ -33,21 +33,6 @@ export function delegateOption({ address, profile }) {
   const flag = warning ? ' (similar name)' : '';
   return [address, `${short(address)}${flag} ${isDeclared ? `“${name}”` : name}`];
 }
-
-/** @param {string} target */
-function website(target) {
-  const url = URL.canParse(target) && new URL(target);
-  // Credentials can make one host look like another.
-  if (!url || url.protocol !== 'https:' || url.username || url.password) return null;
-  return html`<p><a href="${url.href}" target="_blank"
-    rel="noopener noreferrer nofollow">${url.href}</a></p>`;
-}
-
-/** @param {Profile} profile */
-export const profileStatement = ({ statement, link }) =>
-  (statement || link) &&
-  html`<div class="markdown">${statement && html`<p dir="auto">${statement}</p>`}
-    ${website(link)}</div>`;
 
 /** @type {(address: string, profile: Profile) => unknown} */
 export const profileCard = (address, profile) =>

@@ -2,7 +2,7 @@
 
 import { hasOversight, hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
 import { chainNow } from '../model/clock.js';
-import { capital, date, duration, exact, grouped, left, ratioPercent }
+import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
 import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isRatification, isSeating,
   isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, seatsOf }
@@ -11,17 +11,17 @@ import { units } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
 import { streamFundings } from '../model/treasury/streams.js';
-import { answerText, verdict } from '../model/governance/tally.js';
+import { SIDES, answerText, nonAbstaining } from '../model/governance/tally.js';
 import { html } from './dom.js';
-import { asked, bdi, bold, caution, folded, futureAccount, link, listed, nodeWarnings, numbered,
-  paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
+import { asked, badge, bar, bdi, bold, caution, folded, futureAccount, icon, link, nodeWarnings,
+  numbered, paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
 import { amountOf, needsDryRun, series } from './say.js';
 import { markedOnce, sure, surePower } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
 export const phases = {
-  voting: { name: 'Voting', past: 'Voting opened',
+  voting: { name: 'Voting', icon: 'clock', past: 'Voting opened',
     remark: 'Only stake that had completed any warm-up by then counts.' },
   draft: { name: 'Draft', filter: 'Draft or nominating', icon: 'ring',
     past: 'Submitted as a draft' },
@@ -276,11 +276,11 @@ export function secondCallNotice(proposal) {
 export const ballotPath = ({ id, query }, deed, choice) =>
   asked(`do/${deed}`, { id, ...choice, ...(query.get('as') && { as: query.get('as') }) });
 
-/** @type {(page: Fields, answers: string[]) => unknown} */
-export const voteLinks = (page, answers) => paragraph(answers
+/** @type {(page: Fields, answers: string[], first?: unknown) => unknown} */
+export const voteLinks = (page, answers, first) => paragraph([first, answers
   .filter((answer) => answer !== 'veto' || !page.data?.proposal.vetoCountsAsNo).map((answer) =>
-  link(ballotPath(page, 'vote', { answer }), untranslated(capital(answer)), 'button plain')),
-'votes');
+  link(ballotPath(page, 'vote', { answer }), untranslated(capital(answer)),
+    `button plain ${answer}`))], 'votes');
 
 /** What the reader's own stake does in a vote. */
 export function mine(proposal) {
@@ -338,22 +338,27 @@ export const leaderText = ({ options, tally: { ranked: { leader }, tie } }) => (
   ? [userText(options[leader].label), tie ? ' is leading by the tie-break.' : ' is leading.']
   : 'No option qualifies yet.');
 
-/** @param {Fields} proposal */
-function briefFacts(proposal) {
-  const { status, endsAtMs, tally } = proposal;
-  if (status !== 'voting') return [phaseOf(proposal).name, remark(proposal)];
-  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
-  const weight = proposal.mine;
-  return [left(endsAtMs),
-    sure(proposal, isUnopposed ? bold('Passes unless opposed') : verdict(proposal).brief),
-    weight && (weight.ballot || !canCastBallot(weight) ? mine(proposal)
-      : weight.lent.some(({ votes }) => votes) && 'Your representative voted')];
-}
+/**
+ * Leaves out abstentions, so that the mark is where Yes must reach.
+ * @type {(votes: Record<string, bigint>, thresholds: Fields[]) => unknown}
+ */
+export const voteBar = (votes, [, approval]) =>
+  bar(SIDES.map((side) => [side, part(votes[side], nonAbstaining(votes))]), approval?.needed);
 
-/** @param {Fields[]} proposals shown with only their title, deadline and standing */
-export const briefList = (proposals) => listed('list brief', proposals, (proposal) =>
-  html`<h3>${titled(proposal, '')}</h3>${paragraph(briefFacts(proposal).map((fact) =>
-    fact && html`<span>${fact}</span> `), 'meta')}`);
+/** @param {number} count */
+export const votersText = (count) => `${grouped(count)} voter${count === 1 ? '' : 's'}`;
+
+/**
+ * A receipt keeps no count, so a node without its archive reports 0.
+ * @param {Fields} proposal
+ */
+export const voterCount = ({ tally: { ballots } }) => ballots > 0 && votersText(ballots);
+
+/** @param {Fields} proposal */
+export function phaseBadge(proposal) {
+  const { name, icon: symbol, tone } = phaseOf(proposal);
+  return badge([symbol && [icon(symbol), ' '], name], tone);
+}
 
 function amounts(from, to, asset, all) {
   // Another asset may take the number of one that is yet to be made.

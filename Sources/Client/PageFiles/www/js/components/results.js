@@ -2,7 +2,8 @@
 
 import { hasPart, rankedResult, rankedTie, winnerOf } from '../client/index.js';
 import { isLive } from '../model/governance/governance.js';
-import { verdict } from '../model/governance/tally.js';
+import { SIDES, headCount, nonAbstaining, verdict } from '../model/governance/tally.js';
+import { verdictOf } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
 import { capital, grouped, part, percent } from '../model/text/format.js';
 import { html } from './dom.js';
@@ -21,27 +22,14 @@ import {
   small,
   userText,
 } from './parts.js';
+import { voteBar, votersText } from './proposals.js';
 import { series } from './say.js';
 import { archived, sure } from './verification.js';
 
 /** @typedef {Record<string, bigint>} Votes */
 /** @typedef {Record<string, any>} Threshold one of the `lines` of `verdict` */
 
-const SIDES = ['yes', 'no', 'veto'];
-
-/** @param {Votes} votes */
-const nonAbstaining = ({ yes, no, veto }) => yes + no + veto;
-
-/**
- * Leaves out abstentions, so that the mark is where Yes must reach.
- * @param {Votes} votes
- * @param {Threshold[]} thresholds
- */
-export const voteBar = (votes, [, approval]) =>
-  bar(
-    SIDES.map((side) => [side, part(votes[side], nonAbstaining(votes))]),
-    approval?.needed,
-  );
+/** @typedef {ReturnType<typeof headsOf>} Heads */
 
 /** @type {(proposal: Record<string, any>, threshold: Threshold) => unknown} */
 const thresholdRow = (proposal, { id, name, share, of, threshold, isMet, state }) =>
@@ -52,11 +40,24 @@ const thresholdRow = (proposal, { id, name, share, of, threshold, isMet, state }
       ${archived(proposal, isMet ? 'Met' : state)}</span></p>`;
 
 /**
- * A receipt keeps no count, so a node without its archive reports 0.
- * @param {Record<string, any>} proposal
+ * Head counts from the ballots that have loaded. `text` writes one: as a minimum while ballots are
+ * missing, and marked unless all of them are verified.
+ * @param {{proposal: Record<string, any>, votes?: Record<string, any>[]}} data
  */
-export const voterCount = ({ tally: { ballots } }) =>
-  ballots > 0 && `${grouped(ballots)} voter${ballots === 1 ? '' : 's'}`;
+export function headsOf({ proposal, votes = [] }) {
+  const count = headCount(proposal, votes);
+  const isPartial = count.total < proposal.tally.ballots;
+  const source = votes.find((each) => verdictOf(each) !== 'passed') ?? proposal;
+  /** @param {number} [number] */
+  const text = (number = 0) =>
+    count.total > 0 &&
+    (number > 0 || !isPartial) &&
+    sure(source, isPartial ? `${grouped(number)}+ voters` : votersText(number));
+  return { ...count, isPartial, text };
+}
+
+/** @type {(amount: unknown, voters: unknown) => unknown} */
+export const stakeAndHeads = (amount, voters) => [amount, voters && [' · ', voters]];
 
 /** @param {Votes} votes */
 const isTied = ({ yes, no, veto }) => yes > 0n && yes === no + veto;
@@ -65,17 +66,24 @@ const isTied = ({ yes, no, veto }) => yes > 0n && yes === no + veto;
  * @param {Record<string, any>} proposal
  * @param {{votes: Votes, lines: Threshold[]}} verdict
  * @param {unknown} explanation how the thresholds decide the vote
+ * @param {Heads} [heads]
  */
-export function results(proposal, { votes, lines }, explanation) {
+export function results(proposal, { votes, lines }, explanation, heads = headsOf({ proposal })) {
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
-  const options = SIDES.filter((option) => option !== 'veto' || !proposal.vetoCountsAsNo);
-  const shares = [...options, 'abstain'].map(
-    (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
-      ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
-      <dd>${sure(proposal, chain.staked(votes[option]))}</dd></div>`,
-  );
+  const shares = [...SIDES, 'abstain']
+    .filter(
+      (option) => votes[option] || option === 'yes' || (option === 'no' && !proposal.election),
+    )
+    .map(
+      (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
+        ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
+        <dd>${stakeAndHeads(
+          sure(proposal, chain.staked(votes[option])),
+          heads.text(heads.answers[option]),
+        )}</dd></div>`,
+    );
   const veto = proposal.vetoCountsAsNo ? 'A Veto is recorded as No.' : 'Veto also counts as No.';
   const help = `The mark on the bar is the approval threshold. ${veto}`;
   return [
@@ -126,8 +134,8 @@ export function holdProgress(proposal) {
  */
 const source = (proposal) => (proposal.isReceipt ? null : proposal);
 
-/** @type {(proposal: Fields, result: Result, index: number) => unknown} */
-function supportRow(proposal, { matrix, qualified, leader }, index) {
+/** @type {(proposal: Fields, result: Result, heads: Heads, index: number) => unknown} */
+function supportRow(proposal, { matrix, qualified, leader }, heads, index) {
   const none = matrix.length - 1;
   const [yes, no] = [matrix[index][none], matrix[none][index]];
   const { votes, lines, failing } = verdict({ ...proposal, tally: { ...proposal.tally, yes, no } });
@@ -135,10 +143,18 @@ function supportRow(proposal, { matrix, qualified, leader }, index) {
   const status = qualified.includes(index)
     ? [icon('check'), ' ', index === leader ? bold(first) : 'Qualified']
     : [icon('ring'), ` Not qualified (${failing?.name.toLowerCase()})`];
-  const support = `Accepted by ${chain.staked(yes)}, rejected by ${chain.staked(no)}`;
+  /** @type {(verb: string, stake: bigint, voters: number) => unknown} */
+  const support = (verb, stake, voters) =>
+    small(
+      stakeAndHeads(
+        sure(source(proposal), `${verb} by ${chain.staked(stake)}`),
+        heads.text(voters),
+      ),
+    );
   return html`<p class="threshold"><b>${index + 1}. ${userText(proposal.options[index].label)}</b>
     <span>${sure(source(proposal), status)}</span></p>${voteBar(votes, lines)}
-    ${small(sure(source(proposal), support))}`;
+    ${support('Accepted', yes, heads.options[index].yes)}
+    ${support('Rejected', no, heads.options[index].no)}`;
 }
 
 /** @type {(proposal: Fields, result: Result) => unknown} */
@@ -184,14 +200,15 @@ function tieNotice(proposal, result) {
   );
 }
 
-/** @type {(proposal: Fields, explanation: unknown) => unknown} */
-export function rankedResults(proposal, explanation) {
+/** @type {(proposal: Fields, explanation: unknown, heads: Heads) => unknown} */
+export function rankedResults(proposal, explanation, heads) {
   const result = rankedResult(proposal);
-  const row = supportRow.bind(null, proposal, result);
+  const row = supportRow.bind(null, proposal, result, heads);
+  const answers = { ...heads.answers, ...heads.options[result.best] };
   return html`${tieNotice(proposal, result)}
     ${listed('stack support', [...proposal.options.keys()], row)}
     ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
-    ${small('Ranking an option above None counts as Yes, and below None as No.')}
-    ${results(proposal, verdict(proposal), explanation)}`;
+    ${small('Accepting this option counts as Yes, and rejecting it as No.')}
+    ${results(proposal, verdict(proposal), explanation, { ...heads, answers })}`;
 }

@@ -9,8 +9,8 @@ import { descriptions, learnCode, learnUnit, units } from '../model/light/seal.j
 import { chain } from '../model/session.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html, live } from './dom.js';
-import { bdi, folded, inFull, link, mono, numbered, paragraph, paragraphs, quiet, shell, small,
-  soft, untranslated, userText, who } from './parts.js';
+import { bdi, folded, inFull, link, mono, nameOnly, numbered, paragraph, paragraphs, quiet, shell,
+  small, soft, untranslated, userText, who } from './parts.js';
 import { sure } from './verification.js';
 
 export const topics = {
@@ -167,6 +167,9 @@ const streamLink = (id) => live(() => {
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
   (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));
 
+/** For sentences whose accounts `paymentList` gives in full. */
+const fillPayees = (sentence, fields) => fill(sentence, fields, nameOnly);
+
 /** @param {number | string} delayMs */
 const afterExecution = (delayMs) =>
   (Number(delayMs) ? `${exactDuration(delayMs)} after execution` : 'execution');
@@ -177,7 +180,7 @@ function streamText({ recipient, asset, schedule }) {
   const isRelative = kind.startsWith('relative');
   const when = isRelative ? afterExecution : date;
   const sentence = (total, vesting) => html`The treasury sets ${amountOf(total, asset)} aside for
-    ${who(recipient)}, vesting ${vesting}.`;
+    ${nameOnly(recipient)}, vesting ${vesting}.`;
   if (kind === 'tranches' || kind === 'relativeTranches') {
     return sentence(tranches.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
       tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
@@ -225,7 +228,7 @@ function spendText({ payments }) {
   return payments.length > INLINE_PAYMENTS_MAX
     ? html`The treasury pays ${totals(payments)} in ${payments.length} payments.`
     : html`The treasury pays ${series(payments.map((each) =>
-      fill('{recipient} {amount}', each)))}.`;
+      fillPayees('{recipient} {amount}', each)))}.`;
 }
 
 /**
@@ -337,25 +340,27 @@ const decisions = {
   spend: spendText,
   stream: streamText,
   recallStream: 'The treasury cancels {stream}, pays what is claimable and takes back the rest.',
-  budget: (each) => fill(`The treasury gives {manager} a budget of {amount}, available
+  budget: (each) => fillPayees(`The treasury gives {manager} a budget of {amount}, available
     ${Number(each.over) ? 'gradually over {over}, starting at zero' : 'at once'}. ${unspent}`, each),
-  grant: (each) => ['The treasury grants ', totals(each.milestones), fill(` to {recipient}, paid as
-    {reviewer} approves each milestone: {milestones}. ${unspent}`, each)],
-  vesting: (each) => fill(`The treasury gives {recipient} {amount}, vesting over {over}${
+  grant: (each) => ['The treasury grants ', totals(each.milestones), fillPayees(` to {recipient},
+    paid as {reviewer} approves each milestone: {milestones}. ${unspent}`, each)],
+  vesting: (each) => fillPayees(`The treasury gives {recipient} {amount}, vesting over {over}${
     Number(each.cliff) ? ' with a cliff of {cliff}' : ''}. It cannot be cancelled, and all of it can
     be staked and vote.`, each),
   describe: (each) => (profileFields(each).length
     ? ['The community’s profile is replaced with ', profileFields(each), '.']
     : 'The community’s profile is removed.'),
-  appointCommittee: `The committee {name} is seated with {members}, for {term}. Its approval
-    threshold is {threshold}. They replace any sitting members.`,
+  appointCommittee: (each) => [fill('The committee {name} is seated with ', each),
+    each.members.length ? series(each.members.map(nameOnly)) : 'nobody',
+    fill(`, for {term}. Its approval threshold is {threshold}. They replace any sitting
+      members.`, each)],
   electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of
     the committee {name}, for {term}, replacing any members. Each motion needs {threshold}
     approval${each.threshold === 1 ? '' : 's'}.`, each),
   suspendCommittee: `The committee {name} is suspended for 60 days, or until it is seated again.
     This voids its open motions.`,
   createAsset: assetText,
-  mint: 'The chain mints {amount} for {recipient}.',
+  mint: (each) => fillPayees('The chain mints {amount} for {recipient}.', each),
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
   upgrade: `The protocol upgrade {name} activates {window},
     as soon as validators with 80% of the voting power are ready.`,

@@ -24,13 +24,14 @@ import {
   link,
   more,
   paragraph,
+  profileStatement,
   section,
   small,
   soft,
   terminal,
   userText,
 } from '../components/parts.js';
-import { declaredName, profileStatement } from '../components/profile.js';
+import { declaredName } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
 import { topics } from '../components/say.js';
 import { requireCommunity } from '../components/unavailable.js';

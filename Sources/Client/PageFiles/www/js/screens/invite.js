@@ -50,6 +50,7 @@ import {
   inFull,
   link,
   paragraph,
+  profileStatement,
   select,
   small,
   terms,
@@ -58,7 +59,7 @@ import {
   validatorChoice,
   who,
 } from '../components/parts.js';
-import { delegateOption, profileCard, profileStatement } from '../components/profile.js';
+import { delegateOption, profileCard } from '../components/profile.js';
 import {
   confirmPhrase,
   phraseFields,

@@ -4,15 +4,16 @@ import { answers, hasCrypto, hasPart, isRanked, signersOf, slatesIn } from '../c
 import { held } from '../model/governance/attachments.js';
 import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
-import { date, duration, left, ratioPercent } from '../model/text/format.js';
+import { date, duration, grouped, left, percent, ratioPercent } from '../model/text/format.js';
 import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isLive,
   isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
   petitionNeeded, votingStart, votingStartText, warmUpEnd, warmUpText, withdrawalCost }
   from '../model/governance/governance.js';
 import { gather, get } from '../model/node.js';
 import { listBallots, provenProposal, provenWeight } from '../model/governance/proposals.js';
+import { pendingActions } from '../model/governance/roles.js';
 import { ballotCacheMs } from '../model/refresh.js';
-import { actorFor, chain, me } from '../model/session.js';
+import { actorFor, chain, me, membershipIn } from '../model/session.js';
 import { verdict } from '../model/governance/tally.js';
 import { Thread, mutedAuthors } from '../model/governance/thread.js';
 import { discussion } from '../components/comments.js';
@@ -23,18 +24,18 @@ import { html } from '../components/dom.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
-  link, listed, numbered, paragraph, prose, section, small, soft, terminal, times, userText, who }
-  from '../components/parts.js';
+  link, listed, note, numbered, paragraph, prose, section, small, soft, terminal, times,
+  userText, who } from '../components/parts.js';
 import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
-  petitionSizes, petitionTitle, phaseOf, proposalWarnings, ratificationNotice, reducedTestText,
-  seatingNotices, seatingWait, secondCallNotice, titleOf, voteLinks }
+  petitionSizes, petitionTitle, phaseBadge, phaseOf, proposalWarnings, ratificationNotice,
+  reducedTestText, seatingNotices, seatingWait, secondCallNotice, titleOf, voteLinks, voterCount }
   from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
-import { holdProgress, rankedResults, results, voterCount } from '../components/results.js';
+import { headsOf, holdProgress, rankedResults, results } from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
-import { effects, needsDryRun, particulars, refund } from '../components/say.js';
+import { effects, needsDryRun, particulars, refund, series } from '../components/say.js';
 import { loadUpgradePreviews, upgradePreview } from '../components/upgrades.js';
 import { archiveNotice, archived, markedOnce, sure, surePower } from '../components/verification.js';
 
@@ -71,6 +72,17 @@ async function outlookOf(voter) {
     : warmUpEnd()) };
 }
 
+/**
+ * The open motions in which a committee is deciding its ballot. Unverified, so they are only links.
+ * @type {(proposal: Record<string, any>, voter?: string) => Promise<number[]>}
+ */
+async function ballotMotions({ id, status }, voter) {
+  if (status !== 'voting' || !voter || !membershipIn(voter)) return [];
+  const pending = await pendingActions(voter).catch(() => []);
+  return pending.filter(({ type, proposal }) => type.startsWith('cast') && Number(proposal) === id)
+    .map(({ motion }) => motion);
+}
+
 export function load({ id, query, recall, state }) {
   state.thread ??= new Thread();
   state.ballotsMax ??= BALLOTS_PER_PAGE;
@@ -84,6 +96,7 @@ export function load({ id, query, recall, state }) {
       outlook: weight?.then(({ power }) => power === '0' && recall('outlook', () => outlookOf(voter))),
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
+      motions: proposal.then((each) => ballotMotions(each, voter)),
       opening: proposal.then(openingNotices),
       seating: proposal.then(seatingNotices), related: proposal.then(proposalWarnings),
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
@@ -104,14 +117,14 @@ export function load({ id, query, recall, state }) {
 }
 
 const top = ({ proposal }) => heading(prose(titleOf(proposal)), '',
-  html`<span>Proposal ${proposal.id}${isRatification(proposal) ? ', opened automatically'
-    : [' by ', who(proposal.proposer)]}</span>
-      <span>${phaseOf(proposal).name}${proposal.status === 'voting'
-    && ` until ${date(proposal.endsAtMs)} (${left(proposal.endsAtMs)})`}</span>
-      ${proposal.revisions?.count > 1
-    && html`<a href="#revisions">Revision ${proposal.revisions.count}</a>`}
-      ${proposal.comments
-    && html`<a href="#discussion">Comments: ${proposal.comments.count}</a>`}`);
+  [phaseBadge(proposal), proposal.status === 'voting' && html` <span>${left(proposal.endsAtMs)}<span
+    class="roomy">, until ${date(proposal.endsAtMs)}</span></span>`,
+  proposal.revisions?.count > 1
+    && html` <a href="#revisions">Revision ${proposal.revisions.count}</a>`,
+  proposal.comments?.count > 0
+    && html` <a href="#discussion">Comments: ${proposal.comments.count}</a>`],
+  small([`Proposal ${proposal.id}`,
+    isRatification(proposal) ? ', opened automatically' : [' by ', who(proposal.proposer)]]));
 
 function tried({ dryRun, status, actions, conditions, isReceipt }) {
   if (!dryRun || (!actions.length && !conditions.length)) return '';
@@ -356,7 +369,20 @@ function requirement(proposal, { failing, isReduced }) {
     failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
 }
 
-function outcome({ data: { proposal, canReopen, opening } }) {
+/** Head counts come from the ballots, and a large vote loads only the first of them. */
+function headCountNotice({ data: { proposal, votes, ballotsMax }, state, reload }, heads) {
+  const countAll = () => {
+    state.ballotsMax = proposal.tally.ballots + BALLOTS_PER_PAGE;
+    reload();
+  };
+  return heads.isPartial && votes.length >= ballotsMax && paragraph([
+    `Head counts cover ${grouped(heads.total)} ballots.`,
+    button('Count all', countAll, 'plain slim')], 'row small soft');
+}
+
+function outcome(page) {
+  const { proposal, canReopen, opening } = page.data;
+  const heads = headsOf(page.data);
   const { status, totalPower, tally: { ranked } } = proposal;
   const isVoting = status === 'voting';
   const result = verdict(proposal);
@@ -367,8 +393,9 @@ function outcome({ data: { proposal, canReopen, opening } }) {
     : story(proposal, canReopen, opening?.delay);
   return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
-      && markedOnce('this count', () => (ranked && isRanked(proposal)
-        ? rankedResults(proposal, explanation) : results(proposal, result, explanation))),
+      && markedOnce('this count', () => [ranked && isRanked(proposal)
+        ? rankedResults(proposal, explanation, heads)
+        : results(proposal, result, explanation, heads), headCountNotice(page, heads)]),
     [paragraph([bold(head), voters && [' ', archived(proposal, voters), '.']]), soft(text)]);
 }
 
@@ -424,7 +451,17 @@ const ownVote = (data) => [weighs(powerTitle(data.voter),
   data.weight.ballot ? paragraph(['You voted ', castBy(data.voter, data.weight.ballot, data),
     '. You can change it until voting ends.'], 'small') : lent(data)];
 
-const ballotLinks = (page) => voteLinks(page, answers);
+function ballotLinks(page) {
+  const { proposal, weight } = page.data;
+  const share = percent(weight.cappedPower ?? weight.power, proposal.totalPower);
+  const majority = verdict(proposal).lines[1].threshold.replace(' required', '');
+  return [voteLinks(page, answers), small(['Votes count by stake: you hold ',
+    surePower(weight, share === '0%' ? 'under 0.1%' : share), `, and Yes needs ${majority}.`])];
+}
+
+const motionNotice = ({ motions = [] }) => motions.length > 0 && note('small', 'clock',
+  ['The committee is deciding its vote in ', series(motions.map((id) => numbered('motion', id))),
+    '. Approve or reject that before you open another.']);
 
 /** What is possible in the other phases, each with a button that says what comes next. */
 function deeds({ proposal, ownDeposit, canReopen }) {
@@ -461,7 +498,8 @@ function actionPanel(page) {
   if (data.proposal.status === 'voting') {
     const form = data.electionViews?.electionBallot
       ?? (isRanked(data.proposal) ? rankingForm : ballotLinks);
-    return [bystander(data) ?? [ownVote(data), costNotice(page, { payer: data.voter }), form(page)],
+    return [bystander(data) ?? [ownVote(data), motionNotice(data),
+      costNotice(page, { payer: data.voter }), form(page)],
       data.proposal.proposer === me?.address && !data.proposal.election
       && !data.proposal.tally.secondCall?.started && !isSuspension(data.proposal)
       && paragraph(link(`do/cancel?id=${id}`, 'Withdraw proposal'))];
@@ -479,6 +517,8 @@ export function view(page) {
   const isVoting = proposal.status === 'voting';
   const electsNow = isVoting && proposal.election && !bystander(data);
   const actions = actionPanel(page);
+  // An election's ballot is so long that it needs the side column for itself.
+  const result = html`<div class="panel result ${electsNow ? '' : 'side'}">${outcome(page)}</div>`;
   return html`<div class="two decision ${electsNow ? 'even' : ''}">
     <div class="main">${top(data)}${electionViews?.electionResult(data)}
       ${ratificationNotice(proposal)}${isVoting && electionViews?.ratificationStatus(proposal)}
@@ -487,12 +527,11 @@ export function view(page) {
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${!electsNow && data.seating?.restructuring}
       ${effect(data)}${holdProgress(proposal)}
-      ${data.upgrades?.map(upgradePreview)}${!isVoting && outcome(page)}</div>
-    ${actions && html`<aside id="ballot" aria-label="Actions"
-      class="panel ${proposal.tally.ranked || proposal.election ? '' : 'stick'}">
+      ${data.upgrades?.map(upgradePreview)}</div>${!isVoting && result}
+    ${actions && html`<aside id="ballot" aria-label="Actions" class="panel side">
       ${electsNow && data.seating?.restructuring}${actions}</aside>`}
     <div class="main">${proposal.body && proposalText(proposal.body)}${documentList(page)}
-      ${!electsNow && electionViews?.candidateList(proposal)}${isVoting && outcome(page)}
-      ${!proposal.election && revisionHistory(page)}
+      ${!electsNow && electionViews?.candidateList(proposal, data.votes)}</div>${isVoting && result}
+    <div class="main">${!proposal.election && revisionHistory(page)}
       ${discussion(page)}${ballots(page)}${details(data)}</div></div>`;
 }

@@ -1,20 +1,14 @@
 // The proposal list. Its search text and status filter are kept in the URL.
 // `?subscribe` shows the feed and the calendar instead.
 
-import { hasCommunity, hasPart } from '../client/index.js';
-import { expectsSecondCall } from '../model/governance/governance.js';
+import { hasCommunity } from '../client/index.js';
 import { searchProposals } from '../model/governance/proposals.js';
-import { verdict } from '../model/governance/tally.js';
 import { chain } from '../model/session.js';
-import { left } from '../model/text/format.js';
+import { proposalList } from '../components/cards.js';
 import { html } from '../components/dom.js';
-import { asked, column, copy, goTo, heading, icon, link, listed, mono, more, paragraph, small, soft,
-  terms, time } from '../components/parts.js';
-import { leaderText, mine, phaseOf, phases, proposerText, remark, titled }
-  from '../components/proposals.js';
-import { voteBar, voterCount } from '../components/results.js';
-import { effects } from '../components/say.js';
-import { sure } from '../components/verification.js';
+import { asked, column, copy, emptyState, goTo, heading, link, mono, more, paragraph, small, terms }
+  from '../components/parts.js';
+import { phases } from '../components/proposals.js';
 
 const withoutEmpty = (query) =>
   Object.fromEntries(Object.entries(query).filter(([, text]) => text));
@@ -29,45 +23,15 @@ export function load({ query, recall }) {
     q ? null : 'gov');
 }
 
-function standing(proposal) {
-  const { status, endsAtMs, tally } = proposal;
-  if (status !== 'voting') {
-    const { name, icon: symbol, tone } = phaseOf(proposal);
-    return html`<span></span><div class="verdict small ${tone}">${icon(symbol)} ${name}</div>
-      <div class="mine small soft">${remark(proposal)}</div>`;
-  }
-  const { votes, lines, brief, failing } = verdict(proposal);
-  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
-  const detail = failing ? `${failing.name}: ${failing.state}`
-    : tally.ranked ? leaderText(proposal) : 'Meets all thresholds';
-  return html`<div class="glyph">${voteBar(votes, lines)}
-    ${small(sure(proposal, `${lines[1].share} ${tally.ranked ? 'accept' : 'Yes'}`))}</div>
-    <div class="verdict small"><b>${brief}</b>
-      ${soft(isUnopposed ? 'Passes unless opposed' : detail)}</div>
-    <div class="mine small"><b>${left(endsAtMs)}</b>${soft(mine(proposal))}</div>`;
-}
-
-/** @param {Record<string, any>} proposal */
-function byline(proposal) {
-  const { submittedAtMs, comments } = proposal;
-  const facts = [proposerText(proposal),
-    // A receipt keeps only its last step.
-    hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
-    voterCount(proposal), comments && `${comments.count} comment${comments.count === 1 ? '' : 's'}`];
-  return paragraph(facts.map((fact) => fact && html`<span>${fact}</span> `), 'meta');
-}
-
-export const proposalList = (proposals) => listed('list', proposals, (proposal) =>
-  html`<div><h3>${titled(proposal, '')}</h3>
-    ${soft(effects(proposal)[0])}${small(effects(proposal).length > 1
-    && `This is the first of ${proposal.actions.length} actions.`)}
-    ${byline(proposal)}</div>
-    ${standing(proposal)}`);
-
-function controls({ q = '', status = '' }) {
+/** Offers only the statuses that occur, once the whole list is known. */
+function controls({ q = '', status = '' }, { items, next }, isPaged) {
+  const isWhole = !q && !status && !next && !isPaged;
+  if (isWhole && items.length < 2) return null;
+  const isOffered = (id) => !id || (isWhole ? items.some((each) => each.status === id)
+    : id !== 'draft' || hasCommunity(chain));
   const search = (typed) => goTo('proposals', withoutEmpty({ q: typed.get('q').trim(), status }));
   const filters = Object.entries({ '': { name: 'All' }, ...phases }).map(([id, phase]) =>
-    (id !== 'draft' || hasCommunity(chain)) && html`<a aria-current="${id === status && 'true'}"
+    isOffered(id) && html`<a aria-current="${id === status && 'true'}"
       href="#/${asked('proposals', withoutEmpty({ q, status: id }))}">${phase.filter
       ?? phase.name}</a>`);
   return html`<form class="row" role="search" @submit="${search}">
@@ -100,14 +64,16 @@ const subscriptions = () => column(heading('Subscribe', '', link('proposals', 'P
 export function view({ data, query }) {
   if (query.has('subscribe')) return subscriptions();
   const filter = filterOf(query);
-  const empty = filter.q || filter.status ? 'No matching proposals.' : 'No proposals yet.';
+  const empty = filter.q || filter.status ? paragraph('No matching proposals.')
+    : emptyState('No proposals yet.', 'Start with a poll, or ask the treasury for a payment.');
   return html`${heading('Proposals', 'Stakers vote, and approved proposals execute automatically.',
     '', paragraph([link('propose', 'New proposal', 'button'),
       hasCommunity(chain) && link('delegates', 'Delegate your votes'),
       link('proposals?subscribe', 'Subscribe')], 'row'))}
-    <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>${controls(filter)}
+    <section aria-labelledby="found"><h2 id="found" class="hear">Results</h2>
+      ${controls(filter, data, query.has('cursor'))}
       ${data.items.length ? proposalList(data.items)
-    : paragraph(data.next ? 'No matches so far.' : empty)}
+    : data.next ? paragraph('No matches so far.') : empty}
       ${more('proposals', data, filter.q ? 'Search older proposals' : 'Older proposals', filter)}
     </section>`;
 }

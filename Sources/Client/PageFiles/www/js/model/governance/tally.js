@@ -6,6 +6,12 @@ import { capital, percent, ratioPercent } from '../text/format.js';
 import { expectsSecondCall } from './governance.js';
 import { chain } from '../session.js';
 
+/** The answers that approval is measured against. */
+export const SIDES = ['yes', 'no', 'veto'];
+
+/** @param {Record<string, bigint>} votes */
+export const nonAbstaining = ({ yes, no, veto }) => yes + no + veto;
+
 const amounts = (source) => byAnswer((answer) => BigInt(source[answer]));
 
 /** What of a weight falls to each answer; shares are in basis points. */
@@ -36,7 +42,7 @@ function tallyWith({ tally, vetoCountsAsNo }, weight, answer) {
 function linesOf(proposal, votes, isReduced) {
   const { totalPower, rules, election } = proposal;
   const total = BigInt(totalPower ?? 0);
-  const voiced = votes.yes + votes.no + votes.veto;
+  const voiced = nonAbstaining(votes);
   const line = (id, name, value, whole, ratio = rules[id]) => {
     const { numerator, denominator } = ratio;
     const [n, d] = [BigInt(numerator), BigInt(denominator)];
@@ -120,3 +126,33 @@ export const answerText = (weights) => {
 /** The answer with the greatest part, which gives a ballot its colour. */
 export const mainAnswer = (weights) =>
   answers.reduce((best, answer) => (weights[answer] > weights[best] ? answer : best));
+
+/**
+ * @typedef {object} HeadCount
+ * @property {number} total
+ * @property {Record<string, number>} answers a split ballot counts for each of its answers
+ * @property {Map<string, number>} candidates by address
+ * @property {{yes: number, no: number}[]} options who ranks each above and below None
+ */
+
+/**
+ * How many accounts made each choice. A representative counts once, whatever it received.
+ * @type {(proposal: Record<string, any>, ballots: Record<string, any>[]) => HeadCount}
+ */
+export function headCount({ options, vetoCountsAsNo }, ballots) {
+  const distinct = [...new Map(ballots.map((each) => [each.voter, each])).values()];
+  const count = (test) => distinct.filter(test).length;
+  const candidates = new Map();
+  for (const { candidate } of distinct.flatMap(({ allocation }) => allocation ?? [])) {
+    candidates.set(candidate, (candidates.get(candidate) ?? 0) + 1);
+  }
+  return {
+    total: distinct.length, candidates,
+    answers: byAnswer((answer) => count(({ weights }) =>
+      weights[answer] || (vetoCountsAsNo && answer === 'no' && weights.veto))),
+    options: (options ?? []).map((_, index) => ({
+      yes: count(({ ranks }) => ranks && ranks[index] < ranks.at(-1)),
+      no: count(({ ranks }) => ranks && ranks[index] > ranks.at(-1)),
+    })),
+  };
+}

@@ -1,0 +1,120 @@
+// Proposals in lists: a card with the state, the deadline and, for an open vote, its tally.
+
+import { countElection, hasPart } from '../client/index.js';
+import { canCastBallot, expectsSecondCall } from '../model/governance/governance.js';
+import { verdict } from '../model/governance/tally.js';
+import { left, part } from '../model/text/format.js';
+import { html } from './dom.js';
+import { badge, bar, listed, metaLine, small, soft, time } from './parts.js';
+import {
+  leaderText,
+  mine,
+  phaseBadge,
+  phaseOf,
+  proposerText,
+  remark,
+  titled,
+  voteBar,
+  voterCount,
+} from './proposals.js';
+import { effects } from './say.js';
+import { sure } from './verification.js';
+
+/** @typedef {Record<string, any>} Fields */
+
+/**
+ * Every candidate's share, with the projected winners first.
+ * @param {Fields} proposal
+ */
+function candidateBar(proposal) {
+  const { winners } = countElection(proposal);
+  return bar(
+    [...proposal.election.candidates]
+      .sort((one, other) => other.votes - one.votes)
+      .map(({ account, votes }) => [
+        `seat ${winners.includes(account) ? 'yes' : 'abstain'}`,
+        part(votes, proposal.tally.yes),
+      ]),
+  );
+}
+
+/**
+ * An open vote's badge, its bar, and what the bar shows.
+ * @param {Fields} proposal
+ */
+function standing(proposal) {
+  const { tally, election } = proposal;
+  const { votes, lines, brief, failing } = verdict(proposal);
+  const isUnopposed = expectsSecondCall(tally) || tally.secondCall?.decisive;
+  const state = isUnopposed
+    ? badge(sure(proposal, 'Passes unless opposed'), 'care')
+    : badge(sure(proposal, brief), failing ? '' : 'yes');
+  if (election) {
+    const summary = `${election.seats} of ${election.candidates.length} win`;
+    return { state, failing, chart: candidateBar(proposal), summary };
+  }
+  const summary = tally.ranked ? leaderText(proposal) : `${lines[1].share} Yes`;
+  return { state, failing, chart: voteBar(votes, lines), summary: tally.ballots > 0 && summary };
+}
+
+/**
+ * Home's to-do list already asks for the votes that are still to be cast.
+ * @param {Fields} proposal
+ */
+function ownPart(proposal) {
+  const weight = proposal.mine;
+  if (!weight) return null;
+  if (weight.ballot || !canCastBallot(weight)) return mine(proposal);
+  return [...weight.lent].some(({ votes }) => votes) && 'Your representative voted';
+}
+
+/** @param {Fields} proposal */
+function description(proposal) {
+  const { submittedAtMs, comments, actions, status } = proposal;
+  const [first, ...others] = effects(proposal);
+  return [
+    soft(first),
+    small(others.length > 0 && `This is the first of ${actions.length} actions.`),
+    metaLine([
+      proposerText(proposal),
+      // A receipt keeps only its last step.
+      hasPart(proposal, 'timeline') && submittedAtMs && time(submittedAtMs),
+      status !== 'voting' && voterCount(proposal),
+      comments?.count > 0 && `${comments.count} comment${comments.count === 1 ? '' : 's'}`,
+    ]),
+  ];
+}
+
+/** @type {(proposal: Fields, isDetailed: boolean) => unknown} */
+function card(proposal, isDetailed) {
+  const vote = proposal.status === 'voting' && standing(proposal);
+  const tally =
+    vote &&
+    html`<div class="tally">${vote.chart}${metaLine([
+      vote.summary && sure(proposal, vote.summary),
+      voterCount(proposal),
+      isDetailed && vote.failing && `${vote.failing.name}: ${vote.failing.state}`,
+      isDetailed ? mine(proposal) : ownPart(proposal),
+    ])}</div>`;
+  return html`<h3>${titled(proposal, '')}</h3>
+    <p class="state">${vote ? vote.state : phaseBadge(proposal)}
+      <span>${vote ? left(proposal.endsAtMs) : remark(proposal)}</span></p>
+    ${isDetailed && description(proposal)}${tally}`;
+}
+
+/** @param {Fields[]} proposals open votes */
+export const voteCards = (proposals) =>
+  listed('list deck', proposals, (/** @type {Fields} */ each) => card(each, false));
+
+/** @param {Fields[]} proposals shown with what they do and who proposed them */
+export const proposalList = (proposals) =>
+  listed('list deck rows', proposals, (/** @type {Fields} */ each) => card(each, true));
+
+/** @param {Fields[]} proposals that are not being voted on, with only their title and phase */
+export const briefList = (proposals) =>
+  listed(
+    'list brief',
+    proposals,
+    (/** @type {Fields} */ each) =>
+      html`<h3>${titled(each, '')}</h3>${metaLine([phaseOf(each).name, remark(each)])}`,
+  );
