@@ -63,6 +63,16 @@ import Testing
         #expect(rows.allSatisfy { $0.hasPrefix("  > ") && $0.columnCount <= columns })
     }
 
+    @Test(arguments: ["\u{A0}", "\u{2800}", "\u{3164}", " ", "\n"])
+    func `a title cannot forge a field`(blank: String) {
+        for padding in 1..<90 {
+            let title = String(repeating: "x", count: padding) + " \(blank)\(blank)Pays  5 ALT"
+            let rows = Renderer(columns: 80).render([.title(title), .sentence(title)])
+            #expect(!rows.dropFirst().contains { $0.hasPrefix(blank + blank + "Pays") })
+            #expect(!rows.contains { $0.contains("\n") })
+        }
+    }
+
     @Test func `an excerpt says how much is left`() {
         let rows = Renderer().render([.quote("a\n\nb\nc\nd", linesMax: 2)])
         #expect(rows == ["  > a", "  > b", "  (2 more lines)"])

@@ -44,7 +44,9 @@ public enum FittedText {
     static func wrapped(_ text: String, width: Int) -> [String] {
         var rows: [String] = []
         var row = ""
-        let pieces = words(of: text).flatMap { word in
+        // A user's blank characters must not indent a row, so that it looks like a field.
+        let spaced = String(text.map { $0.isBlank ? " " : $0 })
+        let pieces = words(of: spaced).flatMap { word in
             word.columnCount <= width || isPasted(word) ? [word] : broken(word, width: width)
         }
         for word in pieces {
@@ -117,6 +119,13 @@ public enum FittedText {
             numberParts = isNumber ? numberParts + (isGroup ? 0 : 1) : 0
         }
         return words
+    }
+}
+
+extension Character {
+    /// Whitespace, the Braille blank and the Hangul fillers.
+    fileprivate var isBlank: Bool {
+        isWhitespace || ["\u{2800}", "\u{115F}", "\u{1160}", "\u{3164}", "\u{FFA0}"].contains(self)
     }
 }
 

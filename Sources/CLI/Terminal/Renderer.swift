@@ -49,16 +49,27 @@ public struct Renderer: Sendable {
         switch line.content {
         case .sentence(let mark):
             let text = columns == nil ? value : mark + Self.capitalized(value)
-            return FittedText.lines(text, width: columns).map { painted($0, line.style) }
+            // A title ends with a user's text, so its further rows are marked.
+            let more = line.style == .strong && text.columnCount > columns ?? .max ? "… " : ""
+            return FittedText.lines(text, width: columns.map { $0 - more.count }).enumerated()
+                .map { painted(($0 == 0 ? "" : more) + $1, line.style) }
         case .text: return FittedText.lines(value, width: columns)
         case .verbatim: return [value]
-        case .field(let label, _):
+        case .field(let label, let cells):
             let name = printable(columns == nil ? label : Self.capitalized(label))
             let padding = String(repeating: " ", count: max(0, labelWidth - name.columnCount))
-            return FittedText.lines(
-                value, after: margin + name + padding + Self.gap,
-                indent: margin.count + labelWidth + Self.gap.count, width: columns
-            ).map { painted($0, line.style) }
+            var start = margin + name + padding + Self.gap
+            var (text, indent) = (value[...], margin.count + labelWidth + Self.gap.count)
+            // The last cell wraps in its own column, unless that is narrow.
+            let last = printable(cells.last ?? "")
+            let leading = value.dropLast(last.count)
+            if !last.isEmpty, value.hasSuffix(last), let columns,
+                indent + leading.columnCount <= columns / 3
+            {
+                (start, text, indent) = (start + leading, last[...], indent + leading.columnCount)
+            }
+            return FittedText.lines(String(text), after: start, indent: indent, width: columns)
+                .map { painted($0, line.style) }
         case .quote(let linesMax):
             return quoted(line.value, linesMax: linesMax).map { Self.gap + $0 }
         case .table(let table):
@@ -84,8 +95,8 @@ public struct Renderer: Sendable {
         var values: [String] = []
         var rest = lines[...]
         while let first = rest.first {
-            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map { printable($0, keeping: ["\n"]) } }
-            values += grid.isEmpty ? [printable(first.value, keeping: ["\n"])] : aligned(grid)
+            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map { printable($0) } }
+            values += grid.isEmpty ? [first.printableValue] : aligned(grid)
             rest = rest.dropFirst(max(1, grid.count))
         }
         return values
@@ -116,6 +127,11 @@ public struct Renderer: Sendable {
 
 extension Line {
     fileprivate var isGap: Bool { if case .text = content { value.isEmpty } else { false } }
+
+    /// Only plain text can have several lines.
+    fileprivate var printableValue: String {
+        if case .text = content { printable(value, keeping: ["\n"]) } else { printable(value) }
+    }
 
     fileprivate var cells: [String] {
         guard case .field(_, let more) = content else { return [] }

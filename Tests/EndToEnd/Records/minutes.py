@@ -46,7 +46,12 @@ def name_candidates_and_disclose_a_tie(net: DAO) -> None:
     equal(net.proposal("board")["tally"]["tie"], {"options": [0, 1], "decidedBy": "order"})
     shown = read(net, f"gov show {number}")
     proposer = f'proposer  "Dana" (self-declared, {net.address("dave")})'
-    for text in (proposer, 'the key of "Nora" (self-declared', "from 2 voters", "listed first wins"):
+    for text in (
+        proposer,
+        'the key of "Nora" (self-declared',
+        "from 2 voters",
+        "listed first wins",
+    ):
         assert text in shown, shown
     assert '"Dana"' in read(net, "gov list")
     equal(read(net, "gov delegates").count("RESEMBLES"), 2)

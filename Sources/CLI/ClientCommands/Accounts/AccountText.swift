@@ -23,7 +23,7 @@ struct AccountText {
                 .warning(
                     "key change requested by the current keys, effective "
                         + "\(WhenText.print(at: change.atMs))", label: "PLANNED"))
-            lines += keys(change.authority) + guardians(change.guardians)
+            lines += keys(change.authority, label: "new key") + guardians(change.guardians)
         }
         if let recovery = account.recovery { lines += self.recovery(recovery, of: account) }
         if let agreed = account.recovery?.authority?.signers, agreed.isReached(by: ownKeys),
@@ -56,7 +56,7 @@ struct AccountText {
                         "the current keys can still accept the guardians' recovery until "
                             + "\(time)", label: "STOPPED")
                     : .warning("approved by the guardians, effective \(time)", label: "RECOVERY"))
-            lines += keys(authority)
+            lines += keys(authority, label: "new key")
         }
         for vote in recovery.votes {
             let same = recovery.votes.count { $0.signersHash == vote.signersHash }
@@ -86,8 +86,8 @@ struct AccountText {
 
     private var text: RightsText { RightsText(chain: chain, names: names, book: book) }
 
-    private func keys(_ authority: AuthorityJSON) -> [Line] {
-        authority.signers.map(text.keys) ?? []
+    private func keys(_ authority: AuthorityJSON, label: String = "key") -> [Line] {
+        authority.signers.map { text.keys($0, label: label) } ?? []
     }
 
     private func guardians(_ json: GuardiansJSON?) -> [Line] {

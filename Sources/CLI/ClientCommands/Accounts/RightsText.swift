@@ -47,13 +47,13 @@ struct RightsText {
     /// The chain keeps only a hash of what a guardian has voted for.
     static func mark(_ signers: Digest) -> String { String(signers.hex.prefix(8)) }
 
-    func keys(_ signers: SignerSet) -> [Line] {
+    func keys(_ signers: SignerSet, label: String = "key") -> [Line] {
         let isPlain = signers.keys.allSatisfy { $0.weight == 1 }
         let sum = signers.keys.reduce(0) { $0 + UInt64($1.weight) }
         let share = "\(isPlain ? "" : "a weight of ")\(signers.threshold) of \(sum) must sign"
         return (signers.keys.count > 1 ? [Line.field("threshold", share)] : [])
             + signers.keys.map {
-                Line.field("key", names.long($0.key) + (isPlain ? "" : " = \($0.weight)"))
+                Line.field(label, names.long($0.key) + (isPlain ? "" : " = \($0.weight)"))
             }
     }
 

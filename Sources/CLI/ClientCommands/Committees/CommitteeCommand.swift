@@ -98,11 +98,8 @@ package struct CommitteeCommand: ParsableCommand {
             if options.showsNames {
                 Console.note("\(found.value.markedName), \(printable(found.address))")
             }
-            var outlooks: [MotionID: MotionDryRunJSON] = [:]
-            // Each is a dry run on the node.
-            for motion in motions.suffix(50) where options.showsNames {
-                outlooks[motion.id] = await client.outlook(of: motion.value)
-            }
+            let shown = options.showsNames ? motions.suffix(50).map(\.value) : []
+            let outlooks = await client.outlooks(of: shown)
             options.output.show(
                 list: motions, id: { "\($0.id)" },
                 header: ["motion", "title", "pays", "status", "approvals", "deadline", "author"]

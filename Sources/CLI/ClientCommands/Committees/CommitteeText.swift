@@ -124,11 +124,11 @@ struct CommitteeText {
         let names = await names.adding(in: seats, client, chain)
         let motions = try await client.list(Routes.accountMotions, own.text, limit: tasksMax + 1)
         var lines = seats.map { Line.field("member of", names.short($0)) }
-        for motion in motions.prefix(tasksMax).map(\.value) {
-            let dryRun = await client.outlook(of: motion)
-            let isAwaited =
-                motion.awaiting.contains(own) && !motion.isApproved
-                && dryRun?.first.deadline?.passed != true
+        let tasks = motions.prefix(tasksMax).map(\.value)
+        let outlooks = await client.outlooks(of: tasks.filter(\.isApproved))
+        for motion in tasks {
+            let dryRun = outlooks[motion.id]
+            let isAwaited = motion.awaiting.contains(own) && !motion.isApproved
             let subject =
                 "\(motion.id) “\(printable(motion.title))” of \(names.short(motion.committee.text))"
             let state = isAwaited ? "awaits this member's vote" : motion.statusText(dryRun)
@@ -142,10 +142,15 @@ struct CommitteeText {
 }
 
 extension Client {
-    /// A dry run on the node; nil if that is not possible.
-    func outlook(of motion: MotionJSON) async -> MotionDryRunJSON? {
-        try? await unverified(Routes.motionDryRun, motion.id, query: motion.dryRunQuery).marked
-            .value
+    /// The node's dry runs, as far as it makes them.
+    func outlooks(of motions: [MotionJSON]) async -> [MotionID: MotionDryRunJSON] {
+        var outlooks: [MotionID: MotionDryRunJSON] = [:]
+        for motion in motions {
+            outlooks[motion.id] = try? await unverified(
+                Routes.motionDryRun, motion.id, query: motion.dryRunQuery
+            ).marked.value
+        }
+        return outlooks
     }
 }
 

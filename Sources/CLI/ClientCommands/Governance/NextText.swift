@@ -143,7 +143,7 @@ struct NextText {
         let options =
             proposal.vetoCountsAsNo == true ? "yes, no or abstain" : "yes, no, abstain or veto"
         return voters == []
-            ? "none of your keys can vote: it counts only stake from before it opened"
+            ? "none of your keys has voting power in this vote"
             : "to vote (\(options)): "
                 + NextCommand.text(["gov", "vote", "\(proposal.id)", "yes"], from: hands)
     }

@@ -12,8 +12,8 @@ struct OwnWeights {
     private let proposal: ProposalJSON
     private var names: NameBook
     private var weights: [(name: String, weight: WeightJSON)] = []
-    /// The key to suggest for a vote: the strongest, preferring one that has not voted, or the
-    /// validators if only they have power. Nil if only another account was looked at.
+    /// The key to suggest for a vote, preferring those that have not voted: the proposer or else
+    /// the strongest, or the validators if only they are left. Nil for somebody else's account.
     private(set) var voters: [String]?
     /// Whether no key with voting power is left to vote.
     private(set) var hasVoted = false
@@ -46,7 +46,8 @@ struct OwnWeights {
             candidates.count > 1
             && (try? groups.names(of: group, in: keystore)) == candidates.map(\.name)
         let strongest = candidates.max { $0.weight.power < $1.weight.power }
-        voters = isGroup ? [group] : strongest.map { [$0.name] } ?? []
+        let proposer = candidates.first { $0.name == names.signer(of: proposal.proposer.text) }
+        voters = isGroup ? [group] : (proposer ?? strongest).map { [$0.name] } ?? []
     }
 
     /// - Parameter isDetailed: a section per account, instead of a line per answer.

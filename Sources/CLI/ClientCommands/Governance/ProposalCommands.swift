@@ -27,8 +27,8 @@ extension GovernanceCommand {
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "title", "status", "proposer"],
-                verboseHeader: ["track", "submitted"]
+                header: ["id", "title", "status"],
+                verboseHeader: ["proposer", "track", "submitted"]
             ) { proposal in
                 [
                     "\(proposal.id)", printable(proposal.title),

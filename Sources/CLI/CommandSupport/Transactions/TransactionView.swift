@@ -43,7 +43,8 @@ package struct TransactionView {
         }
         let blocks = first == last ? "block \(first)" : "blocks \(first) to \(last)"
         let fees = chain.text(results.compactMap(\.answer.fee).clampedSum)
-        Console.write([.success("all \(results.count) succeeded in \(blocks), fees \(fees)")])
+        Console.write(
+            [.success("\(results.count) transactions succeeded in \(blocks), fees \(fees)")])
     }
 
     /// - Parameter sender: where several have sent the same.

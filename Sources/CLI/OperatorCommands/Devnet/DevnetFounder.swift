@@ -108,6 +108,8 @@ struct DevnetFounder {
                 DevnetFounder.faucet, faucetTokens,
                 in: Keystore(home: "\(path)/\(DevnetFounder.faucet)")))
         var ports = FreePorts(first: firstPort)
+        // The demo's votes need the same total stake with any number of validators.
+        let selfBond = isDemo ? 400_000 / UInt64(validators) : 100_000
         var places: [DevelopmentConditions.Place] = []
         for number in 1...validators {
             let name = "validator\(number)"
@@ -122,7 +124,7 @@ struct DevnetFounder {
                     chainID: id, operatorKey: try keystore.load(name, password: nil),
                     consensusKey: try home.readKey(.consensus), networkKey: networkKey,
                     endpoint: "127.0.0.1:\(peers)", moniker: name, commission: 500,
-                    selfBond: max(Amount(100_000 * token), genesis.parameters.minSelfBond)))
+                    selfBond: max(Amount(selfBond * token), genesis.parameters.minSelfBond)))
         }
         try GenesisFile.write(genesis.sorted, to: HomeEntry.genesis.path(in: path))
         // What a parameter has to do with others shows in the whole alone.

@@ -67,6 +67,11 @@ extension DevnetCommand {
             guard !demo || rules != .mainnet && parametersFrom == nil else {
                 throw ValidationError("--demo needs --rules dev")
             }
+            let fixed = demo ? DemoStory.settings.map { $0.prefix { $0 != "=" } + "=" } : []
+            if let clash = set.first(where: { setting in fixed.contains { setting.hasPrefix($0) } })
+            {
+                throw ValidationError("--demo has its own value, so omit --set \(clash)")
+            }
             try DevnetFounder.check(firstPort: ports)
         }
 

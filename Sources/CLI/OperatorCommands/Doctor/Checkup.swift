@@ -41,11 +41,13 @@ struct Checkup {
         findings.append(Finding(check: check, state: .wrong, message: message, cure: cure))
     }
 
-    /// Only a critical problem is a fault.
+    /// A critical problem is a fault, and so is one that becomes critical at the launch.
     mutating func add(_ problem: HealthJSON.Issue) {
+        let isFault =
+            problem.isCritical || HealthCause(rawValue: problem.cause)?.isIsolation == true
         findings.append(
             Finding(
-                check: printable(problem.cause), state: problem.isCritical ? .wrong : .unknown,
+                check: printable(problem.cause), state: isFault ? .wrong : .unknown,
                 message: printable(problem.message), cure: printable(problem.advice)))
     }
 
@@ -60,4 +62,8 @@ struct Checkup {
         let error = error as? CommandError
         wrong(check, error?.message ?? "cannot be checked", cure: error?.hint)
     }
+}
+
+extension HealthCause {
+    fileprivate var isIsolation: Bool { self == .peers || self == .validatorsUnreachable }
 }

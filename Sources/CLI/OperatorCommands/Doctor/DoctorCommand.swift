@@ -69,6 +69,7 @@ package struct DoctorCommand: AsyncParsableCommand {
             case .wrong: .cells("WRONG", cells, .bad)
             case .unknown: .cells("?", cells)
             }
-        return [line] + (finding.cure.map { [.cells("", ["fix", $0])] } ?? [])
+        let cure = (finding.cure ?? "").split(separator: "\n").enumerated()
+        return [line] + cure.map { .cells("", [$0 == 0 ? "fix" : "", String($1)]) }
     }
 }

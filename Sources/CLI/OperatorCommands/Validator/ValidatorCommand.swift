@@ -31,11 +31,11 @@ package struct ValidatorCommand: ParsableCommand {
 
         func run() async throws {
             let (client, chain) = try await options.connect()
-            let list = try await ValidatorBook(client, chain, home: options.home).validators
-                .sorted {
-                    ($0.seat?.power ?? .zero, $0.bonded, $1.moniker)
-                        > ($1.seat?.power ?? .zero, $1.bonded, $0.moniker)
-                }
+            var list = try await ValidatorBook(client, chain, home: options.home).validators
+            if options.showsNames { list.sort { $0.moniker < $1.moniker } }
+            list.sort {
+                ($0.seat?.power ?? .zero, $0.bonded) > ($1.seat?.power ?? .zero, $1.bonded)
+            }
             var upgrade: UpgradeJSON.Scheduled?
             if options.format == .table {
                 if !options.quiet { try await note(list.map(\.value), client, chain) }

@@ -31,10 +31,8 @@ extension ProposalView {
             let lines =
                 decisionLines(option, isExecuted: isWinner && proposal.status == .executed)
                 + slateLines(option) + (isWinner || !proposal.isOver ? runLines(of: option) : [])
-            return [.field("option \(index + 1)", printable(proposal.labels[index]))] + lines + [
-                .gap
-            ]
-        }
+            return [.title("option \(index + 1): \(printable(proposal.labels[index]))")] + lines
+        } + [.gap]
     }
 
     private func slateLines(_ option: ProposalJSON) -> [Line] {
@@ -42,7 +40,7 @@ extension ProposalView {
         let own = ["manager", "reviewer"].flatMap(actions.values(named:)).compactMap(\.text)
         return (option.slates ?? []).filter { own.contains($0.account.text) }.flatMap { slate in
             let text = RightsText(chain: chain, names: names, book: book)
-            let rows = slateSigners[slate.account].map(text.keys) ?? []
+            let rows = slateSigners[slate.account].map { text.keys($0) } ?? []
             return rows
                 + (slate.signersChanged
                     ? [
