@@ -85,7 +85,7 @@ public enum FittedText {
         guard word.contains(where: \.isWhitespace) else {
             return word.contains("/") || word.allSatisfy(\.isASCII)
         }
-        let isCommand = word.contains("`") || isProgram(String(word.prefix { $0 != " " }))
+        let isCommand = isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
         // Wide gaps could imitate a field where the terminal wraps the line.
         return isCommand && !word.contains(/\s\s/)
     }

@@ -49,10 +49,12 @@ public struct Renderer: Sendable {
         switch line.content {
         case .sentence(let mark):
             let text = columns == nil ? value : mark + Self.capitalized(value)
+            guard line.style == .strong, let columns, text.columnCount > columns else {
+                return FittedText.lines(text, width: columns).map { painted($0, line.style) }
+            }
             // A title ends with a user's text, so its further rows are marked.
-            let more = line.style == .strong && text.columnCount > columns ?? .max ? "… " : ""
-            return FittedText.lines(text, width: columns.map { $0 - more.count }).enumerated()
-                .map { painted(($0 == 0 ? "" : more) + $1, line.style) }
+            return FittedText.broken(text, width: columns - 2).enumerated()
+                .map { painted(($0 == 0 ? "" : "… ") + $1, line.style) }
         case .text: return FittedText.lines(value, width: columns)
         case .verbatim: return [value]
         case .field(let label, let cells):

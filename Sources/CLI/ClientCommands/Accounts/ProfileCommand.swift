@@ -104,7 +104,7 @@ package struct ProfileCommand: ParsableCommand {
         }
 
         private func report(_ profile: Profile) {
-            var lines = [Line.success("saved your defaults in \(Profile.file(home: home))")]
+            var lines = [Line.success("saved your defaults")]
             if node != nil { lines.append(.field("node", profile.node?.withoutPassword ?? "none")) }
             if from != nil { lines.append(.field("from", profile.from ?? "none")) }
             if prefix != nil { lines.append(.field("prefix", profile.prefix ?? "none")) }

@@ -76,7 +76,7 @@ package struct QueryCommand: ParsableCommand {
                     return [
                         .field("name", printable(parameter.name)),
                         .field("value", printable(parameter.text)),
-                        .field("unit", printable(parameter.unit)),
+                        .field("unit", printable(parameter.unit)).verbose,
                         .field("min", "\(least ?? JSON(sent: parameter.min).shown)"),
                         .field("max", "\(most ?? JSON(sent: parameter.max).shown)"),
                         .field("track", printable(parameter.track)),
