@@ -17,11 +17,12 @@ const balance = (amount) => ({ address: alice, proof: vectors.valid[0],
 
 /** What the node answers, by path. */
 const node = {
-  'v1/chain': { chainID: vectors.chainID, genesisHash: vectors.genesisHash, kind: 'test',
+  'v1/chain': { chainID: vectors.chainID, genesisHash: vectors.genesisHash, kind: 'dev',
     asset: { symbol: 'alt', decimals: 6 }, parameters: [] },
   'v1/treasury': { address: addressText(new Uint8Array(32), 'alth'), balances: [] },
   'v1/validators': { items: [{ operator: 'one', moniker: 'olga' },
     { operator: 'thief', moniker: alice }] },
+  'v1/status': { timeMs: Date.now() },
   'v1/genesis': fromHex(vectors.genesis),
   'v1/epochs/0/proof': fromHex(vectors.epochs),
   'v1/accounts/right': balance('999922999321'),

@@ -15,9 +15,11 @@ const { keepKey } = await module('model/keys');
 const { ProvenState } = await module('client/light/blocks');
 const session = await module('model/session');
 
+let genesis = fromHex(vectors.genesis);
+responses.status = { timeMs: Date.now() };
 const canned = fetch;
 globalThis.fetch = async (url) => {
-  if (url.pathname === '/v1/genesis') return new Response(fromHex(vectors.genesis));
+  if (url.pathname === '/v1/genesis') return new Response(genesis);
   if (url.pathname !== '/v1/epochs/0/proof') return canned(url);
   // Longer than a screen waits for a check.
   await sleep(900);
@@ -31,6 +33,20 @@ const authority = { type: 'key', publicKey, threshold: 1, keys };
 const account = { address, authority, sequence: '0', balances: [], sessions: [] };
 const load = async (screen, id) =>
   (await module(`screens/${screen}`)).load({ id, state: {}, query: new URLSearchParams() });
+
+test('a node cannot label a mainnet as a devnet or as sample data', async (context) => {
+  const [devGenesis, devChain] = [genesis, responses.chain];
+  context.after(() => ([genesis, responses.chain] = [devGenesis, devChain]));
+  // The kind follows the asset's symbol and decimals.
+  genesis = fromHex(vectors.genesis.replace('616c740603', '616c740601'));
+  const { genesisHash } = await (await module('client/light/genesis')).readIdentity(genesis);
+  responses.chain = { ...devChain, genesisHash, kind: 'dev', chainID: 'demo-1' };
+  responses[`accounts/${address}`] = account;
+  for (const visit of ['first', 'cached']) {
+    await session.begin();
+    assert.deepEqual([session.chain.kind, session.chain.chainID], ['main', vectors.chainID], visit);
+  }
+});
 
 test('native decimals come from the genesis that signatures commit to', async () => {
   Object.assign(responses.chain, { genesisHash: '11', asset: { symbol: 'alt', decimals: 9 } });
@@ -59,7 +75,8 @@ test('an expired batch is signed again only if its sequence is proven unused', a
   const { statusOf } = await module('model/bulk/status');
   const { fileText } = await module('client/accounts/signers');
   const { bytesOf } = await module('client/wire');
-  const fields = { chainID: 'test', sender: address, maxFee: 1, gasLimit: 1, memo: '' };
+  const { chainID } = vectors;
+  const fields = { chainID, sender: address, maxFee: 1, gasLimit: 1, memo: '' };
   const own = {
     ...fields,
     lane: 0,

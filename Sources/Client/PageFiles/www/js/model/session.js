@@ -80,8 +80,8 @@ export async function refreshParameters(maxAgeMs) {
 }
 
 /**
- * The native symbol and decimals and the chain's ancestry, from the genesis that signatures commit
- * to. A genesis can be large, so the result is cached. Release 0.4 cached no ancestry.
+ * The chain's ID, kind, native asset and ancestry, from the genesis that signatures commit to.
+ * A genesis can be large, so the result is cached. Release 0.4 cached no ancestry.
  * @param {string} genesisHash
  */
 async function genesisFacts(genesisHash) {
@@ -110,10 +110,10 @@ export const journalKeys = (kind) => ({ key: `${kind}.${chain.genesisHash}`,
 
 export async function begin() {
   const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
-  if (answer.kind === 'dev') syncClock(answer.kind, await get('status'));
-  const { asset = answer.asset, lineage = [], firstEpoch = 0 } =
-    hasCrypto ? await genesisFacts(answer.genesisHash) : {};
-  useChain({ ...answer, asset, lineage, firstEpoch, treasury: address,
+  const { chainID, kind, asset, lineage, firstEpoch = 0 } =
+    hasCrypto ? await genesisFacts(answer.genesisHash) : { ...answer, lineage: [] };
+  if (kind === 'dev') syncClock(kind, await get('status'));
+  useChain({ ...answer, chainID, kind, asset, lineage, firstEpoch, treasury: address,
     prefix: address.slice(0, address.lastIndexOf('1')) });
   await Promise.all([learnValidators(),
     openAccounts().then(() => refreshActiveAccount(readRecord('account'))),
