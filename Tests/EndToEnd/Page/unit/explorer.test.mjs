@@ -81,9 +81,24 @@ test('the latest transactions are found behind empty blocks, and after a gap', a
   assert.equal(hashes(), 'cba');
   assert.doesNotMatch(mainText(transactionPanel(page)), /older blocks/);
   grow(1, { txs: ['d', 'e', 'f'] });
-  grow(50);
+  grow(600);
+  await update();
+  assert.equal(hashes(), '');
   await update();
   assert.equal(hashes(), 'fedc');
   await update();
   assert.equal(hashes(), 'fedcb');
+});
+
+test('a fast chain keeps its transactions, and does not restart the search', async (context) => {
+  const { activity, update } = explorer();
+  grow(1, { txs: ['a'] });
+  await update();
+  const list = context.mock.method(responses, 'blocks');
+  for (let turn = 0; turn < 8; turn += 1) {
+    grow(100);
+    await update();
+  }
+  assert.equal(activity.transactions[0]?.hash, 'a');
+  assert.equal(list.mock.callCount(), 16);
 });

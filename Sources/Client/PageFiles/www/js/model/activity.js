@@ -53,10 +53,10 @@ export class Activity {
 
   /** @param {(epoch: number) => Promise<Fields[]>} validatorsOf */
   async update(validatorsOf) {
-    /** @type {{items: Fields[], next: string | null}} */
-    const { items, next } = await get('blocks', { limit: LATEST_BLOCKS });
-    const fresh = items.filter(({ height }) => height > (this.blocks[0]?.height ?? 0));
-    // After a gap, such as in a hidden tab, what is known may no longer be the latest.
+    const known = this.blocks[0]?.height ?? 0;
+    const { items, next } = await blocksSince(known);
+    const fresh = items.filter(({ height }) => height > known);
+    // After a long gap, such as in a hidden tab, what is known may no longer be the latest.
     const isNew = fresh.length === items.length;
     const [validators, sampled, found] = await Promise.all([
       validatorsOf(items[0]?.epoch),
@@ -70,7 +70,7 @@ export class Activity {
     const samples = sampled.reverse().flatMap((block) => sampleOf(block, validators) ?? []);
     this.samples = [...this.samples, ...samples].slice(-SAMPLES_MAX);
     this.transactions = [...found, ...this.transactions].slice(0, TRANSACTIONS_MAX);
-    this.blocks = items;
+    this.blocks = items.slice(0, LATEST_BLOCKS);
     await this.#searchOlder();
     return validators;
   }
@@ -97,6 +97,22 @@ export class Activity {
       this.cursor = next;
     }
   }
+}
+
+/**
+ * The latest blocks, back to a known height if that is near. A busy devnet outruns the first page
+ * between two updates, which must not restart the search each time.
+ * @type {(known: number) => Promise<{items: Fields[], next: string | null}>}
+ */
+async function blocksSince(known) {
+  let { items, next } = await get('blocks', { limit: LATEST_BLOCKS });
+  const gap = known && next ? items.at(-1).height - known : 0;
+  const pages = Math.ceil(gap / PAGE_SIZE);
+  for (let page = 0; next && page < pages && pages <= PAGES_PER_UPDATE; page += 1) {
+    const older = await get('blocks', { limit: PAGE_SIZE, cursor: next });
+    [items, next] = [[...items, ...older.items], older.next];
+  }
+  return { items, next };
 }
 
 /** @param {Fields} summary */
