@@ -88,6 +88,16 @@ test('a withdrawal review states the cost under the version in force', async () 
   }
 });
 
+test('a contribution warns if others have added to the deposit first', async () => {
+  const warning = async (missing) => {
+    responses['gov/proposals/1'] = { id: 1, track: 'text', actions: [], deposit: { missing } };
+    return fullText((await deeds.deposit({ id: 1, amount: '5' })).warning);
+  };
+  assert.equal(await warning('5000000'), '');
+  assert.match(await warning('2000000'), /Only 2 ALT is still missing/);
+  assert.match(await warning('0'), /already complete/);
+});
+
 test('reviews state the rules of version 4 only under that version', async () => {
   const cancel = { type: 'cancelQueued' };
   for (const [read, text] of [

@@ -407,6 +407,10 @@ export const deposit = about('addDeposit', async (proposal, { amount: text }) =>
   return {
     ...text != null && { back: [`deposit/${id}`, 'Back to the form'] },
     title: `Deposit ${chain.exact(amount)}`, fields: { amount },
+    // The ledger accepts more than is missing, as a bid for a voting slot.
+    warning: amount > missing && caution('care', missing
+      ? `Only ${chain.exact(missing)} is still missing.` : 'The deposit is already complete.',
+    'Others may have contributed. Anything more is locked and at risk like the rest.'),
     terms: [amount < missing
       ? ['Still missing', chain.exact(missing - amount), 'Voting opens once others have added it.']
       : ['Voting opens', isSuspension({ actions }) ? 'At once' : `As soon as a voting slot is free${
