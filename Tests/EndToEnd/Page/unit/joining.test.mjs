@@ -178,3 +178,20 @@ test('an unexpected error gets advice, and never claims that nothing was sent', 
   assert.equal(explained(known), known);
   assert.match(explained(new TypeError('x')).hint, /before you repeat it.*TypeError: x/s);
 });
+
+test('an unexpected error while a joining step loads is shown, and ends the wait', async (t) => {
+  const { view } = await module('screens/invite');
+  t.mock.method(console, 'error', () => {});
+  globalThis.sessionStorage = { getItem: () => '{' };
+  const data = { step: 'phrase', words: [] };
+  const page = { data, state: {}, isOpen: () => false };
+  page.set = (change) => Object.assign(page.state, change);
+  const handlers = (part) =>
+    typeof part === 'function'
+      ? [part]
+      : (Array.isArray(part) ? part : (part?.values ?? [])).flatMap(handlers);
+  handlers(view(page)).at(-1)();
+  await page.state.turn;
+  assert.equal(page.state.turn, null);
+  assert.match(mainText(view(page)), /unexpected error.*Try again/);
+});

@@ -215,6 +215,15 @@ function finish() {
 }
 
 /**
+ * The buttons must work again, whatever went wrong.
+ * @param {unknown} error
+ */
+function shown(error) {
+  if (!(error instanceof Problem)) console.error(error);
+  return explained(error);
+}
+
+/**
  * Saves the progress that `task` returns, and shows the resulting step. Tasks run in order.
  * @type {(page: Fields, task: () => Fields | Promise<Fields>) => void}
  */
@@ -225,11 +234,9 @@ function advance(page, task) {
       const change = await task();
       saveProgress({ ...savedProgress(), ...change });
     } catch (error) {
-      // The buttons must work again, whatever went wrong.
-      if (!(error instanceof Problem)) console.error(error);
-      page.set({ problem: explained(error) });
+      page.set({ problem: shown(error) });
     }
-    page.data = await loadStep().catch(asProblem);
+    page.data = await loadStep().catch((error) => ({ problem: shown(error) }));
     if (page.state.turn === turn) page.set({ turn: null });
     if (page.data.step === before || !page.isOpen()) return;
     scrollTo(0, 0);
