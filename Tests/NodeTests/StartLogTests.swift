@@ -13,7 +13,7 @@ import Testing
         #expect(
             lines == [
                 ["Joined test-1 as a validator. Waiting for the first block."], [],
-                ["Block 2 is final. Further blocks are not logged."], [],
+                ["Block 2 is final. Progress is logged at intervals."], [],
             ])
     }
 

@@ -220,9 +220,10 @@ public struct Keystore: Sendable {
     }
 
     private func notFound(_ name: String) -> CommandError {
-        CommandError(
+        let near = didYouMean(name, in: (try? names()) ?? []).map { $0 + " " } ?? ""
+        return CommandError(
             "keys.not_found", "there is no key \(name) in \(folder)",
-            hint: "`\(listCommand)` shows the names", exit: .notFound)
+            hint: "\(near)`\(listCommand)` shows the names", exit: .notFound)
     }
 
     /// Shows what is in this keystore, wherever it is pasted.

@@ -330,19 +330,19 @@ public enum Sentences {
             - See the list of proposals.
         gov.not_in_deposit
             Nobody can add to the deposit of proposal {proposal} now: {status}.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_voting status=voting
             The vote on proposal {proposal} is over.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_voting
             Nobody can vote on proposal {proposal} now: {status}.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_proposer
             Only the proposer can cancel or revise proposal {proposal}.
             - Ask the proposer, or vote against it.
         gov.too_late_to_cancel
             Proposal {proposal} can no longer be cancelled: {status}.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.content_differs
             The signed content hash does not match proposal {proposal}.
             - It may have been revised. Read it, then sign again.
@@ -354,8 +354,8 @@ public enum Sentences {
             - Shorten the reason.
         gov.no_power
             The account {account} has no voting power on this proposal (snapshot: block {snapshot}).
-            - New stake and vote delegations count only in votes that open after their warm-up.
-            If you have unbonded: stake may have to stay locked until the deadline.
+            - Stake tokens to vote on later proposals: stake and vote delegations count only in
+            votes that open after their warm-up. Stake that unbonds before the deadline may not.
         gov.too_many_representatives
             {count} representatives are named; at most 4 are allowed.
             - Name fewer representatives.
@@ -397,11 +397,11 @@ public enum Sentences {
             - Pause for at most 7 days.
         gov.not_queued
             Proposal {proposal} is not queued for execution: {status}.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_executable
             Proposal {proposal} cannot be retried: its execution has not failed, or the retry period
             is over.
-            - `gov show` shows the proposal's dates and history.
+            - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_paused
             The module {module} is not paused.
             - See what is paused.

@@ -23,14 +23,14 @@ def review(chain: Devnet, command: str) -> str:
 class OpeningDelayTests(ProxyTestCase):
     def test_an_early_poll_says_whom_it_leaves_out(self) -> None:
         warning = r"\d+% of the supply outside the treasury .* still open"
-        text = review(net, "gov propose text Early --from grace")
+        text = review(net, "gov propose text Early --from grace --verbose")
         self.assertRegex(text, warning)
         self.assertIn("a second call adds", text)
         proposal = quiet("gov propose text Early --from grace")
         self.assertRegex(run(f"gov show {proposal} -o table").stdout, warning)
 
     def test_a_parameter_change_waits_and_needs_its_quorum(self) -> None:
-        text = review(net, "gov propose param staking.minDelegation=3alt --from grace")
+        text = review(net, "gov propose param staking.minDelegation=3alt --from grace --verbose")
         self.assertIn("a new chain waits", text)
         self.assertIn("needs its full quorum", text)
         self.assertNotIn("no say", text)

@@ -44,8 +44,8 @@ def name_candidates_and_disclose_a_tie(net: DAO) -> None:
     number = net.proposals["board"]
     net.run(f"gov vote {number} --rank a=b,none --reason '=1+1' --from validator1,bob")
     equal(net.proposal("board")["tally"]["tie"], {"options": [0, 1], "decidedBy": "order"})
-    shown = read(net, f"gov show {number}")
-    proposer = f'proposer  "Dana" (self-declared, {net.address("dave")})'
+    shown = read(net, f"gov show {number} --verbose")
+    proposer = f'"Dana" (self-declared, {net.address("dave")})'
     for text in (
         proposer,
         'the key of "Nora" (self-declared',
@@ -53,7 +53,7 @@ def name_candidates_and_disclose_a_tie(net: DAO) -> None:
         "listed first wins",
     ):
         assert text in shown, shown
-    assert '"Dana"' in read(net, "gov list")
+    assert '"Dana"' in read(net, "gov list --verbose")
     equal(read(net, "gov delegates").count("RESEMBLES"), 2)
     net.run(f"contacts add friend {net.address('alice')} --home careful")
     for command in ("account show", "gov delegates"):

@@ -331,6 +331,26 @@ package struct GovernanceCommand: ParsableCommand {
 
         func run() async throws {
             let builder = try await TransactionBuilder(options)
+            do {
+                try await claim(builder)
+            } catch let error as CommandError where error.code == "gov.nothing_to_claim" {
+                let hint = (try? await reason(builder)) ?? error.hint
+                throw CommandError(error.code, error.message, hint: hint, exit: error.exit)
+            }
+        }
+
+        private func reason(_ builder: TransactionBuilder) async throws -> String {
+            let proposal = try await builder.client.get(Routes.proposal, id).value
+            guard proposal.isOver else {
+                return "it has not ended yet; to wait for that: "
+                    + NextCommand.text(["gov", "watch", "\(id)"])
+            }
+            let left = try await builder.client.list(Routes.deposits, id, limit: 100).map(\.value)
+            let next = NextText(view: ProposalView(builder.chain, builder.names))
+            return next.refund(proposal, left).first ?? "its deposit has been refunded"
+        }
+
+        private func claim(_ builder: TransactionBuilder) async throws {
             try await builder.send(
                 [.claimDeposit(ProposalID(id))], summary: "claim the deposit of proposal \(id)",
                 details: { simulation in

@@ -231,7 +231,7 @@ struct NextText {
     }
 
     /// What of the deposit comes back to whom.
-    private func refund(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {
+    func refund(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {
         let refund = proposal.deposit.refund
         if refund == "none" { return ["the deposit is forfeited"] }
         guard let depositors, !depositors.isEmpty else { return [] }

@@ -105,7 +105,7 @@ struct ProposalView {
         return names.relabel(printable(reason)) + (isStale ? staleParts(proposal) : "")
     }
 
-    /// The lines that a vote which failed did not meet, with figures; nil for any other end.
+    /// The first threshold that a failed vote missed, with figures; nil for any other end.
     private func lacks(_ proposal: ProposalJSON) -> String? {
         let isVetoed = proposal.status == .vetoed
         guard isVetoed || proposal.status == .rejected, let total = proposal.totalPower else {
@@ -114,7 +114,8 @@ struct ProposalView {
         let reasons = VoteCount(proposal.tally, total: total).bars.compactMap { bar in
             !bar.isMet && (bar.kind == .veto) == isVetoed ? bar.text : nil
         }
-        return reasons.isEmpty ? nil : reasons.joined(separator: "; ")
+        // Without a quorum, the other thresholds do not matter.
+        return reasons.first
     }
 
     /// What a change expected to replace, where the parameter is another by now.

@@ -54,7 +54,7 @@ package struct QueryCommand: ParsableCommand {
     struct Parameters: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "params",
-            abstract: "Show the governance-controlled parameters and their bounds.",
+            abstract: "Show the governance-controlled parameters, or one with its bounds.",
             discussion: "Example:\n  althing query params gov.spendSmallDelay")
 
         @Argument(help: "A single parameter (default: all).")
@@ -65,8 +65,8 @@ package struct QueryCommand: ParsableCommand {
         func run() async throws {
             let client = try options.client()
             if let name {
-                let parameter = try await client.get(Routes.parameter, name)
                 let chain = try await ChainInfo(client)
+                let parameter = try await find(name, client, chain)
                 options.output.show(parameter, id: printable(parameter.text)) {
                     // A parameter of a newer node has no id here.
                     let id = ParameterID(name: name)
@@ -75,7 +75,9 @@ package struct QueryCommand: ParsableCommand {
                     let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
                         .field("name", printable(parameter.name)),
-                        .field("value", printable(parameter.text)),
+                        .field("value", printable(parameter.text) + unit(of: parameter.value)),
+                        .field("meaning", printable(parameter.description ?? ""))
+                            .verbose(if: parameter.description == nil),
                         .field("unit", printable(parameter.unit)).verbose,
                         .field("min", "\(least ?? JSON(sent: parameter.min).shown)"),
                         .field("max", "\(most ?? JSON(sent: parameter.max).shown)"),
@@ -92,15 +94,41 @@ package struct QueryCommand: ParsableCommand {
             let list = try await client.list(Routes.parameters, limit: 10_000)
             options.output.show(
                 list: list, id: { printable($0.name) },
-                header: ["name", "value", "track"], verboseHeader: ["unit"]
+                header: ["name", "value", "track"], verboseHeader: ["unit", "meaning"]
             ) { parameter in
-                // The other units are part of the value.
-                let unit =
-                    ["blocks", "gas", "bytes"].contains(parameter.unit) ? " " + parameter.unit : ""
-                return [
-                    printable(parameter.name), printable(parameter.text) + unit,
+                [
+                    printable(parameter.name),
+                    printable(parameter.text) + unit(of: parameter.value),
                     printable(parameter.track), printable(parameter.unit),
+                    printable(parameter.description ?? ""),
                 ]
+            }
+            guard options.showsNames else { return }
+            let example = NextCommand.text(["gov", "params", "gov.textQuorum"])
+            options.output.note([.sentence("for a parameter's meaning and bounds: " + example)])
+        }
+
+        /// Other values have their units in their text, or none.
+        private func unit(of parameter: ParameterJSON) -> String {
+            ["blocks", "gas"].contains(parameter.unit) ? " " + parameter.unit : ""
+        }
+
+        private func find(_ name: String, _ client: Client, _ chain: ChainInfo) async throws
+            -> Answered<ParameterJSON>
+        {
+            do {
+                return try await client.get(Routes.parameter, name)
+            } catch let error as CommandError where error.code == ProblemKind.parameterNotFound.code
+            {
+                let names = chain.listedParameters.map(\.name)
+                let near =
+                    nearest(to: name, in: names)
+                    ?? names.first { $0.lowercased().contains(name.lowercased()) }
+                let list = "`\(NextCommand.text(["gov", "params"]))` lists them all"
+                throw CommandError(
+                    error.code, "there is no parameter `\(printable(name))`",
+                    hint: near.map { "did you mean `\(printable($0))`? \(list)" } ?? list,
+                    exit: error.exit)
             }
         }
     }

@@ -82,10 +82,9 @@ extension TransactionBuilder {
             : Line.field("signers", "\(senders); fees at most \(fees) in total\(payer)")
         return [summary]
             + plans.map { plan in
-                let lane = plan.transaction.lane == 0 ? "" : "lane \(plan.transaction.lane), "
                 let account = chain.text(plan.transaction.sender)
                 return Line.field(
-                    "from", "\(account), \(lane)sequence \(plan.transaction.sequence)"
+                    "from", "\(account), sequence \(plan.transaction.sequence)"
                 )
                 .verbose
             }
@@ -96,6 +95,10 @@ extension TransactionBuilder {
         var lines = storageCosts(of: plan)
         if plan.simulation.congestion != nil {
             lines.append(.field("congestion", "blocks are full, so the minimum fee is not enough"))
+        }
+        if plan.transaction.lane != 0 {
+            let (lane, sequence) = (plan.transaction.lane, plan.transaction.sequence)
+            lines.append(.field("uses", "lane \(lane), sequence \(sequence)"))
         }
         if let end = plan.transaction.expiresAt {
             lines.append(.field("expires", WhenText.print(at: end)))

@@ -113,7 +113,7 @@ enum DemoStory {
                 command(
                     "gov propose choice --option Saturday --option Sunday",
                     "Which day should the open house be?", by: "judy"),
-                command("stream pay 1 frank 300alt --as board --memo", "Safety gear", by: "grace"),
+                command("stream pay 1 dave 300alt --as board --memo", "Safety gear", by: "grace"),
             ]),
             .run([
                 command(
@@ -121,7 +121,7 @@ enum DemoStory {
                     "Twelve panels would cover half of our electricity. Dave has two quotes.",
                     by: "erin"),
                 command("committee approve 4", by: "ivan"),
-                command("gov vote 5 --rank Saturday,Sunday,none", by: "bob,judy"),
+                command("gov vote 5 --rank Saturday,Sunday,none", by: "bob,dave,frank,judy"),
             ]),
             .run([
                 command("gov comment 6", "How long until they pay for themselves?", by: "frank"),

@@ -62,6 +62,10 @@ package struct ValidatorCommand: ParsableCommand {
                     view.power(validator.nextSeat), view.power(validator.forecastSeat),
                 ]
             }
+            guard options.showsNames, !options.verbose,
+                list.contains(where: { $0.seat?.share != $0.forecastSeat?.share })
+            else { return }
+            Console.note("Shares follow the stake at later elections; --verbose projects them.")
         }
 
         /// Says how the chain stands, and who has much of the power.

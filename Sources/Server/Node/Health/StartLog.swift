@@ -21,7 +21,7 @@ struct StartLog {
         case .waiting(let start):
             guard height > start else { return [] }
             phase = .done
-            return ["Block \(height) is final. Further blocks are not logged."]
+            return ["Block \(height) is final. Progress is logged at intervals."]
         case .done: return []
         }
     }

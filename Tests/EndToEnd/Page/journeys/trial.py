@@ -26,7 +26,8 @@ window.fetch = async (url, options) => {
 """
 CROWD = """
 const { requestTokens } = await import('./js/model/accounts/test-wallet.js');
-await Promise.all(arguments[0].map(requestTokens));
+const results = await Promise.allSettled(arguments[0].map(requestTokens));
+return results.flatMap(({ reason }) => (reason ? [`${reason.code}: ${reason.message}`] : []));
 """
 OLD_BROWSER = """
 delete URL.canParse;
@@ -72,7 +73,7 @@ def try_the_chain(story: Story) -> None:
 
 def share_the_faucet(story: Story) -> None:
     visitors = story.payees[-5:]
-    story.browser.run(CROWD, visitors)
+    equal(story.browser.run(CROWD, visitors), [])
     for each in visitors:
         equal(story.get(f"accounts/{each}")["balances"][0]["amount"], "1000000000")
     forget_console(story)  # The node rejected those who lost a race for the faucet's sequence.
