@@ -23,14 +23,16 @@ import {
   nativeOf,
   openAccounts,
 } from '../session.js';
-import { submit } from '../transactions/transaction.js';
+import { resend, submit } from '../transactions/transaction.js';
 import { feeReserve, stakeAfterReserve, validatorsWithCapacity } from './staking.js';
 
 /** @typedef {Record<string, any>} Fields */
 
 /** Matches `DevnetFounder.faucetSeed`. It is public, so no node has to serve a key. */
 const FAUCET_SEED = new Uint8Array(32).fill(0xfa);
-const FAUCET_ATTEMPTS = 12;
+const FAUCET_ATTEMPTS = 20;
+/** Rejections that another visitor's transaction can cause before the node accepts this one. */
+const LOST_RACE = /^(tx\.sequence_|pool\.replacement_underpriced|client\.unverified)/;
 const POLL_WAIT_MS = 30_000;
 /** A vote that ends sooner leaves no time to read and sign. */
 const VOTING_TIME_MIN_MS = 15_000;
@@ -66,25 +68,37 @@ const balanceOf = async (address) => BigInt(nativeOf(await get(`accounts/${addre
 export const canFaucetPay = async () =>
   chain.kind === 'dev' && (await balanceOf((await faucetKey()).address)) > faucetGift();
 
-/** @type {(sender: string, action: Fields, options?: Fields) => Promise<Fields>} */
-async function execute(sender, action, options) {
-  const { result } = await submit(sender, [action], { ...options, mayShare: false });
+/** @param {Fields} result */
+function succeeded(result) {
   if (result.status !== 'ok') throw new Problem({ ...result, detail: result.error });
   return result;
 }
 
+/** @type {(sender: string, action: Fields, options?: Fields) => Promise<Fields>} */
+const execute = async (sender, action, options) =>
+  (await submit(sender, [action], { ...options, mayShare: false })).result;
+
 /**
- * All visitors sign with this account, so another one may take the sequence first.
+ * All visitors sign with this account, so another one may take the sequence first. A transaction
+ * that may still execute is only sent again as it is, because a new one could pay twice.
  * @param {() => Fields | Promise<Fields>} makeAction
  */
 async function sendFromFaucet(makeAction) {
   const key = await faucetKey();
+  /** @type {Fields | undefined} */
+  let signed;
+  const options = { keys: [key], journal: (/** @type {Fields} */ own) => (signed = own) };
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await execute(key.address, await makeAction(), { keys: [key] });
+      return succeeded(
+        signed
+          ? await resend(signed.transaction, signed.bytes)
+          : await execute(key.address, await makeAction(), options),
+      );
     } catch (error) {
-      const isRace = error instanceof Problem && /^(tx\.|client\.unverified)/.test(error.code);
-      if (!isRace || attempt === FAUCET_ATTEMPTS) throw error;
+      const { code, outcome } = Object(error);
+      if (!(outcome || LOST_RACE.test(code)) || attempt === FAUCET_ATTEMPTS) throw error;
+      if (!outcome || ['replaced', 'expired'].includes(outcome.state)) signed = undefined;
       await sleep(Math.random() * 300 * attempt);
     }
   }
@@ -117,7 +131,7 @@ async function stake(address) {
     const hint = 'Raise a validator’s self-bond, or create a new devnet.';
     throw pageProblem('no_capacity', 'No validator has capacity for more stake.', hint);
   }
-  await execute(address, { type: 'delegate', validator: validator.operator, amount });
+  succeeded(await execute(address, { type: 'delegate', validator: validator.operator, amount }));
 }
 
 /**
