@@ -132,7 +132,7 @@ def ten_commands(cluster):
     nodes[0].wait("the vote", lambda: nodes[0].get("gov/proposals/1")["status"] == "voting")
     cluster.send("gov vote 1 yes", "alice")
     # Until the opening delay ends, a poll also counts the stake from the invitation.
-    equal(cluster.run("gov show 1")["tally"]["yes"], str(8_100_000_000 + 998_890_000))
+    equal(cluster.run("gov show 1")["tally"]["yes"], str(8_100_000_000 + 996_890_000))
 
 
 @trial

@@ -40,7 +40,7 @@ def accept_the_invitations(net: Community) -> None:
         return member
 
     net.web_member = web.accept_invitation(net, in_browser["link"])
-    assert int(net.get(f"accounts/{net.web_member}")["bonded"]) // ALT == 398  # 101.1 stay liquid.
+    assert int(net.get(f"accounts/{net.web_member}")["bonded"]) // ALT == 375  # A quarter is kept.
     net.members += in_parallel(accept, range(len(rows)), rows)
     equal(len(set(net.member_addresses())), MEMBERS)
     equal(net.run("gov delegates")["profile"]["name"], "Grace")
