@@ -83,7 +83,7 @@ import Testing
     @Test func `it says what to expect and why`() {
         #expect(outlook().text == "all 4 validators are connected: blocks are expected")
         let halves = outlook(.partition([[1, 2], [3, 4]])).text
-        #expect(halves.contains("1,2 with 50 %, and 3,4 with 50 %"))
+        #expect(halves.contains("1,2 with 50%, and 3,4 with 50%"))
         #expect(halves.hasSuffix("should stall without forking"))
         #expect(outlook(.kill([4])).text.contains("1,2,3 have more than two thirds"))
         #expect(outlook(.kill([1, 2, 3, 4])).text.contains("groups are: none"))

@@ -403,6 +403,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
             """
             "id": 3, "status": "\(status)", "totalPower": "1000", "body": "\(body)",
             "tally": {"yes": "\(yes)", "no": "\(no)", "abstain": "0", "veto": "\(veto)",
+                      "cast": "\(yes + no + veto)",
                       "vetoed": \(3 * veto > yes + no + veto),
                       \(line("quorum", 20, yes + no + veto >= 200)),
                       \(line("approve", 55, yes * 100 > 55 * (yes + no + veto))),

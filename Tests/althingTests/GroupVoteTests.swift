@@ -54,7 +54,7 @@ import Testing
     @Test func `who came too late is told so, and any other failure is one`() throws {
         let late = try result("gov.not_voting", at: 8, "alth1late")
         #expect(
-            GroupVote.excuse(late, isDecided: true)?.hasPrefix("alth1late  ballot not counted")
+            GroupVote.excuse(late, isDecided: true)?.hasPrefix("alth1late: ballot not counted")
                 == true
         )
         #expect(GroupVote.excuse(late, isDecided: false) == nil)

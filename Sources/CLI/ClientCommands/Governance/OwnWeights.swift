@@ -46,7 +46,8 @@ struct OwnWeights {
             candidates.count > 1
             && (try? groups.names(of: group, in: keystore)) == candidates.map(\.name)
         let strongest = candidates.max { $0.weight.power < $1.weight.power }
-        let proposer = candidates.first { $0.name == names.signer(of: proposal.proposer.text) }
+        let author = proposal.status == .voting ? names.signer(of: proposal.proposer.text) : nil
+        let proposer = candidates.first { $0.name == author }
         voters = isGroup ? [group] : (proposer ?? strongest).map { [$0.name] } ?? []
     }
 

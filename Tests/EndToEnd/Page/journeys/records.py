@@ -78,7 +78,7 @@ class Records(Debate):
     def read_archive(self):
         """archived proposals show in full"""
         carol = self.net.address("carol")
-        payment = f"pays “Carol” {carol[:13]}…{carol[-6:]} 300 ALT"
+        payment = "pays “Carol” 300 ALT"
         verified = "Its text, actions and result are verified."
         self.show(
             "archived",
@@ -86,6 +86,7 @@ class Records(Debate):
             verified,
             "Pine.",
             payment,
+            f"Recipient: “Carol” {carol}",
             "Executed in",
             "Quorum",
             "2 voters",
