@@ -152,7 +152,7 @@ import Testing
         var genesis = GenesisSample.genesis
         genesis.parameters = .standard
         try genesis.parameters.set(.track(.constitution, .quorum), to: ParameterValue(Ratio(3, 20)))
-        #expect(GenesisAdvice(genesis).turnout.contains("25.0 % to lower a quorum"))
+        #expect(GenesisAdvice(genesis).turnout.contains("25.0% to lower a quorum"))
     }
 
     @Test func `what works badly is warned of`() {

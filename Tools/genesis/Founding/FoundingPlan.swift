@@ -148,7 +148,8 @@ struct FoundingPlan {
             .field(
                 "self-bonds",
                 "Each operator gets \(draft.print(selfBond)) of new stake. Together they "
-                    + "have \(PercentText.print(bonds.value, of: held.value)) of the votes if members "
+                    + "have \(PercentText.print(bonds.value, of: held.value)) of the "
+                    + "votes if members "
                     + "stake everything, and more until then." + bondRisk(of: held)),
             .field(
                 "deposits",
@@ -157,8 +158,8 @@ struct FoundingPlan {
             .field(
                 "quorums",
                 "\(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
-                    + "on a large spend and \(needed(.constitution)) to change the voting rules. An "
-                    + "emergency action needs \(needed(.fast))."),
+                    + "on a large spend and \(needed(.constitution)) to change the "
+                    + "voting rules. An emergency action needs \(needed(.fast))."),
             .field("risk", draft.treasuryRisk(stake: held, "if members stake everything")),
         ] + delayExplanation
     }
@@ -176,7 +177,8 @@ struct FoundingPlan {
             .field(
                 "committees",
                 "An elected committee's approved payments wait "
-                    + "\(DurationText.print(draft.parameters.committeeDelay)), so that holders of 3% "
+                    + "\(DurationText.print(draft.parameters.committeeDelay)), so that "
+                    + "holders of 3% "
                     + "can hold them and call a vote. --set gov.committeeDelay=TIME changes this.")
         ]
     }

@@ -23,7 +23,8 @@ struct RightsText {
         case .recover(let account, let signers):
             return [
                 .title(
-                    "vote as a guardian to give these keys control of an account and all its funds"),
+                    "vote as a guardian to give these keys control of an account and "
+                        + "all its funds"),
                 .field("account", names.long(chain.text(account))),
             ] + keys(signers) + [.field("fingerprint", "keys " + Self.mark(signers.hash))]
         case .create(let custody):

@@ -167,7 +167,7 @@ extension GovernanceCommand {
             }
         }
 
-        /// The tally, and in the end what was executed. The error gives the reason for any other end.
+        /// The tally, and in the end what was executed. The error explains any other end.
         private func lines(_ proposal: ProposalJSON, _ view: ProposalView, _ client: Client)
             async throws -> [Line]
         {

@@ -217,6 +217,7 @@ struct RepresentDesk {
             "to override", "vote yourself at any time; your ballot replaces theirs for your stake"),
         .field("limit", "representatives cannot delegate your votes further"),
         .field(
-            "your stake", "stays yours, with its rewards and risks; only voting power is delegated"),
+            "your stake",
+            "stays yours, with its rewards and risks; only voting power is delegated"),
     ]
 }

@@ -308,8 +308,8 @@ package struct BackupCommand: ParsableCommand {
                 restored.isEmpty
                     ? [
                         .sentence(
-                            "Nothing to restore. To replace a corrupt part of the home, move it aside "
-                                + "and try again.")
+                            "Nothing to restore. To replace a corrupt part of the home, "
+                                + "move it aside and try again.")
                     ]
                     : [.success("Restored: " + restored.joined(separator: ", "))]
             }

@@ -62,7 +62,8 @@ package struct DatabaseCommand: ParsableCommand {
                     .field(
                         "disk",
                         "\(sizeText(bytes: total)), of which snapshots "
-                            + "\(sizeText(bytes: snapshots)) and tree files \(sizeText(bytes: tree))"
+                            + "\(sizeText(bytes: snapshots)) and tree files "
+                            + sizeText(bytes: tree)
                     ),
                     .gap, .table(TextTable(["column", "size", "estimated rows"], rows: rows)),
                 ]
@@ -178,8 +179,8 @@ package struct DatabaseCommand: ParsableCommand {
                         "Deleted \(lowest.value - first.value) blocks; the oldest is now \(lowest)."
                     ),
                     .sentence(
-                        "Database size: \(sizeText(bytes: before)) before, \(sizeText(bytes: after)) "
-                            + "after."),
+                        "Database size: \(sizeText(bytes: before)) before, "
+                            + "\(sizeText(bytes: after)) after."),
                 ]
             }
             guard snapshot == nil, home.settings.schedule.interval > 0 else { return }

@@ -206,7 +206,8 @@ struct ValidatorLine {
             return .field(
                 "uptime",
                 "\(share) in epoch \(part.epoch): voted for \(part.votes.value) of "
-                    + "\(part.blocks.value) blocks, led \(part.led.value) of \(part.slots.value) views"
+                    + "\(part.blocks.value) blocks, led \(part.led.value) of "
+                    + "\(part.slots.value) views"
             )
         }
     }
@@ -286,7 +287,8 @@ struct ValidatorLine {
             Line.field(
                 "offence",
                 "\(offence.votes.map(printable).joined(separator: " and ")) in view "
-                    + "\(offence.view) of epoch \(offence.epoch), proven in block \(offence.height) at "
+                    + "\(offence.view) of epoch \(offence.epoch), proven in block "
+                    + "\(offence.height) at "
                     + printable(offence.time))
         }
     }
