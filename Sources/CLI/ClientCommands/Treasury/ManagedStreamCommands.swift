@@ -114,12 +114,16 @@ extension StreamCommand {
             let builder = try await TransactionBuilder(options)
             let stream = try await builder.managedStream(id).stream
             let book = try await AssetBook(builder.chain).adding([stream.asset], builder.client)
+            // The account can also hold refunds.
+            let balances = try await builder.client.get(Routes.account, stream.account.text)
+                .balances
+            let held = balances.first { $0.asset == stream.asset }?.amount ?? stream.unclaimed
             try await builder.send(
                 [.community(.closeStream(StreamID(id)))], summary: "close stream \(id) permanently",
                 effects: [
                     .field(
                         "returns",
-                        "\(book.text(stream.unclaimed, of: stream.asset)) to the treasury")
+                        "\(book.text(held, of: stream.asset)) to the treasury")
                 ])
         }
     }
