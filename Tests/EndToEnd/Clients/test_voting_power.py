@@ -68,7 +68,7 @@ class LockedStakeTests(unittest.TestCase):
         wait_for("the payout date", lambda: "cappedPower" in chain.get(last))
 
         self.assertIn("ALT does not count", review(chain, "gov vote 1 no --from alice"))
-        self.assertRegex(review(chain, "gov vote 1 no --from bob"), "(?s)gov.no_power.*stay locked")
+        self.assertRegex(review(chain, "gov vote 1 no --from bob"), "(?s)gov.no_power.*unbonds")
         self.assertIn("ALT does not count", chain.output("gov show 1 --account bob -o table"))
         self.check_cap(chain, "gov vote 1 no", "carol", lambda now: now["tally"]["no"])
         chain.skip(28)
