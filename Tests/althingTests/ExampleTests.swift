@@ -15,7 +15,7 @@ import Testing
     ]
     private static let files = queues.flatMap(\.self)
     /// A step takes less than a second; a busy machine must not look like a program that hangs.
-    private static let secondsMax = 240
+    private static let secondsMax = 90
     /// These examples need root and would change the host. `Tests/EndToEnd/Package/check` covers
     /// the package and its service, and other steps run `node join` without `sudo`.
     private static let exempt: [String] = [
