@@ -53,9 +53,6 @@ import Testing
         for file in queue { try await run(file) }
     }
 
-    /// The golden screens check the columns.
-    private static func unaligned(_ text: String) -> String { text.replacing(/[ ]+/, with: " ") }
-
     private func run(_ file: String) async throws {
         let shell = try PastingShell()
         var outputs: [String] = []
@@ -75,8 +72,7 @@ import Testing
             }
             try #require(
                 result.code == step.code
-                    && (step.words.isEmpty
-                        || Self.unaligned(result.output).contains(Self.unaligned(step.words))),
+                    && (step.words.isEmpty || result.output.contains(step.words)),
                 "\(file):\(step.line): \(command)\n\(result.code ?? -1)\n\(result.output)")
             outputs.append(result.output)
         }
