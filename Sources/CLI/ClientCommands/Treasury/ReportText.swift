@@ -35,7 +35,8 @@ struct ReportText {
                 ? [] : [.sentence("other assets (--asset): " + others.joined(separator: ", "))],
             [
                 .sentence(
-                    "for the entries: althing account history treasury --consolidated --csv FILE")
+                    "for the entries: althing account history treasury --consolidated "
+                        + "--csv consolidated.csv")
             ],
         ]
         return Array(sections.filter { !$0.isEmpty }.joined(separator: [Line.gap]))
