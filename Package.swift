@@ -13,6 +13,7 @@ let system: [Target] = [
     .systemLibrary(
         name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
     .systemLibrary(name: "CPrefetch"),
+    .systemLibrary(name: "CMalloc"),
     // Unoptimised, it is over ten times slower than libsodium.
     .target(
         name: "CEd25519Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
@@ -125,7 +126,7 @@ let server: [Target] = [
             "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
             "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
             "Sockets", "LightClient", "Metering", "SettingsFormat", "HomeDirectory", "StateQueries",
-            lifecycle, log,
+            "CMalloc", lifecycle, log,
         ]),
 ]
 

@@ -57,6 +57,13 @@ package final class Client: Sendable {
         return Client(connection, check: check)
     }
 
+    /// The same client, which reports the bytes of a response as they arrive.
+    func reporting(_ onProgress: @escaping @Sendable (Int) -> Void) -> Client {
+        var connection = connection
+        connection.onProgress = onProgress
+        return Client(connection, check: check)
+    }
+
     /// Asks for what stands at a path.
     ///
     /// - Parameter names: what stands for each parameter of the path, in order.

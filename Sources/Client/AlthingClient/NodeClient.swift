@@ -41,24 +41,50 @@ public final class NodeClient: Sendable {
     /// How long the chain has been stalled, which turns its deadlines into dates.
     let stood = Mutex<UInt64>(0)
 
-    /// Fetches the genesis.
+    /// Downloads the genesis, which grows with the membership. To download it only once, save
+    /// `genesis.encoded()` and connect with ``init(_:genesis:light:)``.
     ///
     /// - Parameters:
     ///   - genesisHash: from somebody whom you trust; all else follows from it.
     ///   - light: what an earlier run has followed; nil begins with the genesis.
-    public init(_ address: String, genesisHash: Digest, light: LightClient? = nil) async throws {
-        guard let connection = NodeConnection(address, patience: 90) else {
-            throw NodeClientError.address(address)
-        }
-        let bytes = try await Self.body(of: connection.request(Routes.genesis), connection)
+    public convenience init(_ address: String, genesisHash: Digest, light: LightClient? = nil)
+        async throws
+    {
+        let genesis = try await Self.downloadGenesis(from: address, hash: genesisHash)
+        try self.init(address, genesis: genesis, light: light)
+    }
+
+    /// Sends no request.
+    ///
+    /// - Parameter genesis: a genesis that you trust, such as a saved one.
+    public init(_ address: String, genesis: Genesis, light: LightClient? = nil) throws {
+        self.genesis = genesis
+        genesisHash = genesis.hash
+        connection = try Self.connection(to: address)
+        followed = Mutex(try light ?? LightClient(genesis))
+    }
+
+    /// Downloads the genesis and verifies its hash.
+    ///
+    /// - Parameter onProgress: receives the bytes so far. The total is `StatusJSON.genesisBytes`.
+    public static func downloadGenesis(
+        from address: String, hash: Digest, onProgress: (@Sendable (Int) -> Void)? = nil
+    ) async throws -> Genesis {
+        var connection = try connection(to: address)
+        connection.onProgress = onProgress
+        let bytes = try await body(of: connection.request(Routes.genesis), connection)
         guard let genesis = try? Genesis(decoding: Array(bytes)) else {
             throw NodeClientError.unreadable(status: 200)
         }
-        guard genesis.hash == genesisHash else { throw NodeClientError.otherChain(genesis.hash) }
-        self.genesis = genesis
-        self.genesisHash = genesisHash
-        self.connection = connection
-        followed = Mutex(try light ?? LightClient(genesis))
+        guard genesis.hash == hash else { throw NodeClientError.otherChain(genesis.hash) }
+        return genesis
+    }
+
+    private static func connection(to address: String) throws -> NodeConnection {
+        guard let connection = NodeConnection(address, patience: 90) else {
+            throw NodeClientError.address(address)
+        }
+        return connection
     }
 
     /// Starts from a checkpoint, which is required once the genesis is past the trusting period.

@@ -11,6 +11,8 @@ public struct NodeConnection: Sendable {
     public let base: String
     /// Called for each response of a node that is behind, with the number of missing blocks.
     public var onLag: (@Sendable (UInt64) -> Void)?
+    /// Called as a response arrives, with the number of decompressed bytes so far.
+    public var onProgress: (@Sendable (Int) -> Void)?
     private let components: URLComponents
     private let http: NodeTransport
 
@@ -79,7 +81,7 @@ public struct NodeConnection: Sendable {
         var request = request
         let path = String((request.url?.path ?? "").trimmingPrefix(components.path))
         for _ in 0...Redirect.hopsMax {
-            let (head, body) = try await http.fetch(request)
+            let (head, body) = try await http.fetch(request) { onProgress?($0) }
             guard Redirect.statuses.contains(head.status), let source = request.url,
                 let location = head.headers["location"]
             else { return (head, body) }

@@ -24,6 +24,13 @@ public struct NodeTransport: Sendable {
     }
 
     public func fetch(_ request: URLRequest) async throws -> (head: Head, body: Data) {
+        try await fetch(request) { _ in }
+    }
+
+    /// - Parameter onProgress: receives the number of decompressed bytes so far.
+    public func fetch(_ request: URLRequest, onProgress: (Int) -> Void) async throws -> (
+        head: Head, body: Data
+    ) {
         let (head, chunks) = try await stream(request, hasDeadline: true)
         var body = Data()
         for try await chunk in chunks {
@@ -31,6 +38,7 @@ public struct NodeTransport: Sendable {
             guard body.count <= Self.bodyBytesMax else {
                 throw URLError(.dataLengthExceedsMaximum, "the response is too large")
             }
+            onProgress(body.count)
         }
         // Cancellation ends a stream without an error.
         guard !Task.isCancelled else { throw URLError(.cancelled) }

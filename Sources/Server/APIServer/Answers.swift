@@ -37,6 +37,15 @@ extension Request {
         answer(KeptBytes(jsonBytes(value)), type: jsonType, keeping: keeping)
     }
 
+    /// Sends the compressed form, which has its own tag, to a client that accepts it.
+    func answer(_ plain: KeptBytes, orGzip gzip: KeptBytes?, type: String) -> Response {
+        let compressed = Gzip.isAccepted(by: headers[values: .acceptEncoding]) ? gzip : nil
+        var response = answer(compressed ?? plain, type: type, keeping: .whileUnchanged)
+        if compressed != nil, response.status == .ok { response.headers[.contentEncoding] = "gzip" }
+        response.headers[.vary] = "Accept-Encoding"
+        return response
+    }
+
     /// An answer with a tag, or 304 for a client that has the same one already.
     func answer(_ kept: KeptBytes, type: String, keeping: Keeping) -> Response {
         var response = Response(

@@ -3,6 +3,11 @@ import NIOCore
 
 /// The gzip content coding, using the system's zlib.
 enum Gzip {
+    enum Level: Int32 {
+        case fastest = 1
+        case smallest = 9
+    }
+
     /// Whether the `Accept-Encoding` header values allow gzip (RFC 9110, section 12.5.3).
     static func isAccepted(by values: [String]) -> Bool {
         let codings = values.joined(separator: ",").prefix(256).lowercased().filter {
@@ -16,7 +21,7 @@ enum Gzip {
     }
 
     /// Returns nil if compression fails or does not make the content smaller.
-    static func compress(_ content: ByteBuffer) -> ByteBuffer? {
+    static func compress(_ content: ByteBuffer, level: Level = .smallest) -> ByteBuffer? {
         var input = Array(buffer: content)
         var output = [UInt8](repeating: 0, count: input.count)
         var stream = z_stream()
@@ -28,7 +33,7 @@ enum Gzip {
                     stream.pointee.avail_in = UInt32(input.count)
                     stream.pointee.next_out = output.baseAddress
                     stream.pointee.avail_out = UInt32(output.count)
-                    return deflateAll(stream)
+                    return deflateAll(stream, level)
                 }
             }
         }
@@ -36,10 +41,10 @@ enum Gzip {
         return ByteBuffer(bytes: output.prefix(Int(stream.total_out)))
     }
 
-    private static func deflateAll(_ stream: UnsafeMutablePointer<z_stream>) -> Int32 {
+    private static func deflateAll(_ stream: UnsafeMutablePointer<z_stream>, _ level: Level) -> Int32 {
         // Adding 16 to the window size selects the gzip container instead of zlib's own.
         let status = deflateInit2_(
-            stream, Z_BEST_COMPRESSION, Z_DEFLATED, MAX_WBITS + 16, MAX_MEM_LEVEL,
+            stream, level.rawValue, Z_DEFLATED, MAX_WBITS + 16, MAX_MEM_LEVEL,
             Z_DEFAULT_STRATEGY, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size))
         guard status == Z_OK else { return status }
         defer { deflateEnd(stream) }

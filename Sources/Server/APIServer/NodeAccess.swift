@@ -84,6 +84,7 @@ public struct NodeAccess: Sendable {
     public var blockProof: @Sendable (Height) async -> BlockProof? = { _ in nil }
     /// The encoded genesis.
     public var genesis: @Sendable () async -> [UInt8] = { [] }
+    public var genesisByteCount: Int?
     public var lineage: [Continuation.Ancestor] = []
     /// Proves a key in the last state of an earlier chain, if the node has kept that state.
     public var restartRecord: @Sendable (Digest, StateKey) async -> StateRecord? = { _, _ in nil }

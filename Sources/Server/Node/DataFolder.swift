@@ -67,7 +67,8 @@ enum DataFolder {
             var writes: [RowWrite] = []
             blocks.putGenesisHash(genesis.hash, in: &writes)
             blocks.tables.commit(Ledger.genesis(genesis).changes, with: writes)
-            blocks.tables.sync()
+            // Otherwise the genesis state would stay in the memtables of an idle node.
+            database.emptyLog()
         }
         try loadTree(of: blocks, in: home, progress)
         do {

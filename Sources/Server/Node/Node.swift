@@ -1,5 +1,6 @@
 import API
 import APIServer
+import CMalloc
 import Chain
 import Codec
 import Consensus
@@ -133,7 +134,7 @@ public final class Node: Service {
         _ inputs: Mailbox<LoopInput>, _ logger: Logger
     ) -> Verifier {
         let path = SignaturePath(configuration)
-        logger.log(level: path.isFault ? .warning : .info, "Signatures are \(path.summary).")
+        logger.log(level: path.isFault ? .warning : .debug, "Signatures are \(path.summary).")
         return Verifier(
             genesisHash: genesis.hash, view: view, lanes: path.lanes, loop: inputs, logger: logger)
     }
@@ -253,6 +254,8 @@ public final class Node: Service {
     /// - Throws: `NodeFailure`, `NetworkError` or the server's error; `SnapshotFetched` or
     ///   `RoleChange` if a new node is to be made of the same home.
     public func run() async throws {
+        // Parsing and executing a large genesis leaves freed pages that glibc would keep.
+        malloc_trim(0)
         surroundings.place(network)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { [executor] in await executor.run() }

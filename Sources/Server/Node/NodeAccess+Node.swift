@@ -190,6 +190,7 @@ extension NodeAccess {
         powers = { parts.epochs.powers(of: $0) }
         views = { await parts.openViews() }
         genesis = { parts.genesis.encoded() }
+        genesisByteCount = parts.genesis.encoded().count
         lineage = parts.genesis.lineage
         restartRecord = { ancestor, key in
             let folder = parts.home.restartState(of: ancestor)

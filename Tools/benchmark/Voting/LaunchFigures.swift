@@ -25,6 +25,8 @@ enum LaunchFigures {
             try await cluster.wait(for: 1, secondsMax: 600)
             report.add("first block", thousandths: watch.microseconds / 1_000, digits: 1, "s")
             report.add("peak memory", (cluster.peakResidentBytes ?? 0) >> 20, "MiB", "per node")
+            try await cluster.waitUntilIdle()
+            report.add("idle memory", (cluster.residentBytesMax ?? 0) >> 20, "MiB", "per node")
         }
         try await cluster.remove()
     }

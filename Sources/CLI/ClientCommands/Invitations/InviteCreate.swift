@@ -136,7 +136,7 @@ extension InviteCommand {
             guard FileManager.default.fileExists(atPath: to) else {
                 return LinksFile(path: to, titles: list.guests.first?.cells.map(\.title) ?? [])
             }
-            let earlier = try await builder.client.lineage(of: builder.chain).map(\.genesisHash)
+            let earlier = try await builder.lineage().map(\.genesisHash)
             let chains = earlier + [builder.chain.genesisHash]
             return try LinksFile(reading: to, option: "--to") {
                 $0.funder == funder && chains.contains($0.genesisHash)

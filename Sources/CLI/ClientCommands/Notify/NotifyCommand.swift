@@ -108,7 +108,8 @@ package struct NotifyCommand: AsyncParsableCommand {
                     !NotifyProgress.exists(for: $0, on: chain.genesisHash, home: options.home)
                 }
                 guard isNew, !test else { return (client, chain, head, []) }
-                return (client, chain, head, try await client.lineage(of: chain))
+                let lineage = try await client.lineage(of: chain, home: options.home)
+                return (client, chain, head, lineage)
             } catch let error as CommandError where error.isRateLimit && !once && !test {
                 Console.note("warning: \(error.message); retrying")
                 try await Task.sleep(for: .seconds(5))

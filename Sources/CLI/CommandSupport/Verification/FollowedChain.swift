@@ -38,8 +38,9 @@ struct FollowedChain {
         if let client = try pinned(chainID, home: home) {
             return FollowedChain(home: home, client: client)
         }
-        return FollowedChain(
-            home: home, client: try LightClient(await firstGenesis(of: chainID, through: node)))
+        let genesis = try await firstGenesis(of: chainID, through: node)
+        Client.cache(genesis, home: home)
+        return FollowedChain(home: home, client: try LightClient(genesis))
     }
 
     static func file(of chainID: ChainID, home: String) -> String {
@@ -85,7 +86,7 @@ struct FollowedChain {
     private static func firstGenesis(of chainID: ChainID, through node: Client) async throws
         -> Genesis
     {
-        let bytes = try await node.bytes(Routes.genesis)
+        let bytes = try await node.genesisBytes()
         guard let genesis = try? Genesis(decoding: bytes), genesis.chainID == chainID else {
             throw LightClientError.invalidGenesis
         }

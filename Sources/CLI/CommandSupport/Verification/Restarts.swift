@@ -9,30 +9,6 @@ import LightClient
 import Terminal
 import Texts
 
-extension Client {
-    /// The chains that this one continues. They are as trustworthy as its genesis hash.
-    package func lineage(of chain: ChainInfo) async throws -> [Continuation.Ancestor] {
-        let genesis = try await offeredGenesis()
-        guard genesis.hash == chain.genesisHash else {
-            throw CommandError(
-                "proof.refused", "the node's genesis does not match the chain's genesis hash",
-                hint: "do not trust this node; use another one", exit: .refused)
-        }
-        return genesis.lineage
-    }
-
-    /// Unverified until its hash is compared.
-    func offeredGenesis() async throws -> Genesis {
-        let bytes = try await bytes(Routes.genesis)
-        guard let genesis = try? Genesis(decoding: bytes) else {
-            throw CommandError(
-                "node.answer", "the node's genesis is invalid, or of a newer release",
-                hint: "update this binary, or use another node", exit: .notReached)
-        }
-        return genesis
-    }
-}
-
 // Anyone can derive a restart, so only the user can decide that one continues their chain.
 extension ClientOptions {
     /// The node's genesis, if it claims to continue the chain with this genesis hash.

@@ -48,6 +48,8 @@ public struct StatusJSON: Codable, Sendable {
 
     public let chainID: String
     public let genesisHash: Digest
+    /// The uncompressed size of `/v1/genesis`. Nodes of release 0.5 and earlier omit it.
+    public package(set) var genesisBytes: Number?
     public let version: String
     public let height: Height
     /// That of the others, as far as the node knows; at least its own.

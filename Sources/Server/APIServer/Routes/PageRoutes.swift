@@ -39,12 +39,7 @@ struct PageRoutes {
     static func answer(_ request: Request) -> Response? {
         let path = "/" + PathPattern.parts(of: request.uri.path).joined(separator: "/")
         guard [.get, .head].contains(request.method), let file = files[path] else { return nil }
-        let acceptsGzip = Gzip.isAccepted(by: request.headers[values: .acceptEncoding])
-        let compressed = acceptsGzip ? gzipFiles[path] : nil
-        var response = request.answer(
-            compressed ?? file, type: mediaType(of: path), keeping: .whileUnchanged)
-        if compressed != nil, response.status == .ok { response.headers[.contentEncoding] = "gzip" }
-        response.headers[.vary] = "Accept-Encoding"
+        var response = request.answer(file, orGzip: gzipFiles[path], type: mediaType(of: path))
         response.headers[.contentSecurityPolicy] = policy
         response.headers[.xContentTypeOptions] = "nosniff"
         response.headers.set("Referrer-Policy", to: "no-referrer")

@@ -13,7 +13,8 @@ struct ProofRoutes: RouteGroup {
     let sources: RouteSources
 
     func addRoutes(to table: inout RouteTable) {
-        table.respond(Routes.genesis) { _, _ in bytesResponse(await node.genesis()) }
+        let genesis = GenesisResponse(encode: node.genesis)
+        table.respond(Routes.genesis) { request, _ in await genesis.answer(request) }
         table.answer(Routes.restarts) { _, _ in RestartsJSON(node.lineage) }
         table.answer(Routes.restartAccount) { _, context in
             let ancestor = try context.path.digest("genesis")

@@ -53,10 +53,12 @@ struct StatusRoutes: RouteGroup {
         addProbes(to: &table, isPrivate: false)
         table.answer(Routes.status) { _, _ in
             let status = await node.status()
-            return StatusJSON(
+            var response = StatusJSON(
                 status, absence: await node.absence(after: status, queries.validatorIndex),
                 node.chain,
                 uptimeSeconds: UInt64(start.duration(to: .now).components.seconds))
+            response.genesisBytes = node.genesisByteCount.map { Number($0) }
+            return response
         }
         table.answer(Routes.mempool) { _, _ in MempoolJSON(await node.status()) }
         table.answer(Routes.peers) { request, context in

@@ -19,7 +19,7 @@ extension BulkJournal {
             names.contains(where: { $0.hasPrefix(sender) && !"\(directory)/\($0)".hasPrefix(path) })
         else { return [] }
         var (inherited, paths) = ([Batch](), [String]())
-        for ancestor in try await builder.client.lineage(of: builder.chain) {
+        for ancestor in try await builder.lineage() {
             let old = try loaded(for: ancestor)
             // Going back can reopen a discarded motion.
             let all = old.discarded + old.batches

@@ -139,7 +139,7 @@ extension NodeCommand {
                     hint: "use another node, or initialize the home from a genesis file",
                     exit: .refused)
             }
-            let bytes = try await client.bytes(Routes.genesis)
+            let bytes = try await client.genesisBytes()
             guard let genesis = try? Genesis(decoding: bytes), genesis.check().isEmpty,
                 (try? Genesis(parsing: genesis.json.compact)) == genesis
             else {

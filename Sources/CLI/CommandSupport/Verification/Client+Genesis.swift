@@ -1,0 +1,76 @@
+import API
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import GenesisTool
+import HomeDirectory
+import KeyTool
+import Terminal
+
+// A genesis grows with the membership, so a home downloads a large one only once.
+extension Client {
+    /// A smaller genesis is neither announced nor cached.
+    private static let largeGenesisBytes = 100_000
+
+    /// The chains that this one continues. They are as trustworthy as its genesis hash.
+    package func lineage(of chain: ChainInfo, home: String?) async throws
+        -> [Continuation.Ancestor]
+    {
+        let home = Home.path(home)
+        let cached = FileManager.default.contents(
+            atPath: Self.genesisFile(chain.genesisHash, home: home))
+        if let genesis = cached.flatMap({ try? Genesis(decoding: Array($0)) }),
+            genesis.hash == chain.genesisHash
+        {
+            return genesis.lineage
+        }
+        let genesis = try await offeredGenesis()
+        guard genesis.hash == chain.genesisHash else {
+            throw CommandError(
+                "proof.refused", "the node's genesis does not match the chain's genesis hash",
+                hint: "do not trust this node; use another one", exit: .refused)
+        }
+        Self.cache(genesis, home: home)
+        return genesis.lineage
+    }
+
+    /// Unverified until its hash is compared.
+    func offeredGenesis() async throws -> Genesis {
+        let bytes = try await genesisBytes()
+        guard let genesis = try? Genesis(decoding: bytes) else {
+            throw CommandError(
+                "node.answer", "the node's genesis is invalid, or of a newer release",
+                hint: "update this binary, or use another node", exit: .notReached)
+        }
+        return genesis
+    }
+
+    /// Shows its progress in a terminal.
+    package func genesisBytes() async throws -> [UInt8] {
+        let total = try? await trusting.unverified(Routes.status).marked.genesisBytes?.value
+        guard let total, total > Self.largeGenesisBytes else { return try await bytes(Routes.genesis) }
+        defer { Console.showInPlace("") }
+        return try await reporting { received in
+            let percent = min(100, UInt64(received) * 100 / total)
+            Console.showInPlace("downloading the genesis: \(percent)%")
+        }.bytes(Routes.genesis)
+    }
+
+    /// The cache is optional, so a read-only home is no error.
+    static func cache(_ genesis: Genesis, home: String) {
+        let bytes = genesis.encoded()
+        guard bytes.count > largeGenesisBytes else { return }
+        try? FollowedChain.write(bytes, to: genesisFile(genesis.hash, home: home), home: home)
+    }
+
+    private static func genesisFile(_ hash: Digest, home: String) -> String {
+        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/genesis-\(hash.hex)"
+    }
+}
+
+extension TransactionBuilder {
+    package func lineage() async throws -> [Continuation.Ancestor] {
+        try await client.lineage(of: chain, home: options.client.home)
+    }
+}

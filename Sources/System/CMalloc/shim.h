@@ -1,0 +1,2 @@
+// The Glibc module omits this header.
+#include <malloc.h>
