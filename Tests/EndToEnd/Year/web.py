@@ -117,7 +117,7 @@ def vote_yes(net: Community, proposal: int) -> None:
 def object_to(net: Community, motion: int, texts: list[str], review: str, result: str) -> None:
     """Starts at Home, where every holder sees the waiting motions."""
     with visit(net, "") as browser:
-        see(browser, "Waiting motions", *texts)
+        see(browser, "Committee decisions", *texts)
         browser.press(f"Object to motion {motion}")
         see(browser, review)
         browser.press("Sign and object")

@@ -370,7 +370,7 @@ class Story:
         browser.fill("Your name", "Other")
         browser.press("Accept with Zoë")
         browser.wait("This account keeps its profile")
-        browser.press("Validator and risks")
+        browser.press("Your validator")
         browser.wait("If the validator double-signs")
         browser.fill("Validator", "D")
         browser.wait("You stake nothing now")

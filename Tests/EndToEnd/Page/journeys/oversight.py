@@ -204,7 +204,7 @@ class Harbour(Story):
         """due motions are one task, and the list is paid once"""
         browser = self.browser
         self.open("", "2 motions to execute")
-        browser.wait("This node reports no waiting motions")
+        browser.wait("This node reports no pending committee decisions")
         browser.press("Review as alice: 2 motions to execute")
         self.audit.inspect("oversight-due", "Ready to execute")
         equal(browser.text("h1"), f"Motion {PAYROLL}")

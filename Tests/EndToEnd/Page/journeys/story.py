@@ -149,8 +149,7 @@ def warm_up(browser, net, earlier_poll):
         dates.update(re.findall(r"You can vote from (?:about )?(\d+ \w+)", browser.text()))
     assert len(dates) == 1 and "Stake for future" not in browser.text(), dates
     check_proposal(earlier_poll, "Your voting power\n\nNone", "You can vote from",
-                   "it already counts in new polls",
-                   WARM_UP, "can get a second call", "of the supply outside the treasury",
+                   "can get a second call", "of the supply outside the treasury",
                    "No invitations are still open")
     check_proposal(propose(net, "text Later"), "Your voting power\n\n2,000 ALT")
     check_proposal(propose(net, "param staking.minDelegation=3alt"), "cannot open before about",

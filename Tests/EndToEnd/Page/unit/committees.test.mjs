@@ -642,6 +642,6 @@ test('an active committee’s lack of stake is not the member’s', async (conte
   context.after(() => session.refreshActiveAccount('own'));
   assert.match(
     mainText(mine({ mine: { power: '0', lent: [] } })),
-    /^Committee crew has no eligible/,
+    /^Committee crew had no voting power/,
   );
 });

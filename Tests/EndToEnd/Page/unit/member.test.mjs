@@ -13,7 +13,7 @@ const { renameKey } = await module('model/keys');
 const { dueMilestones } = await module('model/transactions/pending');
 const session = await module('model/session');
 const { costNotice, explainShortfall } = await module('components/costs');
-const { loadTasks, taskList } = await module('components/tasks');
+const { loadTasks, taskList, votingStartNotice } = await module('components/tasks');
 const { possessions } = await module('screens/account');
 const review = await module('screens/confirm');
 
@@ -92,8 +92,8 @@ test('Home marks the open votes in which the visitor has no voting power', async
   const { voteCards } = await module('components/cards');
   const text = (power) =>
     mainText(voteCards([recorded('executed', { status: 'voting', mine: { power, lent: [] } })]));
-  assert.match(text('0'), /no eligible stake/);
-  assert.doesNotMatch(text('1'), /no eligible stake/);
+  assert.match(text('0'), /had no voting power when it opened/);
+  assert.doesNotMatch(text('1'), /had no voting power when it opened/);
 });
 
 test('an active multisig does not hide its signer’s vote, whose title stays verified', async () => {
@@ -191,7 +191,10 @@ test('the wallet and Home give the voting date only for new stake', () => {
   assert.match(figures(1_000), /2,000 ALT of new stake votes from \w/);
   assert.doesNotMatch(figures(2_990), /vote from|votes from|Unbonding/);
   assert.match(figures(0), /You can vote from \w/);
-  assert.match(tasks(agenda({ start })), /You can vote from \w/);
+  const home = (votes) => mainText(votingStartNotice([agenda({ start }, votes, board)]));
+  assert.match(home([{ mine: { power: '0' } }]), /^You can vote from \w/);
+  assert.equal(home([{ mine: { power: '1' } }]), '', 'a new chain’s poll already counts the stake');
+  assert.equal(tasks(agenda({ start })), '');
 });
 
 async function notice(account, cost) {

@@ -79,7 +79,7 @@ test('Home marks an empty list as unverified wherever a motion could wait', asyn
     return markup(waitingSection([]));
   }
   const board = { name: 'board', address: committee };
-  assert.match(await shown('1000', [board]), /title="Unverified">This node reports no waiting/);
+  assert.match(await shown('1000', [board]), /title="Unverified">This node reports no pending/);
   assert.equal(await shown('0', [board]), '');
   assert.equal(await shown('1000', []), '');
 });

@@ -227,9 +227,9 @@ test('verdicts follow the reduced test at its boundaries', () => {
   const brief = (yes, no, started) =>
     verdict({ ...queued(), tally: { yes, no, abstain: 0, veto: 0, secondCall: { started } } })
       .brief;
-  assert.equal(brief(99, 0, false), 'Not passing yet');
+  assert.equal(brief(99, 0, false), 'Quorum not reached');
   assert.equal(brief(100, 25, false), 'Second call expected');
-  assert.equal(brief(100, 26, false), 'Not passing yet');
+  assert.equal(brief(100, 26, false), 'Quorum not reached');
   assert.equal(brief(100, 25, true), 'Second call: passing');
   assert.equal(brief(100, 26, true), 'Second call: not passing');
   assert.equal(brief(200, 100, true), 'Second call: passing');

@@ -58,6 +58,15 @@ function standing(proposal) {
 }
 
 /**
+ * The bar cannot show a missing quorum, so every card states it.
+ * @type {(proposal: Fields, failing: Fields, isDetailed: boolean) => unknown}
+ */
+function shortfallText(proposal, { id, name, state, share, threshold }, isDetailed) {
+  if (id !== 'quorum') return isDetailed && `${name}: ${state}`;
+  return proposal.tally.ballots > 0 && sure(proposal, `Turnout ${share}, ${threshold}`);
+}
+
+/**
  * Home's to-do list already asks for the votes that are still to be cast.
  * @param {Fields} proposal
  */
@@ -93,7 +102,7 @@ function card(proposal, isDetailed) {
     html`<div class="tally">${vote.chart}${metaLine([
       vote.summary && sure(proposal, vote.summary),
       voterCount(proposal),
-      isDetailed && vote.failing && `${vote.failing.name}: ${vote.failing.state}`,
+      vote.failing && shortfallText(proposal, vote.failing, isDetailed),
       isDetailed ? mine(proposal) : ownPart(proposal),
     ])}</div>`;
   return html`<h3>${titled(proposal, '')}</h3>

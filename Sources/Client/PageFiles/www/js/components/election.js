@@ -54,7 +54,7 @@ import {
   soft,
 } from './parts.js';
 import { ballotPath, petitionTitle, rosterChange, voteLinks } from './proposals.js';
-import { headsOf, stakeAndHeads } from './results.js';
+import { headsOf, stakeAndHeads, unverifiedPart } from './results.js';
 import { series } from './say.js';
 import { markedOnce, sure, surePower } from './verification.js';
 
@@ -262,7 +262,7 @@ export function candidateList(proposal, votes) {
   return section(
     'candidates',
     `Candidates: ${ranked.length}`,
-    markedOnce('the count', () => [
+    markedOnce(unverifiedPart(proposal, 'votes per candidate'), () => [
       count && tieNotice(proposal, count),
       count && (isLive(proposal) || status === 'executed') && unanimityNotice(proposal, count),
       listed('stack support candidates', ranked, row.bind(null, proposal, count, heads)),

@@ -12,6 +12,7 @@ import {
   inFull,
   note,
   paragraph,
+  paragraphs,
   small,
   terms,
   untranslated,
@@ -40,7 +41,6 @@ export function acceptanceTerms(invitation, planned, start) {
     actionOf(planned, 'delegate') && [
       'You can vote',
       bold(start ? sure(null, `from ${votingDate(start)}`) : 'in every new vote'),
-      start?.countsInPolls && 'And at once in new polls.',
     ],
     representative && [
       'Representative',
@@ -56,22 +56,24 @@ export function stakeSummary(invitation, planned) {
   if (!stake) return paragraph('You stake nothing now, and cannot vote until you do.');
   const costs = storageDeposit(planned) + feeCeiling(planned.transaction);
   const kept = BigInt(invitation.amount) - BigInt(stake.amount) - costs;
-  return paragraph([
-    `To give you a vote, ${chain.exact(stake.amount)} is staked: it stays yours, but is locked and
-    at some risk.`,
-    kept > 0n && ` About ${chain.has(kept)} stays available for fees and proposals.`,
+  const unbonding = duration(Number(chain.parameter('staking.unbonding')));
+  return paragraphs([
+    [
+      `To give you a vote, ${chain.exact(stake.amount)} is staked.`,
+      kept > 0n && ` About ${chain.has(kept)} stays available for fees and proposals.`,
+    ],
+    `The stake stays yours, and unstaking takes at least ${unbonding}. You can lose some or all of
+    it if your validator cheats.`,
   ]);
 }
 
 /** @param {Fields} planned */
 export function stakeTerms(planned) {
   const stake = actionOf(planned, 'delegate');
-  const unbonding = duration(Number(chain.parameter('staking.unbonding')));
   return (
     stake &&
     terms([
       ['You stake', [chain.exact(stake.amount), ' with ', inFull(stake.validator)]],
-      ['Unbonding', `Getting your stake back takes at least ${unbonding}.`],
       ['Slashing risk', 'If the validator double-signs, you can lose some or all of this stake.'],
     ])
   );
@@ -98,6 +100,6 @@ export const votingNote = (start) =>
     '',
     'check',
     start
-      ? [paragraph(bold(sure(null, votingStartText(start)))), small(warmUpText(start))]
+      ? [paragraph(bold(sure(null, votingStartText(start)))), small(warmUpText())]
       : paragraph(bold('You can vote in every vote that opens from now on.')),
   );

@@ -1,6 +1,7 @@
 // Proposals: what they do and would change, where they stand, and what is one's own part in them.
 
-import { hasOversight, hasPart, hasRule, isRanked, winnerOf } from '../client/index.js';
+import { hasOversight, hasPart, hasRule, isRanked, rankedResult, winnerOf }
+  from '../client/index.js';
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
@@ -241,8 +242,8 @@ export const ratificationNotice = (proposal) => proposal.ratifies != null && par
 export function reducedTestText({ tally, rules: { approve } }) {
   const approval = 5 * approve.numerator >= 4 * approve.denominator
     ? `more than ${ratioPercent(approve)}` : 'at least 80%';
-  return `Yes needs ${chain.lacks(tally.secondCall.yesNeeded)} and ${approval} of the non-abstaining
-    votes.`;
+  return `${tally.ranked ? 'The winner' : 'Yes'} needs ${chain.lacks(tally.secondCall.yesNeeded)}
+    and ${approval} of the non-abstaining votes.`;
 }
 
 /** A notice of a second call that is expected, is under way, or has passed the proposal. */
@@ -264,7 +265,7 @@ export function secondCallNotice(proposal) {
   return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
     willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
   `${period} with a reduced test. ${reducedTestText(proposal)}`,
-  willPass && paragraph([`If you object, ${tally.ranked ? 'rank None first' : 'vote No'}.
+  willPass && paragraph([`If you object, ${tally.ranked ? 'choose “Reject all”' : 'vote No'}.
     Not voting will not stop it.`,
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
@@ -292,7 +293,10 @@ export function mine(proposal) {
   const [voter, has] = accounts.length > 1 || me.member
     ? [[me.member && 'Committee ', bdi(me.name)], 'has'] : ['You', 'have'];
   if (weight.ballot) return [voter, ' voted ', text(weight.ballot.weights, weight.ballot.ranks)];
-  if (!canCastBallot(weight)) return [voter, ` ${has} no eligible stake`];
+  if (!canCastBallot(weight)) {
+    return [voter, exclusionText(weight) ? ` ${has} no eligible stake`
+      : ' had no voting power when it opened'];
+  }
   const cast = weight.lent.filter(({ votes }) => votes);
   return cast.length ? [series(cast.map(({ representative, votes, ranks }) =>
     [who(representative), ' voted ', text(votes, ranks)])),
@@ -334,9 +338,14 @@ export function remark(proposal) {
 }
 
 /** @param {Record<string, any>} proposal a ranked one whose vote is open */
-export const leaderText = ({ options, tally: { ranked: { leader }, tie } }) => (options[leader]
-  ? [userText(options[leader].label), tie ? ' is leading by the tie-break.' : ' is leading.']
-  : 'No option qualifies yet.');
+export function leaderText(proposal) {
+  const { options, tally } = proposal;
+  // No option qualifies before the second call that would pass it.
+  const leader = options[expectsSecondCall(tally) ? rankedResult(proposal).best
+    : tally.ranked.leader];
+  return leader ? [userText(leader.label), ` is leading${tally.tie ? ' by the tie-break' : ''}.`]
+    : 'No option qualifies yet.';
+}
 
 /**
  * Leaves out abstentions, so that the mark is where Yes must reach.

@@ -1,9 +1,9 @@
 // A vote's results: the Yes/No bar, the thresholds, ties, and a ranked vote's options.
 
-import { hasPart, rankedResult, rankedTie, winnerOf } from '../client/index.js';
+import { hasPart, isRanked, rankedResult, rankedTie, winnerOf } from '../client/index.js';
 import { isLive } from '../model/governance/governance.js';
 import { SIDES, headCount, nonAbstaining, verdict } from '../model/governance/tally.js';
-import { verdictOf } from '../model/light/seal.js';
+import { isProven, verdictOf } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
 import { capital, grouped, part, percent } from '../model/text/format.js';
 import { html } from './dom.js';
@@ -56,6 +56,16 @@ export function headsOf({ proposal, votes = [] }) {
   return { ...count, isPartial, text };
 }
 
+/**
+ * What a count leaves unverified. A proven proposal's result is verified, so the mark must not
+ * seem to cover it.
+ * @type {(proposal: Record<string, any>, archivedPart: string) => string}
+ */
+export function unverifiedPart(proposal, archivedPart) {
+  if (!isProven(proposal)) return 'this count';
+  return proposal.isReceipt ? archivedPart : 'voter counts';
+}
+
 /** @type {(amount: unknown, voters: unknown) => unknown} */
 export const stakeAndHeads = (amount, voters) => [amount, voters && [' · ', voters]];
 
@@ -72,26 +82,35 @@ export function results(proposal, { votes, lines }, explanation, heads = headsOf
   // A receipt keeps the tally, but not the thresholds or the second call that decided the vote.
   const thresholds = hasPart(proposal, 'timeline') ? lines : [];
   const [quorum, ...others] = thresholds.map((each) => thresholdRow(proposal, each));
-  const shares = [...SIDES, 'abstain']
-    .filter(
-      (option) => votes[option] || option === 'yes' || (option === 'no' && !proposal.election),
-    )
-    .map(
-      (option) => html`<div class="${option}"><dt translate="no">${capital(option)}
+  // Each ranked option has its own bar, with the stake that accepts and rejects it.
+  const hasOwnBars = proposal.tally.ranked && isRanked(proposal);
+  /** @param {string} option */
+  const isShown = (option) =>
+    hasOwnBars
+      ? votes[option] && ['veto', 'abstain'].includes(option)
+      : votes[option] || option === 'yes' || (option === 'no' && !proposal.election);
+  /** @param {string} option */
+  const name = (option) =>
+    option === 'yes' && proposal.election ? 'For candidates' : capital(option);
+  const shares = [...SIDES, 'abstain'].filter(isShown).map(
+    (option) => html`<div class="${option}"><dt translate="no">${name(option)}
         ${SIDES.includes(option) && percent(votes[option], nonAbstaining(votes))}</dt>
         <dd>${stakeAndHeads(
           sure(proposal, chain.staked(votes[option])),
           heads.text(heads.answers[option]),
         )}</dd></div>`,
-    );
-  const veto = proposal.vetoCountsAsNo ? 'A Veto is recorded as No.' : 'Veto also counts as No.';
+  );
+  const no = hasOwnBars ? 'rejecting every option' : 'No';
+  const veto = proposal.vetoCountsAsNo
+    ? `A Veto is recorded as ${no}.`
+    : `Veto also counts as ${no}.`;
   const help = `The mark on the bar is the approval threshold. ${veto}`;
   return [
     !proposal.tally.ranked &&
       isTied(votes) &&
       caution('care', 'Tie: equal stake is for and against.', 'A tied proposal does not pass.'),
-    voteBar(votes, thresholds),
-    html`<dl class="shares">${shares}</dl>`,
+    !hasOwnBars && voteBar(votes, thresholds),
+    shares.length > 0 && html`<dl class="shares">${shares}</dl>`,
     quorum,
     quorum && folded('All thresholds', others, paragraphs([explanation, help])),
   ];
@@ -204,11 +223,9 @@ function tieNotice(proposal, result) {
 export function rankedResults(proposal, explanation, heads) {
   const result = rankedResult(proposal);
   const row = supportRow.bind(null, proposal, result, heads);
-  const answers = { ...heads.answers, ...heads.options[result.best] };
   return html`${tieNotice(proposal, result)}
     ${listed('stack support', [...proposal.options.keys()], row)}
     ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
-    ${small('Accepting this option counts as Yes, and rejecting it as No.')}
-    ${results(proposal, verdict(proposal), explanation, { ...heads, answers })}`;
+    ${results(proposal, verdict(proposal), explanation, heads)}`;
 }

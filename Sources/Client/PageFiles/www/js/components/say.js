@@ -404,8 +404,10 @@ export function withOwnTexts(action) {
 function choiceText(proposal) {
   const labels = proposal.options.map(({ label }) => userText(label));
   const winner = labels[winnerOf(proposal)];
-  return winner ? [winner, ' won the ranked vote. No other option executes.']
-    : ['A ranked vote between ', series(labels), '. At most one option executes.'];
+  const effect = !proposal.actions.length ? 'It has no on-chain effect.'
+    : `${winner ? 'No other' : 'At most one'} option executes.`;
+  return [winner ? [winner, ' won the ranked vote'] : ['A ranked vote between ', series(labels)],
+    `. ${effect}`];
 }
 
 /** @param {Record<string, any>} proposal */

@@ -14,7 +14,6 @@ import {
   stakeVotes,
   votingStart,
   votingStartText,
-  warmUpText,
 } from '../model/governance/governance.js';
 import { markRead, unreadReplies } from '../model/governance/replies.js';
 import {
@@ -47,10 +46,12 @@ import {
   act,
   asked,
   bdi,
+  bold,
   button,
   icon,
   link,
   listed,
+  paragraph,
   prose,
   section,
   small,
@@ -402,6 +403,22 @@ export const unlistedMotionNotice = (agendas) =>
   agendas.some(({ hasUnlistedMotion }) => hasUnlistedMotion) &&
   soft(['A committee that lists you has an open motion. ', link('committees', 'See committees')]);
 
+/** @param {Agenda} agenda */
+const hasOpenVote = ({ votes }) => votes?.some(({ mine }) => mine && mine.power !== '0');
+
+/**
+ * The active account's voting date, unless a new chain's poll already counts its stake.
+ * @param {Agenda[]} agendas
+ */
+export function votingStartNotice(agendas) {
+  const own = agendas.find(({ owner }) => owner.address === me?.address);
+  const start = own && !hasOpenVote(own) && own.wallet?.start;
+  return start && paragraph(bold(sure(null, votingStartText(start))));
+}
+
+/** @type {Task} */
+const POLL_TASK = ['Try voting', 'Get a sample poll for your test wallet.', 'Start', 'try'];
+
 /** @param {Agenda[]} agendas */
 export const hasNothing = (agendas) =>
   agendas.length > 0 &&
@@ -456,10 +473,8 @@ const TASK_KINDS = [
   ({ owner, wallet }) => [...(wallet?.replies ?? [])].map((each) => replyTask(owner.address, each)),
   claimTasks,
   firstSteps,
-  ({ wallet }) =>
-    wallet?.start
-      ? [[votingStartText(wallet.start).slice(0, -1), warmUpText(wallet.start), 'Wallet', 'wallet']]
-      : [],
+  (agenda) =>
+    agenda.owner.id === me?.id && me.testChain && !hasOpenVote(agenda) ? [POLL_TASK] : [],
 ];
 
 /** @param {{owner: Fields, task: Task}} entry */

@@ -137,11 +137,11 @@ function groupRow(motions) {
 
 /** @param {Fields[] | null} motions from `loadWaiting` and `withObjections` */
 export function waitingSection(motions) {
-  if (!motions) return soft('Could not check for waiting motions. Reload to retry.');
+  if (!motions) return soft('Could not check for committee decisions. Reload to retry.');
   if (!motions.length) {
     // A node could hide them all, so silence must not look like a proof.
     const canWait = Number(chain.parameter('gov.committeeDelay')) > 0 && electedNames.size > 0;
-    return canWait && small(sure(null, 'This node reports no waiting motions.'));
+    return canWait && small(sure(null, 'This node reports no pending committee decisions.'));
   }
   const routine = motions.filter(({ unusual }) => !unusual.length);
   const groups = [
@@ -150,8 +150,10 @@ export function waitingSection(motions) {
       routine.filter(({ committee }) => committee === address),
     ),
   ];
-  return section('waiting', 'Waiting motions', listed('tasks waiting', groups, groupRow), [
-    soft('Elected committees have approved these. 3% of the voting power can hold them.'),
-    small([sure(null, 'This list has no proof.'), ' Open a motion to verify it.']),
-  ]);
+  return section(
+    'waiting',
+    'Committee decisions',
+    [listed('tasks waiting', groups, groupRow), small(sure(null, 'As this node reports them.'))],
+    soft('These go ahead unless enough members object.'),
+  );
 }

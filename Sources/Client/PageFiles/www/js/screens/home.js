@@ -11,7 +11,8 @@ import { briefList, voteCards } from '../components/cards.js';
 import { html } from '../components/dom.js';
 import { bdi, chainBadge, emblem, emptyState, figures, foldedSection, link, more, paragraph,
   profileStatement, quiet, section, small } from '../components/parts.js';
-import { hasNothing, loadTasks, taskList, unlistedMotionNotice } from '../components/tasks.js';
+import { hasNothing, loadTasks, taskList, unlistedMotionNotice, votingStartNotice }
+  from '../components/tasks.js';
 import { sure } from '../components/verification.js';
 import { loadWaiting, waitingSection } from '../components/waiting.js';
 import { findAccounts } from './discover.js';
@@ -96,10 +97,11 @@ export function view(page) {
   return html`<div class="home">${banner()}<div class="two"><div>${[
     taskList(tasks, drafts.items, setup),
     unlistedMotionNotice(tasks),
-    waitingSection(waiting),
     section('open', 'Open votes', [open.length ? voteCards(open) : noVotes(!newest.items.length),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
-      small(link('proposals?subscribe', 'Follow votes by calendar or feed'))]),
+      small(link('proposals?subscribe', 'Follow votes by calendar or feed'))],
+    votingStartNotice(tasks)),
+    waitingSection(waiting),
   ]}</div><div class="rail">${[
     drafts.items.length > 0 && section('drafts', drafts.items.some(({ election }) => election)
       ? 'Drafts and nominations' : 'Drafts under discussion',

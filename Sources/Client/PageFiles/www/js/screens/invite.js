@@ -300,7 +300,7 @@ function welcome(page) {
     terms([
       ['Invited by', invite.from === chain.treasury ? 'The community' : who(invite.from)],
       ['Valid until', time(invitation.expiresMs)],
-      ['Cost', 'None: the invitation pays for joining.'],
+      ['Costs', 'Paid from the invitation'],
     ]),
     html`<div @input="${rename}">${nameField(page.data.typedName)}</div>`,
     paragraph('A new account takes about three minutes. Have pen and paper ready.'),
@@ -397,7 +397,7 @@ async function accept({ invite, invitation, account, name, validator, representa
 function refusal({ message, hint, code, facts }, name) {
   const advice =
     code === 'gov.paused' && facts?.module?.value === 'staking'
-      ? 'To join now, choose “Do not stake now” under “Validator and risks”, and stake after the pause.'
+      ? 'To join now, choose “Do not stake now” under “Your validator”, and stake after the pause.'
       : `Try other choices${name ? ', or go back and clear your name' : ''}. ${hint ?? ''}`;
   return trouble({ message, code, hint: advice }, 'Nothing was signed.');
 }
@@ -424,7 +424,7 @@ function validatorFold(page) {
   const chosen = validators.find((/** @type {Fields} */ each) => each.operator === validator);
   const options = [...validators.map(validatorChoice), ['', 'Do not stake now']];
   const isDoubtful = chosen && !isSound(chosen);
-  return choice(page, 'Validator and risks', planned.problem || !chosen || isDoubtful, [
+  return choice(page, 'Your validator', planned.problem || !chosen || isDoubtful, [
     select('validator', 'Validator', options, validator, choose(page)),
     small(
       validators.length

@@ -32,7 +32,8 @@ import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices
   from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
-import { headsOf, holdProgress, rankedResults, results } from '../components/results.js';
+import { headsOf, holdProgress, rankedResults, results, unverifiedPart }
+  from '../components/results.js';
 import { revisionHistory } from '../components/revisions.js';
 import { signersShown } from '../components/rights.js';
 import { effects, needsDryRun, particulars, refund, series } from '../components/say.js';
@@ -185,7 +186,8 @@ export function effect(data) {
   const head = status === 'executed' ? 'Effects'
     : isLive(proposal) ? 'If this passes' : 'If it had passed';
   return section('effect', cards ? 'Options' : head,
-    [warning, cards, particulars(proposal), data.seating?.rosters,
+    // A ranked poll's sentence already says all that its options do.
+    [warning, proposal.actions.length > 0 && cards, particulars(proposal), data.seating?.rosters,
       !cards && [showsDryRun(proposal) && dryRunReport(proposal), unusedAddresses(proposal.dryRun)],
       !cards && winner != null && paragraph(`Option ${winner + 1} won the ranked vote.`)],
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
@@ -196,7 +198,7 @@ function objectionText(proposal, canReopen) {
   if (expectsSecondCall(tally)) return 'Until then, holders can petition against it.';
   if (tally.secondCall?.started) {
     return [petitionSizes(proposal, canReopen),
-      status === 'voting' && ' More Yes votes can raise these thresholds.'];
+      status === 'voting' && ' More support can raise these thresholds.'];
   }
   if (canReopen && proposal.election?.ratification) {
     return `3% of eligible stake can demand a ratification of the winners, and a third can cancel
@@ -366,7 +368,8 @@ function requirement(proposal, { failing, isReduced }) {
   }
   if (!tally.secondCall) return `All thresholds must be met on ${date(endsAtMs)}.`;
   return [`It passes if it meets all thresholds on ${date(endsAtMs)}.`,
-    failing && ` Otherwise it can get a second call, for which ${reducedTestText(proposal)}`];
+    failing && ` Otherwise it can get a second call with a reduced test.
+      ${reducedTestText(proposal)}`];
 }
 
 /** Head counts come from the ballots, and a large vote loads only the first of them. */
@@ -391,9 +394,10 @@ function outcome(page) {
   const [head, text] = isVoting
     ? [ranked ? leaderText(proposal) : result.fact]
     : story(proposal, canReopen, opening?.delay);
+  const archivedPart = `${ranked ? 'votes per option, ' : ''}voter counts and thresholds`;
   return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
-      && markedOnce('this count', () => [ranked && isRanked(proposal)
+      && markedOnce(unverifiedPart(proposal, archivedPart), () => [ranked && isRanked(proposal)
         ? rankedResults(proposal, explanation, heads)
         : results(proposal, result, explanation, heads), headCountNotice(page, heads)]),
     [paragraph([bold(head), voters && [' ', archived(proposal, voters), '.']]), soft(text)]);
@@ -423,14 +427,13 @@ function bystander({ voter, weight, outlook }) {
   const { hasStake, start } = outlook;
   if (!hasStake) {
     return weighs(powerTitle(voter), 'None', `Only tokens that were staked before this vote opened
-      count. ${start ? warmUpText(start) : ''}`,
+      count. ${start ? warmUpText() : ''}`,
     link('validators', 'Stake for future votes', 'button plain'));
   }
   return weighs(powerTitle(voter), 'None', start
-    ? ['Your stake is too new for this vote. ', bold(sure(null, votingStartText(start))),
-      ` ${warmUpText(start)}`]
+    ? ['Your stake is too new for this vote. ', bold(sure(null, votingStartText(start)))]
     : 'Your stake is too new for this vote. It counts in votes that open from now on.',
-  me.testChain && link('try', 'Find a vote for your test wallet', 'button plain'));
+  me.testChain && link('try', 'Try a sample poll', 'button plain'));
 }
 
 /** Prefers the proven ballot list to the account's summary, which older chains cannot prove. */

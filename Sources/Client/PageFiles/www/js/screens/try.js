@@ -118,9 +118,7 @@ function ready(page) {
       ],
       'row',
     ),
-    canVote &&
-      small(`A vote counts only the stake that existed when it opened, so the faucet opens a sample
-        poll for you if necessary.`),
+    canVote && small('Your stake counts only in new votes, so you start with a sample poll.'),
   ];
 }
 

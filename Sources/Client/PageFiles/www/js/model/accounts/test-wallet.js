@@ -39,9 +39,7 @@ const VOTING_TIME_MIN_MS = 15_000;
 const SAMPLE_POLL = {
   type: 'submitProposal',
   title: 'Sample poll: Should we meet every month?',
-  body:
-    'The faucet opened this sample poll so that a new test wallet can vote. It decides nothing.' +
-    '\n\nA vote counts only the stake that existed when it opened.',
+  body: 'This poll lets new test wallets try voting. Older votes do not count their stake.',
   actions: [],
   conditions: [],
 };

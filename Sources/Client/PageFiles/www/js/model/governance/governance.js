@@ -46,11 +46,10 @@ export function votingDate({ atMs, isEstimate }) {
 /** @param {VotingStart} start */
 export const votingStartText = (start) => `You can vote from ${votingDate(start)}.`;
 
-/** @param {VotingStart} start */
-export const warmUpText = ({ countsInPolls }) =>
+export const warmUpText = () =>
   `New stake counts in votes that open after a warm-up of ${duration(
     Number(chain.parameter('staking.warmUp')),
-  )}.${countsInPolls ? ' While the chain is new, it already counts in new polls.' : ''}`;
+  )}.`;
 
 /**
  * Describes the votes in which a change of stake or representatives counts.
@@ -71,12 +70,12 @@ async function pollsCountNewStake() {
   return (await get('gov/opening-delay').catch(() => null))?.end?.atMs > chainNow();
 }
 
-/**
- * Like `eligibleVotes`, with the polls that count new stake at once.
- * @param {Parameters<typeof eligibleVotes>[1]} [staking]
- */
-export async function futureVotes(staking) {
-  const votes = eligibleVotes(chain, staking ?? (await get('staking')));
+/** Omits a new chain's polls, so that every screen gives new stake one voting date. */
+export const futureVotes = async () => eligibleVotes(chain, await get('staking'));
+
+/** Like `futureVotes`, with the polls in which a new representative can vote for you at once. */
+export async function representedVotes() {
+  const votes = await futureVotes();
   return (await pollsCountNewStake())
     ? `polls that open from now on, and in other ${votes}`
     : votes;

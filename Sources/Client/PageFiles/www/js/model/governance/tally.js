@@ -53,7 +53,7 @@ function linesOf(proposal, votes, isReduced) {
       id, name, isMet, needed: numerator / denominator,
       share: percent(value, whole), of: isApproval ? 'non-abstaining votes' : 'eligible stake',
       threshold: `${id === 'approve' ? 'more than ' : ''}${ratioPercent(ratio)} required`,
-      state: isMet ? '' : !isApproval ? lacks() : 'Too few Yes votes',
+      state: isMet ? '' : !isApproval ? lacks() : 'Too little support',
     };
   };
   if (isReduced) {
@@ -109,7 +109,8 @@ export function verdict(proposal, weight, given) {
   };
   const fact = given ? `With your ${capital(given)} vote, it would ${failing ? 'not ' : ''}pass.`
     : facts[failing?.id] ?? 'Currently passing.';
-  const brief = !failing ? 'Passing' : hasVotes ? 'Not passing yet' : 'No votes yet';
+  const shortfall = failing?.id === 'quorum' ? 'Quorum not reached' : 'Not passing yet';
+  const brief = !failing ? 'Passing' : hasVotes ? shortfall : 'No votes yet';
   return { votes, lines, fact, failing, isReduced,
     brief: secondCall?.started ? `Second call: ${failing ? 'not ' : ''}passing` : brief };
 }

@@ -1,0 +1,98 @@
+// What a newcomer reads on Home, in a list of votes and while joining must not raise a question.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { fullText, mainText, module, responses } from '../support/app.mjs';
+import { address } from '../support/payer.mjs';
+import { recorded } from '../support/recorded.mjs';
+
+globalThis.matchMedia = () => ({});
+const { futureVotes, representedVotes } = await module('model/governance/governance');
+const { keepKey, newSeed } = await module('model/keys');
+const session = await module('model/session');
+const { voteCards } = await module('components/cards');
+const review = await module('components/invitation-review');
+const { headsOf, rankedResults } = await module('components/results');
+const { effects } = await module('components/say');
+const { taskList } = await module('components/tasks');
+const home = await module('screens/home');
+
+const DAY_MS = 86_400_000;
+const { chain } = session;
+chain.protocolVersion = 6;
+chain.parameters = Object.entries({
+  'staking.unbonding': 21 * DAY_MS,
+  'staking.warmUp': 7 * DAY_MS,
+  'staking.yieldMax': { numerator: 30, denominator: 100 },
+}).map(([name, value]) => ({ name, value }));
+
+function homeText(changes) {
+  const none = { items: [] };
+  const data = {
+    ...{ voting: none, queued: none, drafts: none, newest: none },
+    ...{ tasks: [], waiting: [], validators: [], treasury: { balances: [] } },
+    staking: { bonded: '3', supply: '100', inflationRate: '130000000000' },
+    ...changes,
+  };
+  return fullText(home.view({ data }));
+}
+
+test('Home lists open votes before committee decisions, which stay marked', () => {
+  const wait = { endMs: Date.now() + DAY_MS };
+  const motion = { id: 4, committee: address(9), title: 'Rent', wait };
+  const text = homeText({ waiting: [{ ...motion, totals: [], payees: [], unusual: [] }] });
+  assert.match(text, /Open votes.*Committee decisions.*Rent.*reports them\. \(unverified\)/);
+  assert.doesNotMatch(text, /proof|3% of the/);
+});
+
+test('joining gives one voting date, the risk and the time to unstake', async () => {
+  const actions = [{ type: 'delegate', amount: '5' }];
+  const planned = { transaction: { actions, maxFee: 1n }, simulation: { events: [] } };
+  const start = { atMs: Date.now() + 7 * DAY_MS, countsInPolls: true };
+  Object.assign(responses, {
+    staking: { nextElection: { expected: { atMs: Date.now() } } },
+    'gov/opening-delay': { end: start },
+  });
+  const terms = review.acceptanceTerms({ amount: '9' }, planned, start);
+  const text = mainText([terms, review.votingNote(start), await futureVotes()]);
+  assert.match(text, /You can vote ?from/);
+  assert.doesNotMatch(text, /poll/);
+  assert.match(await representedVotes(), /^polls that open from now on/);
+  assert.match(
+    mainText(review.stakeSummary({ amount: '9' }, planned)),
+    /unstaking takes at least 21 days\. You can lose some or all .* validator cheats/,
+  );
+});
+
+test('a card says that a unanimous vote lacks its quorum', () => {
+  const proposal = recorded('executed', {
+    status: 'voting',
+    totalPower: '1000',
+    tally: { yes: '10', no: '0', veto: '0', abstain: '0', ballots: 1 },
+    'rules.quorum': { numerator: 15, denominator: 100 },
+  });
+  assert.match(
+    mainText(voteCards([proposal])),
+    /Quorum not reached.*100% Yes.*Turnout 1%, 15% required/,
+  );
+});
+
+test('a ranked vote never speaks of Yes, and names the option that would pass', () => {
+  const proposal = recorded('ranked');
+  assert.doesNotMatch(fullText(rankedResults(proposal, '', headsOf({ proposal }))), /Yes|\bNo\b/);
+  assert.match(mainText(effects({ ...proposal, actions: [] })), /It has no on-chain effect\.$/);
+  const unopposed = recorded('ranked', {
+    'tally.passing': false,
+    'tally.secondCall': { met: true },
+    'tally.ranked.leader': null,
+  });
+  assert.match(mainText(voteCards([unopposed])), /Passes unless opposed.* is leading/);
+});
+
+test('a test wallet that cannot take part in any open vote is offered a poll', async () => {
+  await session.actAs(await keepKey('Test wallet', newSeed(), { testChain: chain.genesisHash }));
+  const text = (power) =>
+    mainText(taskList([{ owner: session.me, votes: [{ mine: { power, ballot: {} } }] }]));
+  assert.match(text('0'), /sample poll/);
+  assert.doesNotMatch(text('1'), /sample poll/);
+});
