@@ -16,7 +16,18 @@ export const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromC
 export const fromBase64 = (text) => Uint8Array.from(
   atob(text.replace(/-/g, '+').replace(/_/g, '/')), (letter) => letter.charCodeAt(0));
 
-export const concat = (...parts) => Uint8Array.from(parts.flatMap((part) => [...part]));
+/** @param {ArrayLike<number>[]} parts too many to pass as arguments, or too large to spread */
+export function joined(parts) {
+  const bytes = new Uint8Array(parts.reduce((total, { length }) => total + length, 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return bytes;
+}
+
+export const concat = (...parts) => joined(parts);
 
 export const isEqual = (one, other) => toHex(one) === toHex(other);
 

@@ -1,43 +1,11 @@
 // A client of one chain, through one node. Clients share no state.
 
-import { Connection, clientProblem } from './connection.js';
+import { Connection, lazily } from './connection.js';
+import { GenesisLoader } from './light/genesis-loader.js';
 import { LightClient } from './light/light-client.js';
 
+/** @import {Lazy} from './connection.js' */
 /** @import {Chain, ChainDescription, ClientStorage} from './types.js' */
-
-/**
- * A module's functions as asynchronous ones, without the leading parameters `Bound`.
- * @template Module
- * @template {unknown[]} Bound
- * @typedef {{[Name in keyof Module]: Module[Name] extends
- *   (...all: [...Bound, ...infer Rest]) => infer R ? (...rest: Rest) => Promise<Awaited<R>> : never
- *   }} Lazy
- */
-
-/**
- * Loads a module at the first call of one of its functions, so that a visitor who only reads does
- * not download it.
- * @type {<Module, Bound extends unknown[]>(load: () => Promise<Module>, ...bound: Bound) =>
- *   Lazy<Module, Bound>}
- */
-export function lazily(load, ...bound) {
-  /** @type {(name: string | symbol, rest: unknown[]) => Promise<unknown>} */
-  async function call(name, rest) {
-    const module = await load().catch(() => {
-      const hint = 'Check your connection, then reload.';
-      throw clientProblem('load_failed', 'Part of the app did not load.', hint);
-    });
-    return Object(module)[name](...bound, ...rest);
-  }
-  /** @type {ProxyHandler<never>} */
-  const handler = {
-    get:
-      (_, name) =>
-      (/** @type {unknown[]} */ ...rest) =>
-        call(name, rest),
-  };
-  return new Proxy(/** @type {never} */ ({}), handler);
-}
 
 /** @returns {ClientStorage} */
 function memoryStorage() {
@@ -53,6 +21,7 @@ function memoryStorage() {
 export class Client {
   /** Undefined until `useChain`. */
   chain = /** @type {Chain} */ (/** @type {unknown} */ (undefined));
+  genesis = new GenesisLoader(this);
   light = new LightClient(this);
   /** @type {Lazy<typeof import('./transactions/submit.js'), [Client]>} */
   transactions = lazily(() => import('./transactions/submit.js'), /** @type {Client} */ (this));

@@ -1,7 +1,14 @@
-// Requests to one node's HTTP API. Nothing here is verified.
+// Requests to one node's HTTP API, and for modules that load on demand. Nothing here is verified.
+
+import { joined } from './bytes.js';
 
 /** @typedef {Record<string, unknown>} Query */
 /** @typedef {RequestInit & {isOptional?: boolean}} Options */
+/**
+ * How to read a response. A function can restart the timeout.
+ * @typedef {'json' | 'arrayBuffer' | ((response: Response, extend: () => void) => Promise<unknown>)
+ *   } Format
+ */
 
 /** An error response (RFC 9457), a refusal by this library, or no response: `node.unreachable`. */
 export class Problem extends Error {
@@ -55,12 +62,48 @@ export const sleep = (milliseconds) => new Promise((done) => setTimeout(done, mi
 export const withJitter = (milliseconds) =>
   milliseconds + Math.random() * Math.min(milliseconds, 5_000);
 
+/**
+ * A module's functions as asynchronous ones, without the leading parameters `Bound`.
+ * @template Module
+ * @template {unknown[]} Bound
+ * @typedef {{[Name in keyof Module]: Module[Name] extends
+ *   (...all: [...Bound, ...infer Rest]) => infer R ? (...rest: Rest) => Promise<Awaited<R>> : never
+ *   }} Lazy
+ */
+
+/**
+ * Loads a module at the first call of one of its functions, so that a visitor who only reads does
+ * not download it.
+ * @type {<Module, Bound extends unknown[]>(load: () => Promise<Module>, ...bound: Bound) =>
+ *   Lazy<Module, Bound>}
+ */
+export function lazily(load, ...bound) {
+  /** @type {(name: string | symbol, rest: unknown[]) => Promise<unknown>} */
+  async function call(name, rest) {
+    const module = await load().catch(() => {
+      const hint = 'Check your connection, then reload.';
+      throw clientProblem('load_failed', 'Part of the app did not load.', hint);
+    });
+    return Object(module)[name](...bound, ...rest);
+  }
+  /** @type {ProxyHandler<never>} */
+  const handler = {
+    get:
+      (_, name) =>
+      (/** @type {unknown[]} */ ...rest) =>
+        call(name, rest),
+  };
+  return new Proxy(/** @type {never} */ ({}), handler);
+}
+
 /** The total time that a request waits for the rate limit before it fails. */
 const RATE_LIMIT_WAIT_MAX_MS = 60_000;
 /** POST routes that change nothing. */
 const READ_ONLY_POSTS = /^(txs\/(simulate|status)|contracts\/\w+\/query|motions\/dry-run)$/;
 /** A node can name another page forever, also after empty ones. */
 const PAGES_MAX = 1_000;
+/** A download may take any time, but fails after this long without data. */
+const STALL_MS = 30_000;
 
 /** @param {number} count the pages read so far; call this before requesting another */
 export function limitPages(count) {
@@ -93,7 +136,7 @@ export class Connection {
    * Waits out the rate limit if the request is safe to repeat. With `isOptional`, a failure does
    * not count as a lost connection.
    * @type {<T>(path: string, query?: Query, options?: Options, timeoutMs?: number,
-   *   format?: 'json' | 'arrayBuffer') => Promise<T>}
+   *   format?: Format) => Promise<T>}
    */
   get = async (path, query = {}, options = {}, timeoutMs = 15_000, format = 'json') => {
     const url = new URL(`v1/${path}`, this.url);
@@ -116,6 +159,27 @@ export class Connection {
   /** @type {(path: string, query?: Query) => Promise<Uint8Array>} */
   getBytes = async (path, query) =>
     new Uint8Array(await this.get(path, query, {}, 60_000, 'arrayBuffer'));
+
+  /**
+   * Reads a large response. Sizes are uncompressed.
+   * @type {(path: string, bytesMax: number, onProgress: (loadedBytes: number) => void) =>
+   *   Promise<Uint8Array | null>} null if the response exceeds `bytesMax`
+   */
+  download = (path, bytesMax, onProgress) =>
+    this.get(path, {}, {}, STALL_MS, async ({ body }, extend) => {
+      const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
+      const chunks = [];
+      for (let loadedBytes = 0; loadedBytes <= bytesMax; ) {
+        extend();
+        onProgress(loadedBytes);
+        const { value } = await reader.read();
+        if (!value) return joined(chunks);
+        chunks.push(value);
+        loadedBytes += value.length;
+      }
+      await reader.cancel();
+      return null;
+    });
 
   /**
    * @type {<T>(path: string, body: Uint8Array | string, query?: Query, type?: string,
@@ -147,18 +211,32 @@ export class Connection {
    * @param {URL} url
    * @param {Options} options
    * @param {number} timeoutMs
-   * @param {'json' | 'arrayBuffer'} format
+   * @param {Format} format
    */
   async #request(url, options, timeoutMs, format) {
     const health = options.isOptional ? { ...this.contact } : this.contact;
     let [response, body] = /** @type {[Response?, unknown?]} */ ([]);
+    const stall = new AbortController();
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    let timer;
+    const extend = () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => stall.abort(), timeoutMs);
+    };
     try {
-      response = await fetch(url, { ...options, signal: AbortSignal.timeout(timeoutMs) });
-      if (response.status !== 429) body = await response[response.ok ? format : 'json']();
+      const isStreamed = typeof format === 'function';
+      if (isStreamed) extend();
+      const signal = isStreamed ? stall.signal : AbortSignal.timeout(timeoutMs);
+      response = await fetch(url, { ...options, signal });
+      const read = response.ok ? format : 'json';
+      if (response.status !== 429)
+        body = await (typeof read === 'string' ? response[read]() : read(response, extend));
     } catch {
       // A proxy refuses private routes with an HTML page, which says nothing about the node.
       if (response?.status !== 403 && response?.status !== 404) health.isLost = true;
       throw new Problem({});
+    } finally {
+      clearTimeout(timer);
     }
     const { ok, status } = response;
     if (status === 429) {

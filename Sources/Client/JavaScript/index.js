@@ -1,6 +1,6 @@
 // The JavaScript client's only entry point. See README.md.
 
-import { lazily } from './client.js';
+import { lazily } from './connection.js';
 
 export {
   alone,
@@ -90,15 +90,9 @@ export {
 export { checkAccount } from './light/account.js';
 export { about, asset, checkProfile, representativeTable, stake } from './light/answers.js';
 export { Refusal, readHeader, refuseUnless } from './light/blocks.js';
-export { fromGenesis, isTrusted, persistable } from './light/chain.js';
+export { isTrusted, persistable } from './light/chain.js';
 export { INVITATION_MODULE, checkInvitation, checkStream, vestedAt } from './light/community.js';
-export {
-  describeRestart,
-  readAccounts,
-  readAncestry,
-  readIdentity,
-  readParameters,
-} from './light/genesis.js';
+export { WrongGenesis } from './light/genesis-loader.js';
 export {
   Lie,
   apiForm,
@@ -118,6 +112,7 @@ export {
   isExpired,
   pace,
   protocolVersion,
+  readParameters,
 } from './protocol.js';
 export {
   NumberError,

@@ -1,9 +1,10 @@
-// What depends on the chain's protocol version.
+// The chain's parameters, and what depends on its protocol version.
 
 import { RULES } from './definitions.js';
 import { traitsOf } from './wire.js';
 
 /** @typedef {{parameter: (name: string) => unknown, protocolVersion?: number}} Chain */
+/** @import {Reader} from './bytes.js' */
 /** @import {Head} from './types.js' */
 
 export const FILE_LIFETIME_MS = 7 * 86_400_000;
@@ -67,4 +68,62 @@ export function fileExpiry(chain, height, nowMs) {
     expiresAtMs: nowMs + FILE_LIFETIME_MS,
     validUntil: height + Math.min(blocks, FILE_BLOCKS_MAX),
   };
+}
+
+// MARK: Parameters
+
+/** @param {Reader} reader */
+export const readValue = (reader) =>
+  reader.count() ? `${reader.u32()}/${reader.u32()}` : reader.u64();
+
+/** @type {(first: number, prefix: string, names: string) => [number, string][]} */
+const numbered = (first, prefix, names) =>
+  names.split(/\s+/).map((name, index) => [first + index, prefix + name]);
+
+/** By the number that the state stores, as in `ParameterID.swift`. */
+export const parameterNames = new Map([
+  ...numbered(
+    1,
+    'consensus.',
+    `blockInterval idleInterval leaderTimeoutExtra advanceTimeoutExtra
+    retryInterval epochLength`,
+  ),
+  ...numbered(16, '', 'block.gasLimit fees.priceFloor'),
+  ...numbered(
+    32,
+    'staking.',
+    `minSelfBond minDelegation minValidators maxValidators unbonding
+    warmUp exitPeriod treasuryShare commissionFloor inflationMin inflationMax inflationChange
+    bondedGoal equivocationCut downtimeCut yieldMax`,
+  ),
+  ...numbered(48, 'gov.', 'depositBase depositPeriod'),
+  ...numbered(50, 'treasury.', 'outflowFloorSmall outflowFloorLarge'),
+  ...numbered(52, 'gov.', 'executionWindow petitionPeriod secondCall committeeDelay'),
+  [64, 'contracts.byteDeposit'],
+  ...[
+    'text',
+    'fast',
+    'spendSmall',
+    'spendMedium',
+    'spendLarge',
+    'param',
+    'people',
+    'protocol',
+    'constitution',
+  ].flatMap((track, index) =>
+    numbered(
+      256 + 16 * index,
+      `gov.${track}`,
+      'Deposit Period Confirm Quorum Approve MinYes Delay Places',
+    ),
+  ),
+]);
+
+/**
+ * Number and value of each parameter.
+ * @param {Reader} reader
+ */
+export function readParameters(reader) {
+  reader.u8();
+  return new Map(reader.list(() => [reader.u16(), readValue(reader)]));
 }

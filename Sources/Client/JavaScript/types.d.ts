@@ -23,7 +23,22 @@ export interface ChainDescription {
   /** Oldest first. */
   lineage?: Ancestor[];
   firstEpoch?: number;
+  /** The description is the node's own, so the client must not sign. */
+  isPreview?: boolean;
 }
+
+/** All that a client keeps of a genesis. Its size does not depend on the number of holders. */
+export interface GenesisFacts extends ChainDescription {
+  kind: 'main' | 'test' | 'dev';
+  lineage: Ancestor[];
+  firstEpoch: number;
+  /** A devnet's public accounts. */
+  names: [addressHex: string, name: string][];
+  start: Trust;
+}
+
+/** Uncompressed sizes. Older nodes announce no total. */
+export type Progress = { loadedBytes: number; totalBytes: number | undefined };
 
 export interface Chain extends ChainDescription {
   lineage: Ancestor[];
@@ -32,7 +47,7 @@ export interface Chain extends ChainDescription {
 }
 
 export interface ClientStorage {
-  /** The root of trust, as in `localStorage`. A crash may lose the latest write. */
+  /** The root of trust and the genesis facts, as in `localStorage`. A crash may lose the latest write. */
   getItem(key: string): string | null;
   setItem(key: string, text: string): void;
   /** Reserved lanes. An update must be atomic and durable. */

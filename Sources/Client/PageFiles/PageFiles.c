@@ -68,6 +68,9 @@ static const struct PageFile files[] = {
     {"js/client/light/community.js", (const unsigned char[]){
 #embed "www/js/client/light/community.js" suffix(, 0)
     }},
+    {"js/client/light/genesis-loader.js", (const unsigned char[]){
+#embed "www/js/client/light/genesis-loader.js" suffix(, 0)
+    }},
     {"js/client/light/genesis.js", (const unsigned char[]){
 #embed "www/js/client/light/genesis.js" suffix(, 0)
     }},

@@ -7,6 +7,7 @@ import './signing.test.mjs';
 import './committees.test.mjs';
 import './payments.test.mjs';
 import './source.test.mjs';
+import './genesis.test.mjs';
 import './power.test.mjs';
 import './oversight.test.mjs';
 import './restart.test.mjs';

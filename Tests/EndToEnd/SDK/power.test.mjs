@@ -16,7 +16,7 @@ let chain, alice, bob, carol, dave;
 /** Returns functions that request a response with its proof, and derive its result. */
 async function reader({ url, get }) {
   const client = new library.Client({ url: `${url}/` });
-  const identity = await library.readIdentity(await client.node.getBytes('genesis'));
+  const identity = await client.genesis.facts((await client.node.get('chain')).genesisHash);
   client.useChain({ ...(await get('chain')), ...identity });
   const route = async (path, read) => {
     const { proof, ...honest } = await get(`${path}${path.includes('?') ? '&' : '?'}proof=1`);

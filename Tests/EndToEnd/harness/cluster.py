@@ -2,6 +2,7 @@
 
 import json
 import time
+from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -56,6 +57,7 @@ class Cluster(Sandbox):
         settings: Json | None = None,
         protocol: int | str | None = None,
         treasury: int = 0,
+        edit_genesis: Callable[[], object] = lambda: None,
     ) -> list[Node]:
         """Creates the genesis and returns the validators v1, v2, ... without starting them.
 
@@ -84,6 +86,7 @@ class Cluster(Sandbox):
                 f"--self-bond {stake}alt --endpoint {node.peer} --output {node.name}.entry"
             )
             self.output(f"genesis add-validator {node.name}.entry")
+        edit_genesis()
         for node in self.validators:
             node.output("init --genesis genesis.json")
         return self.validators

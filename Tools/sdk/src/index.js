@@ -48,11 +48,13 @@ export async function connect(url, options) {
     'The node URL must start with http:// or https:// and contain no credentials.',
   );
   base.pathname = base.pathname.replace(/(\/v1)?\/?$/, '/');
-  checkOptions(options, ['genesisHash', 'checkpoint', 'maxAgeMs']);
-  const { genesisHash, checkpoint, maxAgeMs } = options;
+  checkOptions(options, ['genesisHash', 'checkpoint', 'maxAgeMs', 'genesis', 'onProgress']);
+  const { genesisHash, checkpoint, maxAgeMs, genesis, onProgress } = options;
   ensure(/^[\da-f]{64}$/i.test(genesisHash), 'genesisHash must be 64 hexadecimal digits.');
   ensure(!checkpoint || /^\d+:[\da-f]{64}$/i.test(checkpoint), 'checkpoint must be EPOCH:HASH.');
   ensure(maxAgeMs === undefined || maxAgeMs > 0, 'maxAgeMs must be positive.');
+  ensure(genesis === undefined || genesis instanceof Uint8Array, 'genesis must be a Uint8Array.');
+  ensure(!onProgress || typeof onProgress === 'function', 'onProgress must be a function.');
   ensureCrypto();
   return createClient(await Verifier.open(new Client({ url: base }), options), base);
 }

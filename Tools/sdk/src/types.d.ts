@@ -21,6 +21,10 @@ export interface ConnectOptions {
   checkpoint?: string | undefined;
   /** The maximum age of a verified block. Default: 10 minutes; unlimited on dev chains. */
   maxAgeMs?: number;
+  /** A saved response of `/v1/genesis`, which replaces the download. Must match `genesisHash`. */
+  genesis?: Uint8Array | undefined;
+  /** Reports the genesis download, in uncompressed bytes. Older nodes announce no total. */
+  onProgress?: (progress: { loadedBytes: number; totalBytes: number | undefined }) => void;
 }
 
 export interface Unit {

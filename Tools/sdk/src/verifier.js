@@ -5,14 +5,11 @@ import {
   Problem,
   Reader,
   Refusal,
+  WrongGenesis,
   addressBytes,
-  describeRestart,
-  fromGenesis,
   fromHex,
   persistable,
-  readAncestry,
   readHeader,
-  readIdentity,
   readParameters,
   resultOf,
 } from './client/index.js';
@@ -38,13 +35,11 @@ function rejection(error) {
 
 /**
  * Anyone can derive a restart, so the error describes it but omits its genesis hash.
- * @type {(client: Client, trusted: {genesisHash: string, height?: number}, genesis?: Uint8Array) =>
+ * @type {(client: Client, trusted: {genesisHash: string, height?: number}, foundHash: string) =>
  *   Promise<AlthingError>}
  */
-async function chainMismatch(client, trusted, genesis) {
-  const restart = await Promise.resolve(genesis ?? client.node.getBytes('genesis'))
-    .then((bytes) => describeRestart(bytes, trusted))
-    .catch(() => null);
+async function chainMismatch(client, trusted, foundHash) {
+  const restart = await client.genesis.describeRestart(foundHash, trusted).catch(() => null);
   if (!restart) {
     const message = 'The node serves another chain. Check the URL and genesisHash.';
     return new AlthingError('chain.mismatch', message);
@@ -55,6 +50,40 @@ async function chainMismatch(client, trusted, genesis) {
   return new AlthingError('chain.mismatch', message, { restart });
 }
 
+/**
+ * The kind must come from the genesis, because dev chains skip the time checks.
+ * @type {(client: Client, options: ConnectOptions) => ReturnType<Client['genesis']['facts']>}
+ */
+async function loadGenesis(client, { genesis: saved, onProgress, ...options }) {
+  const [{ genesis, node }, genesisHash] = [client, options.genesisHash.toLowerCase()];
+  if (saved) {
+    ensure((await genesis.supply(saved)) === genesisHash, 'genesis does not match genesisHash.');
+  } else if (onProgress) {
+    genesis.announce(Object(await node.get('status')).genesisBytes);
+  }
+  /** @type {unknown[]} */
+  const thrown = [];
+  // The caller's own error must not pass for a network failure.
+  genesis.onProgress = (progress) => {
+    try {
+      if (progress) onProgress?.(progress);
+    } catch (error) {
+      thrown.push(error);
+    }
+  };
+  try {
+    const facts = await genesis.facts(genesisHash);
+    if (!thrown.length) return facts;
+    throw new AlthingError('input.invalid', 'onProgress threw an error.', { cause: thrown[0] });
+  } catch (error) {
+    if (!(error instanceof WrongGenesis)) throw error;
+    throw await chainMismatch(client, { genesisHash }, error.foundHash);
+  } finally {
+    // A later download is of another genesis, after a restart.
+    Object.assign(genesis, { onProgress: undefined, totalBytes: undefined });
+  }
+}
+
 export class Verifier {
   height = 0;
   /** @type {string | undefined} */
@@ -63,7 +92,7 @@ export class Verifier {
   /**
    * @param {Client} client
    * @param {ChainInfo} chain
-   * @param {ReturnType<typeof readAncestry>} ancestry
+   * @param {Pick<Client['chain'], 'lineage' | 'firstEpoch'>} ancestry
    * @param {number} [maxAgeMs]
    */
   constructor(client, chain, ancestry, maxAgeMs = chain.kind === 'dev' ? Infinity : AGE_MAX_MS) {
@@ -74,18 +103,14 @@ export class Verifier {
   }
 
   /** @type {(client: Client, options: ConnectOptions) => Promise<Verifier>} */
-  static async open(client, { genesisHash, checkpoint, maxAgeMs }) {
+  static async open(client, options) {
+    const { checkpoint, maxAgeMs } = options;
     try {
-      // The kind must come from the genesis, because dev chains skip the time checks.
-      const genesis = await client.node.getBytes('genesis');
-      const chain = Object.freeze(await readIdentity(genesis));
-      const trusted = { genesisHash: genesisHash.toLowerCase() };
-      if (chain.genesisHash !== trusted.genesisHash)
-        throw await chainMismatch(client, trusted, genesis);
-      const ancestry = readAncestry(genesis);
+      const { lineage, firstEpoch, names, start, ...identity } = await loadGenesis(client, options);
+      const [chain, ancestry] = [Object.freeze(identity), { lineage, firstEpoch }];
       client.useChain({ ...chain, ...ancestry });
       if (checkpoint) await client.light.trust(checkpoint.toLowerCase());
-      else client.light.startFrom(await fromGenesis(genesis));
+      else client.light.startFrom(start);
       const isOwn = client.light.known?.genesisHash === chain.genesisHash;
       ensure(isOwn, 'The checkpoint is from another chain.', INVALID);
       const verifier = new Verifier(client, chain, ancestry, maxAgeMs);
@@ -122,7 +147,7 @@ export class Verifier {
   async #ensureChain(found) {
     const { genesisHash } = this.chain;
     if (found !== genesisHash)
-      throw await chainMismatch(this.client, { genesisHash, height: this.height });
+      throw await chainMismatch(this.client, { genesisHash, height: this.height }, String(found));
   }
 
   /**

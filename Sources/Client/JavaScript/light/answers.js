@@ -7,7 +7,7 @@ import { struct } from '../codec.js';
 import { decimal } from '../text/numbers.js';
 import { fieldsOf } from '../wire.js';
 import { refuseUnless } from './blocks.js';
-import { parameterNames, readParameters } from './genesis.js';
+import { parameterNames, readParameters } from '../protocol.js';
 import { Lie, UNVERIFIED, digits, key, pageOf, parameterWithText, readAll, record,
   recordsOversight, same, unverified } from './result.js';
 

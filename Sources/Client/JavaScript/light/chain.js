@@ -5,7 +5,6 @@
 import { fromHex } from '../bytes.js';
 import { decode, hashOfHeader, hashOfSet, instanceOf, readFinalization, readHeader, readSet,
   refuseUnless, signersOf } from './blocks.js';
-import { readGenesis, readIdentity } from './genesis.js';
 
 /** Blocks may be so much ahead of a clock, in milliseconds. */
 const drift = 10_000;
@@ -26,18 +25,6 @@ export const unbondingOf = (parameters) => Number(parameters.get(unbondingNumber
  * @param {{kind?: string, unbonding: number}} known
  */
 export const isDevnet = ({ kind, unbonding }) => (kind ? kind === 'dev' : unbonding < 86_400_000);
-
-/** @param bytes what `/v1/genesis` answers. */
-export async function fromGenesis(bytes) {
-  const { chainID, hash, time, parameters, validators, continuation } = await readGenesis(bytes);
-  const { kind } = await readIdentity(bytes);
-  const [height, epoch] = continuation ? [continuation.height + 1, continuation.firstEpoch] : [0, 0];
-  return {
-    chainID, kind, genesisHash: hash, origin: null, height, time, isForgeable: false,
-    unbonding: unbondingOf(parameters), epochs: [],
-    next: { epoch, base: hash, setHash: await hashOfSet(validators) },
-  };
-}
 
 const readEpochs = (reader) => reader.list(() => ({
   validators: readSet(reader),

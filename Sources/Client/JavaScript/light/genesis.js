@@ -4,39 +4,11 @@ import { addressOfKey } from '../address.js';
 import { Reader, fromHex, toHex } from '../bytes.js';
 import { address, both, bytes as hash, list, oneOf, struct, text, u64 } from '../codec.js';
 import { module } from '../definitions.js';
-import { decode, hashOf } from './blocks.js';
+import { readParameters } from '../protocol.js';
+import { decode, hashOf, hashOfSet } from './blocks.js';
+import { unbondingOf } from './chain.js';
 
 const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
-
-export const readValue = (reader) =>
-  (reader.count() ? `${reader.u32()}/${reader.u32()}` : reader.u64());
-
-/** @type {(first: number, prefix: string, names: string) => [number, string][]} */
-const numbered = (first, prefix, names) =>
-  names.split(/\s+/).map((name, index) => [first + index, prefix + name]);
-
-/** By the number that the state stores, as in `ParameterID.swift`. */
-export const parameterNames = new Map([
-  ...numbered(1, 'consensus.', `blockInterval idleInterval leaderTimeoutExtra advanceTimeoutExtra
-    retryInterval epochLength`),
-  ...numbered(16, '', 'block.gasLimit fees.priceFloor'),
-  ...numbered(32, 'staking.', `minSelfBond minDelegation minValidators maxValidators unbonding
-    warmUp exitPeriod treasuryShare commissionFloor inflationMin inflationMax inflationChange
-    bondedGoal equivocationCut downtimeCut yieldMax`),
-  ...numbered(48, 'gov.', 'depositBase depositPeriod'),
-  ...numbered(50, 'treasury.', 'outflowFloorSmall outflowFloorLarge'),
-  ...numbered(52, 'gov.', 'executionWindow petitionPeriod secondCall committeeDelay'),
-  [64, 'contracts.byteDeposit'],
-  ...['text', 'fast', 'spendSmall', 'spendMedium', 'spendLarge', 'param', 'people', 'protocol',
-    'constitution'].flatMap((track, index) => numbered(256 + 16 * index, `gov.${track}`,
-    'Deposit Period Confirm Quorum Approve MinYes Delay Places')),
-]);
-
-/** Number and value of each parameter. */
-export function readParameters(reader) {
-  reader.u8();
-  return new Map(reader.list(() => [reader.u16(), readValue(reader)]));
-}
 
 const readAccount = (reader) => {
   const address = reader.raw(32);
@@ -112,20 +84,6 @@ function read(reader) {
   return { chainID, time, parameters, accounts, entries, delegations, continuation };
 }
 
-/**
- * A chain that was restarted, with its last kept block and the state root after that block.
- * @typedef {{genesisHash: string, height: number, stateRoot: string}} Ancestor
- */
-
-/**
- * @param {Uint8Array} bytes a genesis
- * @returns {{lineage: Ancestor[], firstEpoch: number}} the lineage is oldest first
- */
-export function readAncestry(bytes) {
-  const { lineage = [], firstEpoch = 0 } = decode(bytes, read).continuation ?? {};
-  return { lineage, firstEpoch };
-}
-
 /** @param {{power: number | string}[]} seats */
 const powerOf = (seats) => seats.reduce((total, { power }) => total + BigInt(power), 0n);
 
@@ -152,21 +110,34 @@ export function describeRestart(bytes, trusted) {
   };
 }
 
-/** The accounts that a chain begins with; only a development chain gives them names. */
-export const readAccounts = (bytes) => decode(bytes, read).accounts;
+/** @type {(accounts: {address: Uint8Array, name: string | null}[]) => [string, string][]} */
+const namesOf = (accounts) =>
+  accounts.flatMap(({ address, name }) => (name ? [[toHex(address), name]] : []));
+
+/** The addresses, in hexadecimal, and names of a devnet's public accounts. */
+export const readNames = (bytes) => namesOf(decode(bytes, read).accounts);
 
 const order = (one, other) => (one.power === other.power
   ? (toHex(one.key) < toHex(other.key) ? -1 : 1) : (one.power > other.power ? -1 : 1));
 
-export async function readGenesis(bytes) {
-  const { entries, delegations, ...genesis } = decode(bytes, read);
-  const seats = genesis.continuation?.seats.map(({ key, power }) =>
+/** @type {(bytes: Uint8Array) => Promise<import('../types.js').GenesisFacts>} */
+export async function factsOf(bytes) {
+  const { time, parameters, accounts, entries, delegations, continuation } = decode(bytes, read);
+  const seats = continuation?.seats.map(({ key, power }) =>
     ({ key: fromHex(key), power: BigInt(power) }));
   const validators = seats ?? await Promise.all(entries.map(async ({ operatorKey, key, power }) => {
     const operator = toHex(await addressOfKey(operatorKey));
     return { key, power: delegations.reduce((total, [, validator, amount]) =>
       total + (validator === operator ? amount : 0n), power) };
   }));
-  return { ...genesis, hash: await hashOf('alt.genesis.v1', bytes),
-    validators: validators.sort(order) };
+  const identity = await readIdentity(bytes);
+  const { chainID, kind, genesisHash } = identity;
+  const { lineage = [], firstEpoch = 0, height = -1 } = continuation ?? {};
+  const setHash = await hashOfSet(validators.sort(order));
+  const start = {
+    chainID, kind, genesisHash, origin: null, height: height + 1, time, isForgeable: false,
+    unbonding: unbondingOf(parameters), epochs: [],
+    next: { epoch: firstEpoch, base: genesisHash, setHash },
+  };
+  return { ...identity, lineage, firstEpoch, names: namesOf(accounts), start };
 }

@@ -3,12 +3,11 @@
 import { clientProblem } from '../connection.js';
 import { ProvenState, refuseUnless } from './blocks.js';
 import * as follower from './chain.js';
-import { readIdentity, readParameters } from './genesis.js';
+import { readParameters } from '../protocol.js';
 
 /** @import {Client} from '../client.js' */
 /** @import {Block, Proof, Trust} from '../types.js' */
 
-const WRONG_GENESIS = 'The genesis does not match its hash.';
 const PARAMETERS_KEY = '030000';
 const BLOCKS_CACHED = 8;
 /** A response may be this much older than the newest verified block. */
@@ -28,7 +27,7 @@ export class LightClient {
     this.#client = client;
   }
 
-  /** @param {Trust} state from `fromGenesis` or `fromCheckpoint` */
+  /** @param {Trust} state of a genesis or a checkpoint */
   startFrom(state) {
     this.#blocks.clear();
     this.#keep(state);
@@ -59,6 +58,15 @@ export class LightClient {
     const isReplaceable =
       stored?.genesisHash === genesisHash && follower.hasLapsed(stored, Date.now());
     if (!stored || isReplaceable) this.startFrom(state);
+  }
+
+  /** False if storage is disabled. */
+  hasStoredTrust() {
+    try {
+      return Boolean(this.#client.storage.getItem('chain'));
+    } catch {
+      return false;
+    }
   }
 
   /** The stored state, if the node serves a restart of that chain. */
@@ -146,6 +154,7 @@ export class LightClient {
   }
 
   async #trusted() {
+    refuseUnless(!this.#client.chain.isPreview, 'The genesis is not verified.');
     const state = this.known ?? this.#stored();
     if (this.known || state?.genesisHash === this.#client.chain.genesisHash)
       return this.#withKind(/** @type {Trust} */ (state));
@@ -155,14 +164,12 @@ export class LightClient {
 
   /** Only a devnet, or the ancestor of a confirmed restart, gives way to another chain. */
   async #fromGenesis() {
-    const [{ chain, node }, stored] = [this.#client, this.#stored()];
+    const [{ chain, genesis }, stored] = [this.#client, this.#stored()];
     refuseUnless(
       !stored || this.trustedAncestor() || (follower.isDevnet(stored) && chain.kind === 'dev'),
       'This node’s chain differs from the one that this browser trusts.',
     );
-    const state = await follower.fromGenesis(await node.getBytes('genesis'));
-    refuseUnless(state.genesisHash === chain.genesisHash, WRONG_GENESIS);
-    return state;
+    return (await genesis.facts(chain.genesisHash, 'start')).start;
   }
 
   /**
@@ -172,8 +179,7 @@ export class LightClient {
    */
   async #withKind(state) {
     if (state.kind || this.#client.chain.kind !== 'dev') return state;
-    const { kind, genesisHash } = await readIdentity(await this.#client.node.getBytes('genesis'));
-    refuseUnless(genesisHash === state.genesisHash, WRONG_GENESIS);
+    const { kind } = await this.#client.genesis.facts(state.genesisHash);
     return { ...state, kind };
   }
 

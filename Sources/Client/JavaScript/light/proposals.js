@@ -2,7 +2,7 @@
 
 import { electedAddress } from '../address.js';
 import { Reader, fromHex } from '../bytes.js';
-import { lazily } from '../client.js';
+import { lazily } from '../connection.js';
 import {
   address,
   bytes,
@@ -23,7 +23,7 @@ import * as encoding from '../transactions/actions.js';
 import { fieldsOf } from '../wire.js';
 import { checkProfile } from './answers.js';
 import { refuseUnless } from './blocks.js';
-import { readValue } from './genesis.js';
+import { readValue } from '../protocol.js';
 import {
   UNVERIFIED,
   dated,

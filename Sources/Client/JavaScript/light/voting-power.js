@@ -7,7 +7,7 @@
 import { toHex } from '../bytes.js';
 import { topicNames } from '../transactions/actions.js';
 import * as answers from './answers.js';
-import { readParameters } from './genesis.js';
+import { readParameters } from '../protocol.js';
 import { Links, Unlinked } from './links.js';
 import { ballotOf, proposals as proposalPage, readProposal } from './proposals.js';
 import { digits, key, readAll, same, stalledMs, unverified } from './result.js';

@@ -4,7 +4,6 @@ import { alone, among, choose, keyOf, keysOf, useful } from '../accounts/signers
 import { toHex, utf8 } from '../bytes.js';
 import { Problem, clientProblem } from '../connection.js';
 import { Refusal } from '../light/blocks.js';
-import { readIdentity } from '../light/genesis.js';
 import { nextSequence, provenState } from '../light/receipts.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '../protocol.js';
 import { hasTrait, traitsOf } from '../wire.js';
@@ -62,9 +61,8 @@ async function chooseSigners(client, actions, sender, payer, keys) {
  * to is a devnet's, whose clock can be warped.
  * @param {Client} client
  */
-export async function signingTime({ chain, node }) {
-  const genesis = chain.kind === 'dev' ? await readIdentity(await node.getBytes('genesis')) : null;
-  const isDevnet = genesis?.kind === 'dev' && genesis.genesisHash === chain.genesisHash;
+export async function signingTime({ genesis, node }) {
+  const isDevnet = await genesis.isDevnet();
   return isDevnet ? /** @type {T.Head} */ (await node.get('status')).timeMs : Date.now();
 }
 

@@ -1,6 +1,7 @@
 // The path from an intent to its outcome. This module's exports are `Client.transactions`.
 
 import { among, withSignatures } from '../accounts/signers.js';
+import { clientProblem } from '../connection.js';
 import { bytesOf, messageOf } from '../wire.js';
 import { broadcast } from './broadcast.js';
 import { reserveLane } from './lanes.js';
@@ -22,6 +23,8 @@ export { blockTime, plan, setsOf, signingTime } from './plan.js';
  *   sponsor?: T.SubmitOptions['sponsor']) => Promise<T.Signed>}
  */
 export async function sign({ chain }, transaction, signers, sponsor) {
+  if (chain.isPreview)
+    throw clientProblem('unverified', 'Cannot sign: the genesis is not verified.', 'Reload.');
   const message = await messageOf(transaction, chain.genesisHash);
   const signatures = [];
   for (const signer of signers) signatures.push(await signer.sign(message));

@@ -67,9 +67,10 @@ await (await module('model/session')).begin();
 const { loadRecords } = await module('model/storage');
 const { printable } = await module('components/dom');
 
-/** The light client of a new tab, which shares only the storage. */
+/** The light client of a new tab, which shares only the storage. Forgets the loaded genesis too. */
 export async function newLightClient() {
   const { client } = await module('model/node');
+  client.genesis = new (await module('client/light/genesis-loader')).GenesisLoader(client);
   return new (await module('client/light/light-client')).LightClient(client);
 }
 

@@ -8,7 +8,8 @@ import { module, newLightClient, storage } from '../support/app.mjs';
 const { Reader, fromHex, toHex } = await module('client/bytes');
 const { readFinalization, readHeader, readSet } = await module('client/light/blocks');
 const { chain } = await module('model/session');
-const { fromGenesis } = await module('client/light/chain');
+const { factsOf } = await module('client/light/genesis');
+const fromGenesis = async (bytes) => (await factsOf(bytes)).start;
 
 const vectors = JSON.parse(
   readFileSync(new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)),
@@ -31,6 +32,7 @@ const stored = () => JSON.parse(storage.get('chain'));
  */
 async function visit(trusted, { genesis = devGenesis, checkpoint } = {}) {
   storage.set('chain', JSON.stringify(trusted));
+  storage.delete('genesis');
   Object.assign(chain, { kind: 'dev', chainID: vectors.chainID, genesisHash: vectors.genesisHash });
   const bodies = {
     '/v1/genesis': genesis,

@@ -47,7 +47,7 @@ test('a node cannot get a test wallet by claiming a devnet', async (context) => 
   const { genesis } = JSON.parse(readFileSync(file));
   // The kind follows the asset's symbol and decimals.
   const mainnet = Buffer.from(genesis.replace('616c740603', '616c740601'), 'hex');
-  const { genesisHash } = await (await module('client/index')).readIdentity(mainnet);
+  const { genesisHash } = await (await module('client/light/genesis')).readIdentity(mainnet);
   Object.assign(session.chain, { kind: 'dev', genesisHash });
   for (const served of [mainnet, Buffer.from(genesis, 'hex')]) {
     context.mock.method(globalThis, 'fetch', async () => new Response(served));

@@ -7,8 +7,11 @@ import test from 'node:test';
 import { fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
 import { ProvenState, Refusal, hashOf }
   from '../../../../Sources/Client/JavaScript/light/blocks.js';
-import { check, follow, followBack, fromCheckpoint, fromGenesis, isAhead, persistable }
+import { check, follow, followBack, fromCheckpoint, isAhead, persistable }
   from '../../../../Sources/Client/JavaScript/light/chain.js';
+import { factsOf } from '../../../../Sources/Client/JavaScript/light/genesis.js';
+
+const fromGenesis = async (bytes) => (await factsOf(bytes)).start;
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));

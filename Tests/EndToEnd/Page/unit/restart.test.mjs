@@ -23,8 +23,8 @@ const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
   await module('model/bulk/sender');
 const { settleAllRuns } = await module('model/bulk/status');
 const { ProvenState, hashOf } = await module('client/light/blocks');
-const { fromGenesis } = await module('client/light/chain');
-const { describeRestart, readAncestry } = await module('client/light/genesis');
+const { describeRestart, factsOf } = await module('client/light/genesis');
+const fromGenesis = async (bytes) => (await factsOf(bytes)).start;
 const { sequenceAtRestart } = (await module('model/node')).client.transactions;
 const { digits } = await module('client/light/result');
 const { chain } = await module('model/session');
@@ -72,8 +72,8 @@ function genesis(format = 2) {
 
 /** A new tab on a devnet's node, which is the only kind whose chain a browser may replace. */
 async function visit(trusted, bytes = genesis()) {
-  const genesisHash = await hashOf('alt.genesis.v1', bytes);
-  Object.assign(chain, { kind: 'dev', genesisHash, ...readAncestry(bytes) });
+  const { genesisHash, lineage, firstEpoch } = await factsOf(bytes);
+  Object.assign(chain, { kind: 'dev', genesisHash, lineage, firstEpoch });
   storage.set('chain', JSON.stringify(trusted));
   globalThis.fetch = async () => new Response(bytes);
   globalThis.sessionStorage = { getItem: () => null };
@@ -85,7 +85,7 @@ test('all formats start the light client after the last kept block', async () =>
   for (const format of [1, 2, 3]) {
     const { height, next, genesisHash } = await fromGenesis(genesis(format));
     assert.deepEqual([height, next.epoch, next.base], [HEIGHT + 1, 7, genesisHash]);
-    const { lineage } = readAncestry(genesis(format));
+    const { lineage } = await factsOf(genesis(format));
     assert.deepEqual(
       lineage.map((each) => each.genesisHash),
       format === 1 ? [B] : [A, B],

@@ -16,7 +16,7 @@ import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
 import { accentOf, bdi, button, caution, chainBadge, emblem, heading, icon, identicon, link,
   paragraph, paragraphs, trouble } from './components/parts.js';
-import { seal, warning } from './components/verification.js';
+import { genesisProgress, previewNotice, seal, warning } from './components/verification.js';
 
 /**
  * The first part of the path behind `#/`, with the modules of its page and of the page of one.
@@ -35,6 +35,11 @@ for (const name of ['propose', 'validators', 'blocks', 'streams', 'assets', 'con
   'search', 'sign', 'book', 'discover', 'invite', 'invitations', 'payroll', 'profile',
   'delegates', 'restart']) pages[name] = [name, name];
 
+/** The screens that need no genesis. Any other screen loads it first. */
+const READING = ['home', 'proposals', 'proposal', 'treasury', 'streams', 'delegates',
+  'committees', 'committee', 'validators', 'account', 'blocks', 'epoch', 'transaction', 'assets',
+  'parameters', 'search', 'missing'];
+
 const places = Object.fromEntries(['main', 'notice', 'foot', 'pulse', 'brand', 'switcher',
   'people', 'tabs', 'emblem'].map((id) => [id, document.getElementById(id)]));
 /** The page that is shown; another visit of the same one is another object. */
@@ -43,7 +48,10 @@ let status;
 /** In blocks, as of the last poll: block events do not report the network's height. */
 let lag = 0;
 const schedule = new RefreshSchedule();
-let hasSession = false;
+/** @type {Promise<void> | null} shared, so that a page starts only one session */
+let session = null;
+/** @type {{loadedBytes: number, totalBytes?: number} | null} of the genesis, while it loads */
+let progress = null;
 /** The address picker's module, once a field has needed it. */
 let picker;
 
@@ -132,6 +140,26 @@ const PARAMETERS_CACHE_MS = 60_000;
 /** Screens quote parameters as current. A screen that needs the node reports its failure itself. */
 const updateParameters = () => refreshParameters(PARAMETERS_CACHE_MS).catch(() => {});
 
+client.genesis.onProgress = (latest) => {
+  if (latest?.loadedBytes === 0) visit.failure = null;
+  progress = latest;
+  showFrame();
+};
+
+/**
+ * @param {boolean} isReading
+ * @returns {Promise<boolean>} false if the page is a preview that must end
+ */
+async function ensureSession(isReading) {
+  session ??= checkBrowser().then(() => begin({ isReading }));
+  await session.catch((error) => {
+    session = null;
+    throw error;
+  });
+  // Another tab may have loaded the genesis.
+  return !chain.isPreview || (isReading && !client.genesis.stored(chain.genesisHash));
+}
+
 async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
@@ -145,9 +173,12 @@ async function open() {
     if (own.isOpen()) draw(places.main, html`<p class="lead soft" role="status">Loading…</p>`);
   }, 500);
   try {
-    if (!hasSession) await checkBrowser().then(begin);
-    hasSession = true;
-    const name = showsRestart() ? 'restart' : pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
+    const wanted = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
+    if (!await ensureSession(READING.includes(wanted))) {
+      if (own.isOpen()) location.reload();
+      return;
+    }
+    const name = showsRestart() ? 'restart' : wanted;
     const [module] = await Promise.all([importScreen(name), refreshActiveAccount(),
       updateParameters()]);
     own.module = own.id && module.viewOne ? { load: module.loadOne, view: module.viewOne } : module;
@@ -316,8 +347,8 @@ function showFrame() {
       Chain ${bdi(status.chainID)}, version ${status.version}.
       ${link('blocks', 'Explorer')}`]));
   }
-  draw(places.notice, [notice(isOld, age), [...new Set([browserProblem, visit.failure])]
-    .map((problem) => problem && trouble(problem))]);
+  draw(places.notice, [progress ? genesisProgress(progress) : previewNotice(), notice(isOld, age),
+    [...new Set([browserProblem, visit.failure])].map((problem) => problem && trouble(problem))]);
 }
 
 /** Matches `NodeStatus.lagMax`. */

@@ -131,7 +131,8 @@ export const reading = (act) => async (typed, { elements }) => {
 
 /** It stays in this window, so that no link can ask for it. */
 export function handOver(deed, draft) {
-  sessionStorage.setItem(deed, JSON.stringify(draft));
+  // A preview's amounts rest on the node's decimals, so they must not outlast it.
+  if (!chain.isPreview) sessionStorage.setItem(deed, JSON.stringify(draft));
   location.hash = `#/do/${deed}`;
 }
 

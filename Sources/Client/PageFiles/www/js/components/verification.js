@@ -3,8 +3,9 @@
 import { hasCrypto, hasPart } from '../client/index.js';
 import { found, isProven, lie, verdictOf } from '../model/light/seal.js';
 import { html } from './dom.js';
-import { bold, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
-import { client } from '../model/node.js';
+import { bold, button, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
+import { client, pageProblem } from '../model/node.js';
+import { SMALL_GENESIS_BYTES, chain, genesisFacts } from '../model/session.js';
 
 /** @type {{hasMarks: boolean} | null} the section that `markedOnce` is rendering */
 let group = null;
@@ -62,6 +63,7 @@ export function seal() {
   if (!hasCrypto) {
     return html`${icon('ring')} Verification and signing are disabled without HTTPS.`;
   }
+  if (chain?.isPreview) return html`${icon('ring')} Nothing on this page is verified.`;
   if (lie) return html`${icon('alert', 'bad')} This node returned false data.`;
   if (block) {
     return html`${reason ? icon('alert', 'care') : icon('seal', 'good')} Verified against block
@@ -77,6 +79,41 @@ export function seal() {
   }
   return reason && html`${icon('ring', 'care')} Could not verify this data. ${reason}`;
 }
+
+/** @param {number} bytes */
+const sizeText = (bytes) => `${(Math.ceil(bytes / 1e5) / 10).toFixed(bytes < 1e7 ? 1 : 0)} MB`;
+
+/**
+ * The live region announces only the text, so the text stays the same.
+ * @param {{loadedBytes: number, totalBytes?: number}} progress
+ */
+export const genesisProgress = ({ loadedBytes, totalBytes }) =>
+  (totalBytes ?? loadedBytes) > SMALL_GENESIS_BYTES &&
+  html`<p class="genesis small soft"><label for="genesis-progress">Downloading the genesis to
+    verify this chain…</label>${
+      totalBytes
+        ? html`<progress id="genesis-progress" value="${loadedBytes / totalBytes}"></progress>`
+        : html`<progress id="genesis-progress"></progress>`
+    }</p>`;
+
+/** Ends a preview. You can keep reading during the download. */
+async function verifyGenesis() {
+  await genesisFacts(chain.genesisHash);
+  if (!client.genesis.stored(chain.genesisHash)) {
+    const detail = 'Cannot verify: this browser’s storage is full or disabled.';
+    throw pageProblem('storage', detail, 'Free some disk space or allow site data.');
+  }
+  location.reload();
+}
+
+/** The node announces the uncompressed size, which is the most that the app accepts. */
+export const previewNotice = () =>
+  chain?.isPreview &&
+  html`<p class="genesis small soft"><span>Not verified yet.</span>${button(
+    `Verify (up to ${sizeText(Number(client.genesis.totalBytes))})`,
+    verifyGenesis,
+    'plain slim',
+  )}</p>`;
 
 export const warning = () =>
   caution(

@@ -1,12 +1,12 @@
 // What all pages share: the chain, the accounts of this browser, and what people call each address.
 
-import { addressBytes, addressText, electedAddress, fromHex, hasCommittees, hasCommunity, hasCrypto,
-  hasRule, readAccounts, readAncestry, readIdentity, short, toHex } from '../client/index.js';
+import { WrongGenesis, addressBytes, addressText, electedAddress, fromHex, hasCommittees,
+  hasCommunity, hasCrypto, hasRule, short, toHex } from '../client/index.js';
 import { chainNow, syncClock } from './clock.js';
 import { asTyped, inUnits, rounded, roundedStake } from './text/format.js';
 import { DECLARED_KINDS, labelOf, labelsVersion, markShown, shownAddresses } from './text/labels.js';
 import { findLookalikes, nameKey, resemblesAddress, resemblesInternal } from './text/lookalikes.js';
-import { client, get, getBytes, list, pageProblem } from './node.js';
+import { client, get, list, pageProblem } from './node.js';
 import { loadRecords, readRecord, storedKeys, updateRecord } from './storage.js';
 
 /** `H("alt.module.v1", 8)`. Precomputed, because a page served over plain HTTP cannot hash. */
@@ -79,26 +79,29 @@ export async function refreshParameters(maxAgeMs) {
   chain.protocolVersion = current.protocolVersion;
 }
 
+/** A genesis up to this size, of about 1,000 holders, loads at every first visit. */
+export const SMALL_GENESIS_BYTES = 100_000;
+
 /**
  * The chain's ID, kind, native asset and ancestry, from the genesis that signatures commit to.
- * A genesis can be large, so the result is cached. Release 0.4 cached no ancestry.
  * @param {string} genesisHash
  */
-async function genesisFacts(genesisHash) {
-  try {
-    const cached = JSON.parse(localStorage.getItem('genesis'));
-    if (cached.genesisHash === genesisHash && cached.lineage) return cached;
-  } catch { /* This is a first visit, or storage is disabled. */ }
-  const bytes = await getBytes('genesis');
-  const identity = await readIdentity(bytes);
-  if (identity.genesisHash !== genesisHash) {
-    throw pageProblem('genesis', 'The genesis does not match its hash.', 'Use another node.');
-  }
-  const facts = { ...identity, ...readAncestry(bytes) };
-  try {
-    localStorage.setItem('genesis', JSON.stringify(facts));
-  } catch { /* Browsing works without storage. */ }
-  return facts;
+export const genesisFacts = (genesisHash) => client.genesis.facts(genesisHash).catch((error) => {
+  if (!(error instanceof WrongGenesis)) throw error;
+  throw pageProblem('genesis', error.message, 'Use another node.');
+});
+
+/**
+ * Whether to skip a large genesis and show the node's own description. A browser with a key or a
+ * root of trust never does, so no claim of the node can lower its protection. Nor does a devnet,
+ * whose kind changes the clock and the names.
+ * @param {{genesisHash: string, kind: string}} description
+ */
+async function mayPreview({ genesisHash, kind }) {
+  const { genesis, light } = client;
+  return hasCrypto && kind !== 'dev' && (genesis.totalBytes ?? 0) > SMALL_GENESIS_BYTES
+    && !genesis.stored(genesisHash) && !light.hasStoredTrust()
+    && !(await storedKeys().catch(() => [])).length;
 }
 
 /**
@@ -108,12 +111,20 @@ async function genesisFacts(genesisHash) {
 export const journalKeys = (kind) => ({ key: `${kind}.${chain.genesisHash}`,
   ancestors: chain.lineage.map(({ genesisHash }) => `${kind}.${genesisHash}`) });
 
-export async function begin() {
-  const [answer, { address }] = await Promise.all([get('chain'), get('treasury')]);
-  const { chainID, kind, asset, lineage, firstEpoch = 0 } =
-    hasCrypto ? await genesisFacts(answer.genesisHash) : { ...answer, lineage: [] };
+/**
+ * A preview opens no key and verifies nothing. It ends only with a reload, so that nothing derived
+ * from the node's description can reach a signature.
+ * @param {{isReading?: boolean}} [options] whether the first screen works in a preview
+ */
+export async function begin({ isReading = false } = {}) {
+  const [answer, { address }, status] = await Promise.all([get('chain'), get('treasury'),
+    get('status', {}, { isOptional: true }).catch(() => null)]);
+  client.genesis.announce(status?.genesisBytes);
+  const isPreview = isReading && await mayPreview(answer);
+  const { chainID, kind, asset, lineage, firstEpoch = 0 } = hasCrypto && !isPreview
+    ? await genesisFacts(answer.genesisHash) : { ...answer, lineage: [] };
   if (kind === 'dev') syncClock(kind, await get('status'));
-  useChain({ ...answer, chainID, kind, asset, lineage, firstEpoch, treasury: address,
+  useChain({ ...answer, chainID, kind, asset, lineage, firstEpoch, isPreview, treasury: address,
     prefix: address.slice(0, address.lastIndexOf('1')) });
   await Promise.all([learnValidators(),
     openAccounts().then(() => refreshActiveAccount(readRecord('account'))),
@@ -122,10 +133,12 @@ export async function begin() {
       && get('community').then((profile) => Object.assign(community, profile), () => {})]);
 }
 
+/** Whether this page checks proofs and may use keys. */
+export const canVerify = () => hasCrypto && !chain.isPreview;
+
 async function learnCommon() {
-  for (const { address, name } of readAccounts(await getBytes('genesis'))) {
-    if (name) common.set(addressText(address, chain.prefix), name);
-  }
+  for (const [hex, name] of await client.genesis.names())
+    common.set(addressText(fromHex(hex), chain.prefix), name);
 }
 
 /** Monikers are unique, so that each is a name. */
@@ -267,7 +280,7 @@ export const offeredMemberships = () =>
  */
 export async function openAccounts(chosen) {
   // Browsing works without storage. Whatever must be stored first fails later, with a message.
-  const [stored] = await Promise.all([hasCrypto ? storedKeys().catch(() => []) : [],
+  const [stored] = await Promise.all([canVerify() ? storedKeys().catch(() => []) : [],
     loadRecords().catch(() => {})]);
   const keys = stored.filter(({ testChain }) => !testChain || testChain === chain.genesisHash);
   accounts = keys.filter((key) => !key.credential).map((key) =>

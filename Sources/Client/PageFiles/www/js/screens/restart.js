@@ -1,9 +1,9 @@
 // Describes a chain restart, and follows it once the user has entered its genesis hash. It shows
 // only what that hash covers: any other text from the node could suggest the hash.
 
-import { Problem, Refusal, describeRestart, readIdentity } from '../client/index.js';
+import { Problem, Refusal } from '../client/index.js';
 import { settleAllRuns } from '../model/bulk/status.js';
-import { client, getBytes, pageProblem } from '../model/node.js';
+import { client, pageProblem } from '../model/node.js';
 import { chain } from '../model/session.js';
 import { grouped, percent } from '../model/text/format.js';
 import {
@@ -28,13 +28,13 @@ const UNAVAILABLE = 'Cannot load the genesis of the restarted chain.';
 export async function load({ data }) {
   if (data) return data;
   if (!chain.lineage.length) throw pageProblem('no_restart', 'This chain was never restarted.');
-  const bytes = await getBytes('genesis').catch(() => null);
-  if (!bytes || (await readIdentity(bytes)).genesisHash !== chain.genesisHash)
-    throw pageProblem('load_failed', UNAVAILABLE, 'Reload, or use another node.');
   const invited = { genesisHash: sessionStorage.getItem('ancestor') };
-  return [client.light.trustedAncestor(), invited, chain.lineage.at(-1)]
-    .map((trusted) => trusted && describeRestart(bytes, trusted))
-    .find(Boolean);
+  const trusted = [client.light.trustedAncestor(), invited, chain.lineage.at(-1)].find((each) =>
+    client.ancestorWith(each?.genesisHash),
+  );
+  return client.genesis.describeRestart(chain.genesisHash, trusted).catch(() => {
+    throw pageProblem('load_failed', UNAVAILABLE, 'Reload, or use another node.');
+  });
 }
 
 /** @type {(page: Fields, typed: FormData) => Promise<void>} */

@@ -1,19 +1,11 @@
 // A devnet's faucet, and the test wallet that a visitor gets from it. Every step starts from the
 // chain's state, so running it again finishes an interrupted setup.
 
-import {
-  Problem,
-  addressOfKey,
-  addressText,
-  keyFrom,
-  readIdentity,
-  sleep,
-  toHex,
-} from '../../client/index.js';
+import { Problem, addressOfKey, addressText, keyFrom, sleep, toHex } from '../../client/index.js';
 import { chainNow } from '../clock.js';
 import { canCastBallot } from '../governance/governance.js';
 import { keepKey, newSeed } from '../keys.js';
-import { get, getBytes, list, pageProblem } from '../node.js';
+import { client, get, list, pageProblem } from '../node.js';
 import {
   accounts,
   actAs,
@@ -111,13 +103,12 @@ export const testWallet = () => accounts.find(({ testChain }) => testChain);
 
 async function createKey() {
   // A wallet without a recovery phrase must not reach a real chain whose node claims to be a devnet.
-  const { kind, genesisHash } = await readIdentity(await getBytes('genesis'));
-  if (kind !== 'dev' || genesisHash !== chain.genesisHash)
+  if (!(await client.genesis.isDevnet()))
     throw pageProblem('not_devnet', 'This chain is not a devnet.', 'Set up an ordinary wallet.');
   // A wallet's name can be typed as a recipient, so it must not take over an existing one.
   let name = 'Test wallet';
   for (let number = 2; addressNamed(name) !== name; number += 1) name = `Test wallet ${number}`;
-  return keepKey(name, newSeed(), { testChain: genesisHash });
+  return keepKey(name, newSeed(), { testChain: chain.genesisHash });
 }
 
 /** @param {string} address */

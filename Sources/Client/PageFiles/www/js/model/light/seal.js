@@ -4,7 +4,7 @@ import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committ
   numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
 import { inUnits } from '../text/format.js';
 import { browserProblem, client, get, list, pageProblem } from '../node.js';
-import { chain, whoText } from '../session.js';
+import { canVerify, chain, whoText } from '../session.js';
 
 /**
  * The first value that contradicted its proof. It stays until the tab reloads.
@@ -78,7 +78,7 @@ const patience = 800;
  * @param {{awaitsVerdict?: boolean}} [options] by default, a slow check finishes in the background
  */
 export async function proven(path, query, compare, { awaitsVerdict } = {}) {
-  if (!hasCrypto) return get(path, query);
+  if (!canVerify()) return get(path, query);
   const answer = await get(path, { ...query, proof: 1 });
   mark(answer, 'pending');
   let isLate = false;
@@ -108,8 +108,8 @@ export const units = new Map();
 /** Asks once a visit. It gives the page no seal, which would speak for its numbers. */
 export function learnUnit(id) {
   found[id] ??= get(`assets/${id}`, { proof: 1 }).then(async (answer) => {
-    if (hasCrypto) await judge(answer, asset, {});
-    if (!hasCrypto || isProven(answer)) units.set(answer.asset, answer);
+    if (canVerify()) await judge(answer, asset, {});
+    if (!canVerify() || isProven(answer)) units.set(answer.asset, answer);
     tell();
   }, () => {});
   return found[id];
