@@ -24,6 +24,7 @@ import Testing
         )
     }
 
+    /// Remedy for ALT-20.
     @Test(
         arguments: [
             ("January", "February", 0, 28, false), (nil, nil, 0, 28, false),

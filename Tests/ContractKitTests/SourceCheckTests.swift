@@ -20,6 +20,7 @@ import Testing
         return warnings.map { $0.firstMatch(of: /`(.+?)`/).map { String($0.1) } ?? $0 }.sorted()
     }
 
+    /// Remedy for ALT-41.
     @Test func `padded keys are refused however they are declared`() throws {
         let source = """
             enum Side: Stored { case buy, sell }
@@ -83,6 +84,7 @@ import Testing
             ])
     }
 
+    /// Remedy for ALT-41.
     @Test func `undecidable cases warn, and a function may reopen a table`() throws {
         let source = """
             struct Key: Stored { var id: UInt64? }

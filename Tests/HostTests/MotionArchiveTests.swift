@@ -211,6 +211,7 @@ import Testing
         #expect(MotionBackfill(store, over: state) == nil)
     }
 
+    /// Remedy for ALT-33.
     @Test func `actions beyond the budget are dropped and fetched again, but votes stay`() throws {
         let history = try Self.history(.newest)
         let (source, store) = try (history.node(), history.node())

@@ -220,6 +220,7 @@ class ProvenOutcomes(ProxyTestCase):
         is_stale = True
         self.assertIn("tx.unconfirmed", chain.attempt(pay, node).stderr)
 
+    # Remedy for ALT-25.
     def test_a_hidden_validator_selects_no_impostor(self):
         first, second = net.get("validators")["items"][:2]
         home = ("--home", "hidden-home", "--node")

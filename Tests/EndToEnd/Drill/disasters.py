@@ -67,6 +67,7 @@ def exploit(net, dao):
     dao.live_for_a_month()
 
 
+# Remedy for ALT-29.
 def halting_bug(net, dao):
     nodes = net.running()
     fatal = net.approve("create-asset gold --mintable")

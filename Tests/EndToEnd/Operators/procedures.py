@@ -161,6 +161,7 @@ def sole_validator_from_follower(cluster):
     equal(operator.recover(), [])
 
 
+# Remedy for ALT-32.
 @trial
 def sole_validator_cannot_fork(cluster):
     """`--i-lost-state` must not replace blocks, although the follower connects late."""
@@ -185,6 +186,7 @@ def sole_validator_cannot_fork(cluster):
     equal(operator.recover(), [])
 
 
+# Remedy for ALT-30.
 @trial
 def start_without_checkpoint(cluster):
     founder = essential_validator(cluster, age_days=30, settings={"disk.keep": "archive"}).node

@@ -137,6 +137,7 @@ class Layout:
         return {name for name, data in sources.items() if any(form in data for form in forms)}
 
 
+# Remedy for ALT-31, ALT-34, ALT-35.
 @trial
 def hidden(cluster):
     layout = Layout(cluster)

@@ -99,6 +99,7 @@ def statement(cluster, account):
     return list(csv.DictReader(io.StringIO(cluster.output(f"account history {account} --csv -"))))
 
 
+# Remedy for ALT-28.
 @trial(gate=True)
 def go_back_with_amendments(cluster):
     node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
@@ -237,6 +238,7 @@ def server_lost(cluster):
     node.wait_blocks(20)
 
 
+# Remedy for ALT-38.
 @trial
 def go_back_before_a_lost_record(cluster):
     node, *_ = cluster.found((100_000,), kind="dev", settings={"disk.keep": "archive"})
@@ -475,6 +477,7 @@ def signer_resumes_on_restart(cluster):
     cluster.assert_safe()
 
 
+# Remedy for ALT-39.
 @trial
 def signer_keeps_mark_of_new_chain(cluster):
     """A record that was resumed on the new chain disproves the operator's confirmation."""

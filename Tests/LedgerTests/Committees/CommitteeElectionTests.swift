@@ -78,6 +78,7 @@ import Testing
         #expect(try world.stand(0, deposit: .whole(102)) == "election.nominations_closed")
     }
 
+    /// Remedy for ALT-23.
     @Test(arguments: [ProposalStatus.expired, .cancelled])
     func `an election without a vote costs its proposer a fifth and its candidates nothing`(
         status: ProposalStatus

@@ -162,6 +162,7 @@ import Testing
         #expect(try world.net.chain.simulate(last).failure == .committee(.inUse(by: use)))
     }
 
+    /// Remedy for ALT-09.
     @Test func `a committee that swaps its members while it is a slate is flagged`() throws {
         let world = try CommitteeWorld()
         let id = try world.net.submit(.of([world.address, bob].map { [.budgeting(9, for: $0)] }))

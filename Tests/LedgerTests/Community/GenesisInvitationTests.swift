@@ -33,6 +33,7 @@ import Testing
             .map(\.invitation.expiry)
     }
 
+    /// Remedy for ALT-04.
     @Test func `a member accepts once, and no founder can cancel`() throws {
         let net = try founded()
         #expect(

@@ -36,6 +36,7 @@ import Testing
         #expect(try lagDays(of: other, on: net) == (revision == .three ? 3 : 0))
     }
 
+    /// Remedy for ALT-13.
     @Test(
         arguments: [
             (.two, false, 0), (.two, true, 0), (.three, false, 5), (.three, true, 3),

@@ -12,6 +12,7 @@ import Testing
 @Suite(.slow) struct DurationTests {
     private static let day = Milliseconds.day
 
+    /// Remedy for ALT-27.
     @Test(arguments: [(1_001, "ok"), (1_000, "tx.expired")] as [(UInt64, String)])
     func `a transaction expires at its time`(span: UInt64, code: String) throws {
         for revision in [Revision.two, .newest] {

@@ -101,6 +101,7 @@ import Testing
         #expect(try hoursUntilOpening(on: net) == days.delay * 24)
     }
 
+    /// Remedy for ALT-05.
     @Test(arguments: [false, true])
     func `a resumption returns the time that no other pause covers`(hasOther: Bool) throws {
         let net = try Mainnet(age: 1)

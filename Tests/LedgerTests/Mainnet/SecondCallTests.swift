@@ -46,6 +46,7 @@ import Testing
         #expect(try net.outcome(of: id) == outcome)
     }
 
+    /// Remedy for ALT-03.
     @Test(arguments: [9, 19] as [UInt64])
     func `a last-minute No leaves time to respond in either period`(day: UInt64) throws {
         let id = try propose(.payBob(5_000))

@@ -83,6 +83,7 @@ import Testing
         #expect(try net.proposal(grant).status == (revision == .two ? .queued : .executed))
     }
 
+    /// Remedy for ALT-12.
     @Test func `a spend over the limit waits until the announced date, and can be cancelled`()
         throws
     {

@@ -51,6 +51,7 @@ test('only votes and agreements for the link’s key count as progress', async (
   assert.deepEqual((await recoveryProgress(STAGES.asking, key)).approvals, [ann]);
 });
 
+// Remedy for ALT-26.
 test('only the new key’s holder and a deciding guardian see the check code', async () => {
   assert.match(mainText(await screen('asking', 'owner')), /Copy link.*CODE.*1 of 2/);
   assert.match(mainText(await screen('asking', 'guardian', bo)), /CODE.*The code matches/);
@@ -114,6 +115,7 @@ test('a link about another account cannot replace a request', async () => {
   await requestRecovery(me.address);
 });
 
+// Remedy for ALT-26.
 test('the form refuses every key that the account has or had', async () => {
   for (const [change, ...history] of [
     [{ address: me.address }],
