@@ -8,13 +8,35 @@ import { readParameters } from '../protocol.js';
 import { decode, hashOf, hashOfSet } from './blocks.js';
 import { unbondingOf } from './chain.js';
 
-const readAmounts = (reader) => reader.list(() => [reader.u64(), reader.u64()]);
+const skipAmounts = (reader) => reader.raw(16 * reader.count());
 
-const readAccount = (reader) => {
-  const address = reader.raw(32);
-  readAmounts(reader);
-  return { address, name: reader.optional(() => reader.text()) };
-};
+/** Keeps only the names, because there can be millions of accounts. */
+function readAccounts(reader) {
+  const count = reader.count();
+  /** @type {[addressHex: string, name: string][]} */
+  const names = [];
+  for (let index = 0; index < count; index += 1) {
+    const address = reader.raw(32);
+    skipAmounts(reader);
+    const name = reader.optional(() => reader.text());
+    if (name) names.push([toHex(address), name]);
+  }
+  return { count, names };
+}
+
+/** A map key that is much cheaper than hexadecimal. */
+const keyOf = (address) => String.fromCharCode.apply(null, address);
+
+/** @returns {Map<string, bigint>} the delegated stake, by `keyOf` the validator */
+function readDelegations(reader) {
+  const totals = new Map();
+  for (let rest = reader.count(); rest > 0; rest -= 1) {
+    reader.raw(32);
+    const validator = keyOf(reader.raw(32));
+    totals.set(validator, (totals.get(validator) ?? 0n) + reader.u64());
+  }
+  return totals;
+}
 
 function readEntry(reader) {
   const [operatorKey, key] = [reader.raw(32), reader.raw(32)];
@@ -72,14 +94,14 @@ function read(reader) {
   const { chainID, time, prefix } = readHead(reader);
   reader.prefix = prefix;
   const parameters = readParameters(reader);
-  const accounts = reader.list(readAccount);
-  readAmounts(reader);
+  const accounts = readAccounts(reader);
+  skipAmounts(reader);
   const entries = reader.list(readEntry);
-  const delegations = reader.list(() => [reader.raw(32), toHex(reader.raw(32)), reader.u64()]);
+  const delegations = readDelegations(reader);
   // Version 1 has no name.
   if (reader.rest) reader.text();
   // Optional sections, such as authorities and committees, may follow; the state proves them.
-  if (accounts.length) reader.raw(reader.rest);
+  if (accounts.count) reader.raw(reader.rest);
   const continuation = reader.rest ? readContinuation(reader) : null;
   return { chainID, time, parameters, accounts, entries, delegations, continuation };
 }
@@ -110,12 +132,8 @@ export function describeRestart(bytes, trusted) {
   };
 }
 
-/** @type {(accounts: {address: Uint8Array, name: string | null}[]) => [string, string][]} */
-const namesOf = (accounts) =>
-  accounts.flatMap(({ address, name }) => (name ? [[toHex(address), name]] : []));
-
 /** The addresses, in hexadecimal, and names of a devnet's public accounts. */
-export const readNames = (bytes) => namesOf(decode(bytes, read).accounts);
+export const readNames = (bytes) => decode(bytes, read).accounts.names;
 
 const order = (one, other) => (one.power === other.power
   ? (toHex(one.key) < toHex(other.key) ? -1 : 1) : (one.power > other.power ? -1 : 1));
@@ -126,9 +144,8 @@ export async function factsOf(bytes) {
   const seats = continuation?.seats.map(({ key, power }) =>
     ({ key: fromHex(key), power: BigInt(power) }));
   const validators = seats ?? await Promise.all(entries.map(async ({ operatorKey, key, power }) => {
-    const operator = toHex(await addressOfKey(operatorKey));
-    return { key, power: delegations.reduce((total, [, validator, amount]) =>
-      total + (validator === operator ? amount : 0n), power) };
+    const delegated = delegations.get(keyOf(await addressOfKey(operatorKey))) ?? 0n;
+    return { key, power: power + delegated };
   }));
   const identity = await readIdentity(bytes);
   const { chainID, kind, genesisHash } = identity;
@@ -139,5 +156,5 @@ export async function factsOf(bytes) {
     unbonding: unbondingOf(parameters), epochs: [],
     next: { epoch: firstEpoch, base: genesisHash, setHash },
   };
-  return { ...identity, lineage, firstEpoch, names: namesOf(accounts), start };
+  return { ...identity, lineage, firstEpoch, names: accounts.names, start };
 }
