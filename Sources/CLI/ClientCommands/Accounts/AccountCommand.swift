@@ -65,6 +65,7 @@ package struct AccountCommand: ParsableCommand {
                 }
                 lines += names.warnings(about: address) + text.rights(of: account.value)
                 lines += try await CommitteeText.lines(of: account.value, names, client, chain)
+                lines += await ClaimableDeposits.lines(of: address, client, names)
             }
             options.output.show(account, id: address) { lines }
             guard !options.quiet else { return }

@@ -162,8 +162,16 @@ struct NextText {
         return [
             "the winners are seated at \(time)",
             "until then holders can demand a yes/no vote on them: "
-                + NextCommand.text(["gov", "petition", "reopen", "\(election.id)"], from: hands),
+                + petitionCommand("reopen", election),
         ]
+    }
+
+    /// A petition does not list its signers, so a key is suggested only while nobody has signed.
+    private func petitionCommand(_ kind: String, _ proposal: ProposalJSON) -> String {
+        let petition = kind == "reopen" ? proposal.petitions.reopen : proposal.petitions.cancel
+        return NextCommand.text(
+            ["gov", "petition", kind, "\(proposal.id)"],
+            from: petition.power == .zero ? hands : ["NAME"])
     }
 
     /// Who can vote or sign a petition here.
@@ -203,8 +211,7 @@ struct NextText {
                 ? ("have the vote reopened, or `cancel` it", "reopen") : ("cancel it", "cancel")
             let time = WhenText.print(at: proposal.etaMs)
             let petition =
-                "until then holders can \(offer): "
-                + NextCommand.text(["gov", "petition", kind, "\(proposal.id)"], from: hands)
+                "until then holders can \(offer): " + petitionCommand(kind, proposal)
             guard proposal.history.last?.code == "election.awaits_appointment" else {
                 return ["it executes when its timelock ends", petition]
             }

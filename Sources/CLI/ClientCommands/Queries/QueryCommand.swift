@@ -75,7 +75,7 @@ package struct QueryCommand: ParsableCommand {
                     let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
                         .field("name", printable(parameter.name)),
-                        .field("value", printable(parameter.text) + unit(of: parameter.value)),
+                        .field("value", ParameterOverview.text(of: parameter.value)),
                         .field("meaning", printable(parameter.description ?? ""))
                             .verbose(if: parameter.description == nil),
                         .field("unit", printable(parameter.unit)).verbose,
@@ -92,25 +92,28 @@ package struct QueryCommand: ParsableCommand {
                 return
             }
             let list = try await client.list(Routes.parameters, limit: 10_000)
-            options.output.show(
-                list: list, id: { printable($0.name) },
-                header: ["name", "value", "track"], verboseHeader: ["unit", "meaning"]
-            ) { parameter in
-                [
-                    printable(parameter.name),
-                    printable(parameter.text) + unit(of: parameter.value),
-                    printable(parameter.track), printable(parameter.unit),
-                    printable(parameter.description ?? ""),
-                ]
+            if options.showsNames, !options.verbose, Console.isOutputTerminal {
+                Console.write(ParameterOverview(parameters: list.map(\.value)).lines)
+            } else {
+                show(list)
             }
             guard options.showsNames else { return }
             let example = NextCommand.text(["gov", "params", "gov.textQuorum"])
             options.output.note([.sentence("for a parameter's meaning and bounds: " + example)])
         }
 
-        /// Other values have their units in their text, or none.
-        private func unit(of parameter: ParameterJSON) -> String {
-            ["blocks", "gas"].contains(parameter.unit) ? " " + parameter.unit : ""
+        private func show(_ list: [Answered<ParameterJSON>]) {
+            options.output.show(
+                list: list, id: { printable($0.name) },
+                header: ["name", "value", "track"], verboseHeader: ["unit", "meaning"]
+            ) { parameter in
+                [
+                    printable(parameter.name),
+                    ParameterOverview.text(of: parameter.value),
+                    printable(parameter.track), printable(parameter.unit),
+                    printable(parameter.description ?? ""),
+                ]
+            }
         }
 
         private func find(_ name: String, _ client: Client, _ chain: ChainInfo) async throws
