@@ -31,12 +31,22 @@ class Mailbox:
         self.replies = iter(replies)
         self.messages, self.logins = [], []
         self.command = self.recipient = ""
+        self.other, self.other_reply, self.other_messages = "other@example.org", OK, []
 
     def authenticate(self, _server, _session, _envelope, _mechanism, login) -> AuthResult:
         self.logins.append(login)
         return AuthResult(success=tuple(login) == (b"dao", PASSWORD.encode()), handled=False)
 
+    async def handle_RCPT(self, _server, _session, envelope, address, _options) -> str:
+        reply = self.other_reply if address == self.other else OK
+        if reply == OK:
+            envelope.rcpt_tos.append(address)
+        return reply
+
     async def handle_DATA(self, server, session, envelope) -> str:
+        if envelope.rcpt_tos == [self.other]:
+            self.other_messages.append(envelope.content)
+            return OK
         equal((session.authenticated, envelope.rcpt_tos), (True, [self.recipient]))
         assert all(len(line) <= 78 for line in envelope.content.split(b"\r\n"))
         self.messages.append(email.message_from_bytes(envelope.content, policy=email.policy.strict))
@@ -114,6 +124,22 @@ def deliver_at_least_once(net: DAO) -> None:
     bare = [f"{headline}." for headline in expected.field("headline")]
     equal(box.texts(), [*[first] * 3, second, bare[1], third, bare[2], third, *rest])
     equal(len({message["Message-ID"] for message in box.messages}), len(expected.posts))
+
+
+def defer_one_recipient(net: DAO) -> None:
+    with mailbox(net) as box:
+        command = f"{box.command} --mail-to {box.other} --since 0 --once"
+        box.other_reply = "452 Mailbox full"
+        net.expect_error(f"{box.command} --mail-to {box.other} --test", "every recipient")
+        box.messages.clear()
+        for _ in range(2):
+            net.run(command)
+        equal((box.texts(), box.other_messages), (replay(net, "").field("text"), []))
+        box.other_reply = OK
+        for _ in range(2):
+            net.run(command)
+    late = [email.message_from_bytes(each)["Message-ID"] for each in box.other_messages]
+    equal(late, [message["Message-ID"] for message in box.messages])
 
 
 def protect_the_password(net: DAO) -> None:

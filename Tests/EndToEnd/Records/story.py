@@ -74,6 +74,7 @@ MEMBER_CHAPTERS = (
     mail.send_a_test_message,
     mail.keep_titles_out_of_headers,
     mail.deliver_at_least_once,
+    mail.defer_one_recipient,
     mail.protect_the_password,
     mail.refuse_bad_input,
     committees.report_motions_to_active_members,

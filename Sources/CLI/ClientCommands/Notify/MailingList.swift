@@ -16,13 +16,16 @@ struct MailingList: NoticeDestination {
     /// Without the server, so that changing the mail provider loses and repeats nothing.
     var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
 
-    func deliver(_ notice: ChainNotice) async throws {
+    func deliver(_ notice: ChainNotice) async throws -> [DeferredMail] {
         try await deliver(notice, to: recipients)
     }
 
-    private func deliver(_ notice: ChainNotice, to envelope: [String]) async throws {
+    private func deliver(_ notice: ChainNotice, to envelope: [String]) async throws
+        -> [DeferredMail]
+    {
         do {
             try await transport.send(message(notice), from: sender, to: envelope)
+            return []
         } catch {
             // A title that trips a spam filter must not block all later notices.
             if error.kind == .content, notice.title != nil {
@@ -37,6 +40,11 @@ struct MailingList: NoticeDestination {
             if error.kind == .setup, refused != nil, !others.isEmpty {
                 Console.note("warning: \(text); skipping this recipient")
                 return try await deliver(notice, to: others)
+            }
+            if error.kind == .temporary, let refused, !others.isEmpty {
+                let deferred = try await deliver(notice, to: others)
+                Console.note("warning: \(text); deferring this recipient")
+                return deferred + [DeferredMail(recipient: refused, message: message(notice))]
             }
             // systemd does not restart after a usage error, which avoids an account lockout.
             throw DeliveryFailure(

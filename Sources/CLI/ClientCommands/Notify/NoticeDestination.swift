@@ -9,8 +9,9 @@ protocol NoticeDestination: Sendable {
 
     /// Makes one attempt, and returns once the receiver has accepted the notice.
     ///
+    /// - Returns: the copies to retry, if only some recipients were deferred.
     /// - Throws: `DeliveryFailure`
-    func deliver(_ notice: ChainNotice) async throws
+    func deliver(_ notice: ChainNotice) async throws -> [DeferredMail]
 }
 
 struct DeliveryFailure: Error {

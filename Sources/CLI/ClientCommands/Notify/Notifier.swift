@@ -30,6 +30,8 @@ struct Notifier: Sendable {
     var progress: NotifyProgress
     /// Since the last delivery or complete poll.
     var failures = 0
+    /// Nil if deferred mail may be retried at once.
+    var deferredRetryTime: ContinuousClock.Instant?
 
     /// After another destination's permanent failure, this one gets one last poll, so that it still
     /// receives everything while cron or systemd keeps restarting the command.
@@ -50,6 +52,7 @@ struct Notifier: Sendable {
     private mutating func poll(isOnce: Bool) async throws -> Int? {
         let mayRetry = { (failures: Int) in !isOnce || failures < Self.attemptsOnceMax }
         do {
+            try await retryDeferred()
             try await postDue()
             failures = 0
             return isOnce ? nil : Self.pollSeconds
@@ -157,7 +160,8 @@ struct Notifier: Sendable {
     }
 
     private mutating func post(_ notice: ChainNotice) async throws {
-        try await destination.deliver(notice)
+        let deferred = try await destination.deliver(notice)
+        try keep(deferred)
         failures = 0
         output.show(JSON(sent: notice), id: notice.id) { [.text(notice.text)] }
     }

@@ -121,7 +121,11 @@ package struct NotifyCommand: AsyncParsableCommand {
     {
         for destination in destinations {
             do {
-                try await destination.deliver(notice)
+                guard try await destination.deliver(notice).isEmpty else {
+                    throw CommandError(
+                        "mail.failed", "the test message did not reach every recipient",
+                        hint: "try again later", exit: .failed)
+                }
             } catch let failure as DeliveryFailure {
                 throw failure.error
             }

@@ -17,6 +17,7 @@ struct NotifyProgress {
         var memberships: NoticeSource.Memberships?
         /// A chain restart that has not been announced yet.
         var restart: Restart?
+        var deferred: [DeferredMail]?
     }
 
     struct Restart: Codable {

@@ -24,7 +24,7 @@ struct Webhook: NoticeDestination {
         self.format = format ?? WebhookFormat(host: url.host ?? "")
     }
 
-    func deliver(_ notice: ChainNotice) async throws {
+    func deliver(_ notice: ChainNotice) async throws -> [DeferredMail] {
         // Without `wait`, Discord reports success even for a message that it drops.
         let wait = [URLQueryItem(name: "wait", value: "true")]
         var request = URLRequest(url: format == .discord ? url.appending(queryItems: wait) : url)
@@ -43,6 +43,7 @@ struct Webhook: NoticeDestination {
                 retrySeconds: mayRecover ? min(requested, Self.pauseSecondsMax) : nil)
         }
         try await Task.sleep(for: format.pause)
+        return []
     }
 
     /// Slack and Discord name the cause only in the body, which may echo the secret URL.
