@@ -56,6 +56,14 @@ import Testing
         }
     }
 
+    @Test func `a long unbonding period does not extend trust beyond 14 days`() async throws {
+        var client = try await current()
+        (client.unbonding, client.isForgeable) = (90 * Milliseconds.day, false)
+        let end = client.time.advanced(by: 14 * Milliseconds.day)
+        #expect(client.isTrusted(at: end))
+        #expect(!client.isTrusted(at: end.advanced(by: 1)))
+    }
+
     @Test func `validators that have left count only within the trusting period`() async throws {
         var client = try await current()
         let key = SigningKey(seed: [UInt8](repeating: 9, count: 32)).publicKey

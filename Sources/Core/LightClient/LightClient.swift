@@ -95,7 +95,7 @@ public struct LightClient: Hashable, Sendable {
     /// The first epoch whose proof the client needs to go on.
     public var nextEpoch: Epoch { beginning.epoch }
 
-    var trustingPeriod: UInt64 { unbonding / 3 * 2 }
+    var trustingPeriod: UInt64 { min(unbonding / 3 * 2, Genesis.trustingMillisecondsMax) }
 
     /// Whether its validators' stake has been at risk ever since its origin.
     public func isTrusted(at now: Timestamp) -> Bool {

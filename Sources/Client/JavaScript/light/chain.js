@@ -79,9 +79,12 @@ export async function follow(known, bytes) {
 export const persistable = (known, epoch) => ({ ...known, epochs: [],
   next: known.epochs.find((each) => each.epoch >= epoch)?.start ?? known.next });
 
+/** A forged history can omit a vote that shortened unbonding, so the period has its own limit. */
+const trustingPeriod = (unbonding) => (Math.min(unbonding, standardUnbonding) / 3) * 2;
+
 /** Whether the trusting period has expired. A validator that has unbonded has nothing to lose. */
 export const hasLapsed = (known, now) =>
-  known.isForgeable || now > known.time + (known.unbonding / 3) * 2;
+  known.isForgeable || now > known.time + trustingPeriod(known.unbonding);
 
 export const isTrusted = (known) => known.kind === 'dev' || !known.isForgeable;
 

@@ -111,10 +111,6 @@ public struct SnapshotTrust: Sendable {
 }
 
 extension Genesis {
-    /// A forged history can omit a vote that shortened unbonding, so the period has a limit of its
-    /// own: two thirds of mainnet's default unbonding period.
-    public static let trustingMillisecondsMax = 14 * Milliseconds.day
-
     /// How long a genesis or a checkpoint vouches for what is signed after it: two thirds of the
     /// shortest known unbonding period. Nil on a development chain, whose stake is free in minutes.
     ///

@@ -173,6 +173,13 @@ test('after two thirds of the unbonding time former validators could have signed
   assert.equal((await check(known, vectors.valid[0], late)).known.isForgeable, true);
 });
 
+test('a long unbonding period does not extend trust beyond 14 days', async () => {
+  const known = { ...await followed(), unbonding: 90 * 864e5 };
+  const after = async (days) =>
+    (await check(known, vectors.valid[0], known.time + days * 864e5)).known.isForgeable;
+  assert.deepEqual([await after(13.9), await after(14.1)], [false, true]);
+});
+
 test('a node cannot mark its own record as verified', async () => {
   const forged = { ...vectors.valid[0].records[0], value: 'ff', isRight: true };
   await assert.rejects(new ProvenState('00'.repeat(32), [forged]).bytes(forged.key), Refusal);
