@@ -51,7 +51,10 @@ extension Engine {
     /// a node that is further away than a view is long, the newest one never comes in time.
     private mutating func finalNeeds() -> [Need] {
         var needs: [Need] = []
-        for certificate in finality.untold.prefix(Engine.finalsWantedMax) {
+        // A sole validator lacks only blocks that it lost, and its follower may lack the newest.
+        let isAlone = own != nil && validators.count == 1
+        let untold = isAlone ? finality.untold.reversed() : finality.untold
+        for certificate in untold.prefix(Engine.finalsWantedMax) {
             guard let target = certificate.value.statement.candidate?.blockHash,
                 target != finality.told.hash, case .missing(let hash) = execution(of: target)
             else { return needs }

@@ -294,21 +294,6 @@ public final class Database: @unchecked Sendable {
         return (bytes, property("rocksdb.estimate-num-keys"))
     }
 
-    /// Writes all tables anew, so that the room of deleted rows is free now and not in time.
-    public func compact() {
-        // Safe because the handles are open, and the options are destroyed after their last use.
-        let options = unsafe rocksdb_compactoptions_create()
-        defer { unsafe rocksdb_compactoptions_destroy(options) }
-        // This is kForceOptimized. RocksDB would else only move some tables to the last level, and
-        // the next node to run would write them anew.
-        unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 3)
-        for column in columns {
-            // Safe because no keys stand for all of them.
-            unsafe rocksdb_compact_range_cf_opt(
-                handle, columnHandle(column), options, nil, 0, nil, 0)
-        }
-    }
-
     /// Makes a copy in the new directory `path` by hard links, while the database is in use.
     public func checkpoint(at path: String) throws(StorageError) {
         var message: UnsafeMutablePointer<CChar>?

@@ -71,6 +71,24 @@ def full_disk(cluster):
 
 
 @trial
+def prune_on_a_nearly_full_disk(cluster):
+    parameters = {"consensus.epochLength": 16, "consensus.idleInterval": "20ms"}
+    settings = {"disk.keep": "archive", "snapshots.interval": 16}
+    (node,) = cluster.found((100_000,), kind="dev", parameters=parameters, settings=settings)
+    node.start().wait_height(700)
+    node.stop()
+    # Opening the database takes the free space below the level at which pruning reclaims some.
+    script = """
+        mkdir disk; mount -t tmpfs -o size=200m tmpfs disk; cp -a v1 disk
+        fallocate -l 68m disk/room; cat /dev/zero >disk/fill || true; rm disk/room
+        "$0" db prune --keep small --yes --home disk/v1
+        "$0" db check --home disk/v1 >&2
+    """
+    result = json.loads(unshared(cluster, "-m", script))
+    assert int(result["oldestBlock"]) > 600 and result["bytes"] < result["bytesBefore"], result
+
+
+@trial
 def doctor_reads_environment(cluster):
     """A container sets the API's address in a variable, which overrides the settings file."""
     node = sole_validator(cluster)
@@ -177,6 +195,31 @@ def lost_blocks(cluster):
     (cluster.directory / "db").rename(complete.home / "data/db")
     complete.start()
     node.wait("the report to end", lambda: node.status()["halt"] is None)
+
+
+@trial
+def follower_lacks_last_blocks(cluster):
+    """The validator knows more finalizations of lost blocks than it requests at once."""
+    node, follower = sole_validator(cluster), cluster.follower("follower")
+    cluster.start(follower)
+    node.output("backup create saved")
+    follower.wait_height(goal := node.height() + 3)
+    follower.stop()
+    node.wait_blocks(12)
+    node.stop()
+    shutil.rmtree(node.home / "data/db")
+    node.output("backup restore saved")
+    node.start()
+    follower.start()
+    node.wait_height(goal)
+    halt = node.status()["halt"]
+    equal(halt["kind"], "lostBlocks")
+
+    node.stop()
+    (node.home / "signer/signed-votes").unlink()
+    print(cluster.attempt(f"validator resume --node-home {node.home} --node {follower.api} --yes"))
+    node.start()
+    node.wait_blocks(3)
 
 
 @trial

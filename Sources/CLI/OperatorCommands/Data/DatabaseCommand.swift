@@ -156,13 +156,21 @@ package struct DatabaseCommand: ParsableCommand {
             }
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
-            let (first, lowest) = try home.change { blocks, _ in
+            let (first, lowest, isComplete) = try home.change { blocks, _ in
                 // RocksDB tells its caller nothing of damage that a merge meets.
                 try home.checkRows(blocks)
                 let first = blocks.lowest
                 let pruner = BlockPruner(blocks, keeping: retention, home.settings.schedule)
-                while pruner.step(oldestSnapshot: snapshot) {}
-                return (first, blocks.lowest)
+                let isComplete = blocks.prune(with: pruner, oldestSnapshot: snapshot) {
+                    FileSystem.diskBytes(at: home.folder.database)?.free ?? .max
+                }
+                return (first, blocks.lowest, isComplete)
+            }
+            guard isComplete else {
+                throw CommandError(
+                    "db.space",
+                    "the disk filled up while pruning; the oldest block is now \(lowest)",
+                    hint: "free some space, and run this command again to continue", exit: .storage)
             }
             // Tables keep every row that a state which is open could still read.
             try home.files.whileStopped {

@@ -191,6 +191,14 @@ public struct BlockStore<Disk: Tables> {
         }
     }
 
+    /// The key ranges in which pruning has deleted every row.
+    public var prunedRanges: [(column: Column, lower: [UInt8], upper: [UInt8])] {
+        [
+            (.receipts, bigEndian(Height.genesis.value), bigEndian(lowest.value)),
+            (.certificates, Self.finalizationKey(.genesis), Self.finalizationKey(lowest)),
+        ]
+    }
+
     // MARK: Finalizations
 
     private static func finalizationKey(_ height: Height) -> [UInt8] {
