@@ -13,7 +13,7 @@ let system: [Target] = [
     .systemLibrary(
         name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
     .systemLibrary(name: "CPrefetch"),
-    .systemLibrary(name: "CMalloc"),
+    .systemLibrary(name: "AlthingMalloc"),
     // Unoptimised, it is over ten times slower than libsodium.
     .target(
         name: "CEd25519Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
@@ -126,7 +126,7 @@ let server: [Target] = [
             "Codec", "Cryptography", "StateTree", "Chain", "Consensus", "Ledger", "Replica",
             "Host", "Networking", "Storage", "Texts", "API", "APIServer", "Discovery",
             "Sockets", "LightClient", "Metering", "SettingsFormat", "HomeDirectory", "StateQueries",
-            "CMalloc", lifecycle, log,
+            "AlthingMalloc", lifecycle, log,
         ]),
 ]
 

@@ -2,8 +2,11 @@ import API
 import AlthingClient
 import Chain
 import Cryptography
+import Foundation
+import FoundationNetworking
 import LightClient
 import Node
+import Synchronization
 import TestScale
 import Testing
 
@@ -56,6 +59,7 @@ import Testing
             await #expect(throws: LightClientError.self) {
                 try await misled.balance(of: Self.friend)
             }
+            try await Self.checkGenesisDownload(address, network.genesis)
             try await Self.checkVerifiedReads(node)
             try await Self.checkSigners(node)
             try await Self.checkMotions(node)
@@ -150,6 +154,24 @@ extension NodeClientTests {
 
         let events = node.events(since: Cursor(endOf: before.header.height))
         #expect(try await events.first { $0.first.tx != nil }?.first.tx == paid.hash)
+    }
+
+    private static func checkGenesisDownload(_ address: String, _ genesis: Genesis) async throws {
+        let received = Mutex(0)
+        let saved = try await NodeClient.downloadGenesis(from: address, hash: genesis.hash) {
+            count in received.withLock { $0 = count }
+        }
+        let status = try await NodeClient(address, genesis: saved).get(Routes.status)
+        #expect(saved == genesis)
+        #expect(status.genesisBytes == Number(received.withLock { $0 }))
+
+        let connection = try #require(NodeConnection(address))
+        var request = try connection.request(Routes.genesis)
+        let head = try await NodeTransport(timeout: .seconds(30)).fetch(request).head
+        #expect(head.headers["content-encoding"] == "gzip")
+        #expect(head.headers["cache-control"] == "no-cache")
+        request.setValue(head.headers["etag"], forHTTPHeaderField: "If-None-Match")
+        #expect(try await connection.reply(to: request).status == 304)
     }
 
     private static func checkSigners(_ node: NodeClient) async throws {

@@ -78,6 +78,49 @@ import Testing
         #expect((1...40).contains(skipped))
     }
 
+    @Test(arguments: [0, 1, 2, 35])
+    func `a bound is ordered against a prefix's end as against that key`(fullBytes: Int) {
+        let key =
+            [UInt8](repeating: 7, count: 35 - fullBytes) + repeatElement(255, count: fullBytes)
+        let end = AccountRecordKey.end(ofPrefix: key)
+        for length in 0...36 {
+            for last in [[], [0], [7], [8], [9], [255], [8, 0]] as [[UInt8]] {
+                for bound in [Array(key.prefix(length)) + last, Array(end.prefix(length)) + last] {
+                    #expect(
+                        AccountRecordKey.order(bound, toEndOfPrefix: key + [3]).signum()
+                            == BytesKey.order(bound, end).signum())
+                }
+            }
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `a reused cursor follows its new bounds, also after it gave up`(flushes: Bool) throws {
+        let model = try ModelStore()
+        let (busy, quiet) = (SampleKeys.address(7), SampleKeys.address(6))
+        try model.commit([[1, 0, 0] + quiet: [1], [2, 0, 0] + quiet: [2]])
+        try model.commit(SampleKeys.run([9, 0, 0], 0..<3_000, [5]))
+        for value in [[1], nil] as [[UInt8]?] {
+            try model.commit(SampleKeys.run([2, 0, 0] + busy, 0..<500, value))
+            if flushes { try model.store().database.emptyLog() }
+        }
+        let values = try model.snapshot().values
+        for _ in 0..<2 {
+            #expect(values.records(of: busy).value(for: [5, 0, 17] + busy) == nil)
+            #expect(values.records(of: quiet).value(for: [2, 0, 0] + quiet) == [2])
+        }
+        let keys = values.entries(from: [9], to: [10], limit: .max).map(\.key)
+        var random = XorShift(seed: 101)
+        for _ in 0..<500 {
+            let first = random.next(below: 2_900)
+            let end = first + random.next(below: 100)
+            // A long bound replaces the cursor's memory.
+            let padding = [UInt8](repeating: 0, count: 1 + random.next(below: 200))
+            let found = values.entries(from: keys[first], to: keys[end] + padding, limit: .max)
+            try #require(found.map(\.key) == Array(keys[first...end]))
+        }
+    }
+
     @Test func `a range of one kind does not read the account's later kinds`() throws {
         let (model, address) = (try ModelStore(), SampleKeys.address(7))
         try model.commit(SampleKeys.run([4, 0, 38] + address, 0..<100, []))

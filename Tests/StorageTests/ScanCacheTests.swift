@@ -17,7 +17,8 @@ import Testing
         cache.begin(at: 4)
         cache.found(scan, of: range, at: 4)
         cache.commit([StateWrite(key: [1], value: [1])], at: 5)
-        #expect((3...6).map { cache.scan(of: range, at: $0) } == [nil, scan, scan, nil])
+        #expect(
+            (3...6).map { cache.scan(of: range, at: $0) } == [nil, scan.bytes, scan.bytes, nil])
         cache.commit([StateWrite(key: Self.key(1, 2), value: [1])], at: 6)
         #expect(cache.scan(of: range, at: 6) == nil)
     }
@@ -33,6 +34,15 @@ import Testing
         #expect(cache.scan(of: account, at: 5) == nil)
     }
 
+    @Test func `subjects of different kinds do not share a scan`() throws {
+        let cache = ScanCache()
+        let range = try #require(ScanCache.Subject(from: Self.key(1), to: Self.key(1)))
+        cache.begin(at: 4)
+        cache.found(Scan(from: Self.key(1), [], isComplete: true), of: range, at: 4)
+        #expect(cache.scan(of: range, at: 4) != nil)
+        #expect(cache.scan(of: .init(prefixOf: Self.key(1)), at: 4) == nil)
+    }
+
     /// A reader can take its snapshot between the database's commit and the cache's.
     @Test func `a scan from ahead of the cache does not serve older readers`() throws {
         let cache = ScanCache()
@@ -42,7 +52,7 @@ import Testing
         cache.found(scan, of: range, at: 5)
         #expect(cache.scan(of: range, at: 4) == nil)
         cache.commit([StateWrite(key: Self.key(1, 2), value: nil)], at: 5)
-        #expect((4...5).map { cache.scan(of: range, at: $0) } == [nil, scan])
+        #expect((4...5).map { cache.scan(of: range, at: $0) } == [nil, scan.bytes])
     }
 
     @Test(arguments: [3, 30])
@@ -74,5 +84,11 @@ import Testing
                         == expected.firstEntry(from: lower, to: upper))
             }
         }
+    }
+}
+
+extension ScanCache {
+    fileprivate func scan(of subject: Subject, at version: UInt64) -> [UInt8]? {
+        withScan(of: subject, at: version) { Array($0.bytes[$0.range]) }
     }
 }

@@ -65,7 +65,7 @@ enum Imports {
             "API", "APIServer", "Chain", "Consensus", "Discovery", "Host", "Ledger", "LightClient",
             "Logging", "Networking", "Replica", "ServiceLifecycle", "Sockets", "StateTree",
             "Storage", "SettingsFormat", "Texts", "Metering", "HomeDirectory", "StateQueries",
-            "CMalloc",
+            "AlthingMalloc",
         ]),
         "Sources/Server/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
         "Sources/CLI/CommandSupport": commands.union([

@@ -136,7 +136,16 @@ public enum StateKey: Hashable, Sendable {
     }
 
     /// The key as the state tree takes it.
-    public var bytes: [UInt8] {
+    public var bytes: [UInt8] { writer.bytes }
+
+    /// The least bytes above the key's: where a scan continues after it.
+    public var successor: [UInt8] {
+        var writer = writer
+        writer.appendZero()
+        return writer.bytes
+    }
+
+    private var writer: StateKeyWriter {
         var writer = StateKeyWriter(module)
         switch self {
         case .chainFacts: writer.kind(0)
@@ -189,7 +198,7 @@ public enum StateKey: Hashable, Sendable {
             writer.kind(10, UInt64(status.rawValue), ~id.value)
         case .depositsTotal: writer.kind(11)
         }
-        return writer.bytes
+        return writer
     }
 }
 
@@ -202,10 +211,21 @@ public struct StateKeyRange: Hashable, Sendable {
     public init<each Field: StateKeyField>(
         _ module: StateModule, kind: UInt8, _ fields: repeat each Field
     ) {
-        precondition(kind < .max, "a kind has a successor")
         var writer = StateKeyWriter(module)
         writer.kind(kind, repeat each fields)
-        lower = writer.bytes
+        self.init(prefix: writer.bytes)
+    }
+
+    /// The same without a pack, which the compiler does not specialise.
+    init(_ module: StateModule, kind: UInt8, _ account: Address) {
+        var writer = StateKeyWriter(module)
+        writer.kind(kind, account)
+        self.init(prefix: writer.bytes)
+    }
+
+    private init(prefix: [UInt8]) {
+        precondition(prefix[2] < .max, "a kind has a successor")
+        lower = prefix
         var end = lower
         while end.last == .max { end.removeLast() }
         end[end.count - 1] += 1
@@ -237,7 +257,7 @@ public struct StateKeyRange: Hashable, Sendable {
 
     /// What of the range comes after a key that is in it: the next page of a list.
     public func after(_ key: StateKey) -> StateKeyRange {
-        StateKeyRange(lower: key.bytes + [0], upper: upper)
+        StateKeyRange(lower: key.successor, upper: upper)
     }
 
     public static let rightsDue = StateKeyRange(.accounts, kind: 5)

@@ -23,7 +23,37 @@ public struct StateKeyWriter {
         repeat (each fields).append(to: &writer)
     }
 
-    // Every transfer builds a dozen keys of these two shapes, and the compiler specialises no pack.
+    // The compiler specialises no pack, so keys with up to four fields have their own overloads.
+
+    public mutating func kind(_ kind: UInt8) { writer.write(kind) }
+
+    public mutating func kind(_ kind: UInt8, _ first: some StateKeyField) {
+        writer.write(kind)
+        first.append(to: &writer)
+    }
+
+    public mutating func kind(
+        _ kind: UInt8, _ first: some StateKeyField, _ second: some StateKeyField
+    ) {
+        self.kind(kind, first)
+        second.append(to: &writer)
+    }
+
+    public mutating func kind(
+        _ kind: UInt8, _ first: some StateKeyField, _ second: some StateKeyField,
+        _ third: some StateKeyField
+    ) {
+        self.kind(kind, first, second)
+        third.append(to: &writer)
+    }
+
+    public mutating func kind(
+        _ kind: UInt8, _ first: some StateKeyField, _ second: some StateKeyField,
+        _ third: some StateKeyField, _ fourth: some StateKeyField
+    ) {
+        self.kind(kind, first, second, third)
+        fourth.append(to: &writer)
+    }
 
     public mutating func kind(_ kind: UInt8, _ address: Address) {
         writer.write(kind, address)
@@ -33,6 +63,8 @@ public struct StateKeyWriter {
         self.kind(kind, address)
         asset.append(to: &writer)
     }
+
+    mutating func appendZero() { writer.write(UInt8(0)) }
 }
 
 extension UInt8: StateKeyField {

@@ -6,6 +6,12 @@ extension [UInt8] {
         unsafe withBytes(in: range) { unsafe [UInt8]($0) }
     }
 
+    /// That of a run as a `BytesKey`.
+    public func quickHash(_ range: Range<Int>) -> QuickHash {
+        // Safe because the pointer is used within the call only.
+        unsafe withBytes(in: range) { unsafe QuickHash($0) }
+    }
+
     /// The eight bytes from an offset on, little-endian.
     public subscript(word offset: Int) -> UInt64 {
         @inline(__always) get {

@@ -137,6 +137,11 @@ public struct ByteWriter: Sendable {
         unsafe value.withUnsafeBytes { unsafe append($0) }
     }
 
+    public mutating func writeBytes(_ value: UnsafeRawBufferPointer) {
+        // Safe because the bytes are copied.
+        unsafe append(value)
+    }
+
     public mutating func writeBytes(_ value: [UInt8], in range: Range<Int>) {
         // Safe because the pointer is used within the call only.
         unsafe value.withBytes(in: range) { unsafe append($0) }

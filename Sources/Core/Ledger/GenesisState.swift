@@ -29,6 +29,12 @@ extension Ledger {
         } catch {
             preconditionFailure("a genesis without problems is a state: \(error)")
         }
+        // Benchmarks measure a settled chain, not its first blocks.
+        while !holders.isEmpty, genesis.parameters.revision.linksStakeKeys,
+            !KeyLinks.isComplete(in: state)
+        {
+            KeyLinks.extend(in: &state)
+        }
         let changes = StateTree.apply(
             list: state.takeWriteList(), version: Height.genesis.value, over: empty)
         return (changes, validators)

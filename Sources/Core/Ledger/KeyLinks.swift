@@ -33,11 +33,15 @@ enum KeyLinks {
         return true
     }
 
+    static func isComplete(in state: State) -> Bool {
+        state.value(for: KeyLink.recordKey(of: KeyLink.end)) != nil
+    }
+
     /// Advances the frontier, until it reaches the end.
     static func extend(in state: inout State) {
         let end = KeyLink.recordKey(of: KeyLink.end)
         let frontier = KeyLink.recordKey(of: KeyLink.frontier)
-        guard state.value(for: end) == nil else { return }
+        guard !isComplete(in: state) else { return }
         var previous = state.value(for: frontier) ?? []
         for _ in 0..<linkedPerBlock {
             guard let key = key(after: previous, in: state) else {

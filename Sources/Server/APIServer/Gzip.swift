@@ -41,7 +41,9 @@ enum Gzip {
         return ByteBuffer(bytes: output.prefix(Int(stream.total_out)))
     }
 
-    private static func deflateAll(_ stream: UnsafeMutablePointer<z_stream>, _ level: Level) -> Int32 {
+    private static func deflateAll(_ stream: UnsafeMutablePointer<z_stream>, _ level: Level)
+        -> Int32
+    {
         // Adding 16 to the window size selects the gzip container instead of zlib's own.
         let status = deflateInit2_(
             stream, level.rawValue, Z_DEFLATED, MAX_WBITS + 16, MAX_MEM_LEVEL,

@@ -1,3 +1,4 @@
+import AlthingMalloc
 import Chain
 import Cryptography
 import HomeDirectory
@@ -67,7 +68,8 @@ enum DataFolder {
             var writes: [RowWrite] = []
             blocks.putGenesisHash(genesis.hash, in: &writes)
             blocks.tables.commit(Ledger.genesis(genesis).changes, with: writes)
-            // Otherwise the genesis state would stay in the memtables of an idle node.
+            // The flush frees the memtables, but its thread cannot reuse this thread's free pages.
+            malloc_trim(0)
             database.emptyLog()
         }
         try loadTree(of: blocks, in: home, progress)

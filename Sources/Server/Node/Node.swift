@@ -1,6 +1,6 @@
 import API
 import APIServer
-import CMalloc
+import AlthingMalloc
 import Chain
 import Codec
 import Consensus

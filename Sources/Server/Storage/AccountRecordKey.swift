@@ -22,7 +22,19 @@ enum AccountRecordKey {
 
     /// Whether a range lies within one kind of record of one account.
     static func covers(from lower: [UInt8], to upper: [UInt8]) -> Bool {
-        covers(lower) && !BytesKey.precedes(end(ofPrefix: lower), upper)
+        covers(lower) && order(upper, toEndOfPrefix: lower) <= 0
+    }
+
+    /// `BytesKey.order(bound, end(ofPrefix: key))`, without building that key.
+    static func order(_ bound: [UInt8], toEndOfPrefix key: [UInt8]) -> Int {
+        guard let last = (0..<prefixBytes).last(where: { key[$0] < .max }) else {
+            return BytesKey.order(bound, StateLimits.keysEnd)
+        }
+        let head = bound.order(0..<min(last, bound.count), to: key, 0..<last)
+        guard head == 0 else { return head }
+        guard bound.count > last else { return -1 }
+        let difference = Int(bound[last]) - Int(key[last] + 1)
+        return difference != 0 ? difference : bound.count - (last + 1)
     }
 
     /// The first key after all that share this key's kind and address.
@@ -39,6 +51,15 @@ enum AccountRecordKey {
     static func rowKey(_ key: [UInt8]) -> [UInt8] { swapping(key, at: kindBytes) }
 
     static func stateKey(_ row: [UInt8]) -> [UInt8] { swapping(row, at: addressBytes) }
+
+    /// Writes `stateKey(row)`.
+    static func writeStateKey(of row: UnsafeRawBufferPointer, to writer: inout ByteWriter) {
+        precondition(row.count >= prefixBytes, "a row has an address and a kind")
+        // Safe because the ranges lie within the row, and the writer copies them.
+        unsafe writer.writeBytes(UnsafeRawBufferPointer(rebasing: row[addressBytes..<prefixBytes]))
+        unsafe writer.writeBytes(UnsafeRawBufferPointer(rebasing: row[..<addressBytes]))
+        unsafe writer.writeBytes(UnsafeRawBufferPointer(rebasing: row[prefixBytes...]))
+    }
 
     private static func swapping(_ key: [UInt8], at middle: Int) -> [UInt8] {
         var writer = ByteWriter()

@@ -224,7 +224,7 @@ public final class Database: @unchecked Sendable {
     public func rows(
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> RowIterator {
-        RowIterator(self, column, readOptions.range(use, from: lower, to: upper))
+        RowIterator(readOptions.cursor(in: self, .column(column), use), from: lower, to: upper)
     }
 
     /// The last row with lower <= key < upper as it is now.
@@ -232,7 +232,8 @@ public final class Database: @unchecked Sendable {
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> (key: [UInt8], value: [UInt8])? {
         var rows = RowIterator(
-            self, column, readOptions.range(use, from: lower, to: upper), isLast: true)
+            readOptions.cursor(in: self, .column(column), use), from: lower, to: upper,
+            isLast: true)
         return rows.next()
     }
 

@@ -1,12 +1,19 @@
 import CRocksDB
 import Host
 import Metering
+import Synchronization
 
 /// The whole database at one moment. Holding it keeps old rows on disk, so it is held briefly.
 public final class DatabaseSnapshot: @unchecked Sendable {
+    /// Enough for the threads that admit and execute transactions.
+    private static let idleCursorsMax = 16
+
     let database: Database
     private let handle: OpaquePointer
     private let readOptions: ReadOptions
+    /// A cursor pins memtables, so only the node's own reads of the state keep theirs: those
+    /// snapshots are replaced with every block.
+    private let idleCursors = Mutex<[RangeCursor]>([])
 
     init(_ database: Database) {
         self.database = database
@@ -17,6 +24,7 @@ public final class DatabaseSnapshot: @unchecked Sendable {
     }
 
     deinit {
+        idleCursors.withLock { $0 = [] }
         // Safe because iterators hold the object, so none is left, and no read goes on.
         unsafe rocksdb_release_snapshot(database.handle, handle)
     }
@@ -29,24 +37,40 @@ public final class DatabaseSnapshot: @unchecked Sendable {
 
     /// The rows of one account. The iterator may end early (`isCutShort`).
     func rows(ofAccount address: [UInt8], cache use: CacheUse) -> RowIterator {
-        let range = readOptions.range(use, from: address, to: address + [.max])
-        range.limitToAccount()
-        return RowIterator(database, .accounts, range, holding: self)
+        rows(.oneAccount, from: address, to: address + [.max], use)
     }
 
     public func rows(
         _ column: Column, from lower: [UInt8], to upper: [UInt8], cache use: CacheUse = .fill
     ) -> RowIterator {
-        RowIterator(database, column, readOptions.range(use, from: lower, to: upper), holding: self)
+        rows(.column(column), from: lower, to: upper, use)
+    }
+
+    private func rows(
+        _ scope: RangeCursor.Scope, from lower: [UInt8], to upper: [UInt8], _ use: CacheUse
+    ) -> RowIterator {
+        let reuses = use == .fill && (scope == .oneAccount || scope == .column(.values))
+        let cursor =
+            (reuses ? takeCursor(scope) : nil) ?? readOptions.cursor(in: database, scope, use)
+        return RowIterator(cursor, from: lower, to: upper, holding: self, returnsCursor: reuses)
+    }
+
+    private func takeCursor(_ scope: RangeCursor.Scope) -> RangeCursor? {
+        idleCursors.withLock { idle in
+            idle.lastIndex { $0.scope == scope }.map { idle.remove(at: $0) }
+        }
+    }
+
+    fileprivate func keep(_ cursor: RangeCursor) {
+        idleCursors.withLock { if $0.count < Self.idleCursorsMax { $0.append(cursor) } }
     }
 }
 
 /// Rows in key order. A failed read ends the process.
 public struct RowIterator: ~Copyable {
-    private let database: Database
+    private let cursor: RangeCursor
     private let holding: DatabaseSnapshot?
-    private let options: RangeOptions
-    private let handle: OpaquePointer
+    private let returnsCursor: Bool
     private let meter = WorkMeter.current
     private var isStarted = false
     /// Whether it gave up before the end of an account's rows.
@@ -54,33 +78,41 @@ public struct RowIterator: ~Copyable {
 
     /// - Parameter isLast: whether it begins at the last row of the range and not at the first.
     init(
-        _ database: Database, _ column: Column, _ options: RangeOptions, isLast: Bool = false,
-        holding: DatabaseSnapshot? = nil
+        _ cursor: RangeCursor, from lower: [UInt8], to upper: [UInt8], isLast: Bool = false,
+        holding: DatabaseSnapshot? = nil, returnsCursor: Bool = false
     ) {
-        self.database = database
-        self.options = options
+        self.cursor = cursor
         self.holding = holding
-        // Safe because the iterator is destroyed before the objects that it reads from.
-        unsafe handle = rocksdb_create_iterator_cf(
-            database.handle, self.options.handle, database.columnHandle(column))
+        self.returnsCursor = returnsCursor
+        cursor.setBounds(from: lower, to: upper)
         meter?.add(1, .seek)
-        WorkMeter.countingTombstones(meter) { [handle] in
+        // Safe because the cursor owns the handle.
+        WorkMeter.countingTombstones(meter) {
             if isLast {
-                unsafe rocksdb_iter_seek_to_last(handle)
+                unsafe rocksdb_iter_seek_to_last(cursor.handle)
             } else {
-                unsafe rocksdb_iter_seek_to_first(handle)
+                unsafe rocksdb_iter_seek_to_first(cursor.handle)
             }
         }
     }
 
     deinit {
-        // Safe because nothing else holds the handle.
-        unsafe rocksdb_iter_destroy(handle)
+        if returnsCursor { holding?.keep(cursor) }
     }
+
+    private var handle: OpaquePointer { unsafe cursor.handle }
 
     /// The next row, or nil behind the last.
     public mutating func next() -> (key: [UInt8], value: [UInt8])? {
-        // Safe because key and value are copied before the iterator moves.
+        // Safe because the arrays copy the bytes.
+        unsafe withNext { key, value in unsafe ([UInt8](key), [UInt8](value)) }
+    }
+
+    /// Lends the next row's key and value, which are valid only during the call.
+    mutating func withNext<Result>(
+        _ body: (UnsafeRawBufferPointer, UnsafeRawBufferPointer) -> Result
+    ) -> Result? {
+        // Safe because the iterator does not move while `body` runs.
         if isStarted, unsafe rocksdb_iter_valid(handle) != 0 {
             WorkMeter.countingTombstones(meter) { unsafe rocksdb_iter_next(handle) }
         }
@@ -88,16 +120,15 @@ public struct RowIterator: ~Copyable {
         guard unsafe rocksdb_iter_valid(handle) != 0 else {
             guard let failure else { return nil }
             isCutShort = failure.hasPrefix("Result incomplete: Too many internal keys skipped")
-            guard isCutShort else { database.failRead(failure) }
+            guard isCutShort else { cursor.database.failRead(failure) }
             return nil
         }
-        var count = 0
-        let keyStart = unsafe rocksdb_iter_key(handle, &count)
-        let key = unsafe copyBytes(keyStart, count)
-        let valueStart = unsafe rocksdb_iter_value(handle, &count)
-        let value = unsafe copyBytes(valueStart, count)
-        meter?.addRow(value)
-        return (key, value)
+        var (keyCount, valueCount) = (0, 0)
+        let key = unsafe rocksdb_iter_key(handle, &keyCount)
+        let value = unsafe rocksdb_iter_value(handle, &valueCount)
+        meter?.addRow(byteCount: valueCount)
+        return unsafe body(
+            .init(start: key, count: keyCount), .init(start: value, count: valueCount))
     }
 
     /// Reads the rest of the rows, and returns a failure instead of ending the process.

@@ -17,13 +17,24 @@ struct RowCache<Note: BitwiseCopyable & Sendable>: Sendable {
 
     var byteCount: Int { young.bytes.count + old.bytes.count }
 
-    /// Using a row makes it young again.
     mutating func row(for key: CacheKey) -> (note: Note, value: [UInt8])? {
-        if let start = young.start(of: key) { return young.row(at: start) }
+        withRow(for: key) { note, bytes, value in (note, bytes.copy(value)) }
+    }
+
+    /// Lends a row's note and where its value lies in some bytes. Keeping those bytes would make
+    /// the cache copy them. Using a row makes it young again.
+    mutating func withRow<Result>(
+        for key: CacheKey, _ body: (Note, [UInt8], Range<Int>) -> Result
+    ) -> Result? {
+        if let start = young.start(of: key) {
+            let head = young.head(at: start)
+            return body(head.note, young.bytes, head.value(from: start))
+        }
         guard let start = old.start(of: key) else { return nil }
-        let row = old.row(at: start)
-        put(key, row.note, row.value, row.value.indices)
-        return row
+        let head = old.head(at: start)
+        let value = old.bytes.copy(head.value(from: start))
+        put(key, head.note, value, value.indices)
+        return body(head.note, value, value.indices)
     }
 
     /// - Parameter value: where it is in `bytes`.
@@ -85,11 +96,6 @@ struct RowCache<Note: BitwiseCopyable & Sendable>: Sendable {
             }
         }
 
-        func row(at start: Int) -> (note: Note, value: [UInt8]) {
-            let head = head(at: start)
-            return (head.note, bytes.copy(head.value(from: start)))
-        }
-
         mutating func append(_ key: CacheKey, _ head: Head, _ source: [UInt8], _ value: Range<Int>)
         {
             starts.insert(bytes.count, for: key.hash)
@@ -122,6 +128,10 @@ struct CacheKey {
 
 extension CacheKey {
     init(_ bytes: [UInt8]) {
-        self.init(bytes: bytes, range: bytes.indices, hash: BytesKey(bytes).quickHash)
+        self.init(bytes, in: bytes.indices)
+    }
+
+    init(_ bytes: [UInt8], in range: Range<Int>) {
+        self.init(bytes: bytes, range: range, hash: bytes.quickHash(range))
     }
 }

@@ -15,36 +15,45 @@ final class ScanCache: Sendable {
 
     /// What was scanned.
     struct Subject {
+        fileprivate enum Kind: BitwiseCopyable { case account, prefix, range }
+
+        fileprivate let kind: Kind
         fileprivate let key: CacheKey
         fileprivate let slot: Int
 
         /// - Precondition: the key is that of an account record.
         init(accountOf key: [UInt8]) {
-            self.key = CacheKey(AccountRecordKey.address(of: key) + [0])
-            slot = ScanCache.slot(of: key)
+            self.init(.account, key, AccountRecordKey.kindBytes..<AccountRecordKey.prefixBytes)
         }
 
         /// The records that share a key's kind and address.
-        init(prefixOf key: [UInt8]) {
-            self.key = CacheKey(key.copy(0..<AccountRecordKey.prefixBytes) + [2])
-            slot = ScanCache.slot(of: key)
-        }
+        init(prefixOf key: [UInt8]) { self.init(.prefix, key, 0..<AccountRecordKey.prefixBytes) }
 
         /// Nil unless the range lies under one address.
         init?(from lower: [UInt8], to upper: [UInt8]) {
-            guard lower.count >= prefixBytes, upper.starts(with: lower.prefix(prefixBytes)) else {
-                return nil
-            }
-            (key, slot) = (CacheKey(upper + [1]), ScanCache.slot(of: upper))
+            guard min(lower.count, upper.count) >= prefixBytes,
+                upper.order(0..<prefixBytes, to: lower, 0..<prefixBytes) == 0
+            else { return nil }
+            self.init(.range, upper, upper.indices)
         }
+
+        private init(_ kind: Kind, _ bytes: [UInt8], _ range: Range<Int>) {
+            (self.kind, key, slot) = (kind, CacheKey(bytes, in: range), ScanCache.slot(of: bytes))
+        }
+    }
+
+    private struct Note: BitwiseCopyable {
+        /// The version that was read.
+        let version: UInt64
+        /// Subjects of different kinds can have the same key.
+        let kind: Subject.Kind
     }
 
     private struct Content {
         var version: UInt64?
         /// By slot: no key was written after this version.
         var written: [UInt64] = []
-        /// By subject, with the version that was read.
-        var scans = RowCache<UInt64>(bytesMax: 4 << 20)
+        var scans = RowCache<Note>(bytesMax: 4 << 20)
     }
 
     private let content = Mutex(Content())
@@ -54,19 +63,27 @@ final class ScanCache: Sendable {
         return QuickHash(words).value(seed: 0) & (slotCount - 1)
     }
 
-    func scan(of subject: Subject, at version: UInt64) -> Scan? {
-        let (key, slot) = (subject.key, subject.slot)
-        let bytes = content.withLock { content -> [UInt8]? in
-            guard let newest = content.version, let (read, bytes) = content.scans.row(for: key),
-                content.written[slot] <= min(read, version), max(read, version) <= newest
-            else { return nil }
-            return bytes
+    /// Lends the cached scan, if it holds at this version.
+    func withScan<Result>(of subject: Subject, at version: UInt64, _ body: (Scan) -> Result)
+        -> Result?
+    {
+        var result: Result?
+        content.withLock { content in
+            guard let newest = content.version else { return }
+            let written = content.written[subject.slot]
+            _ = content.scans.withRow(for: subject.key) { note, bytes, range in
+                guard note.kind == subject.kind, written <= min(note.version, version),
+                    max(note.version, version) <= newest
+                else { return }
+                result = body(Scan(bytes: bytes, range: range))
+            }
         }
-        return bytes.map(Scan.init(packed:))
+        return result
     }
 
     func found(_ scan: Scan, of subject: Subject, at version: UInt64) {
-        content.withLock { $0.scans.put(subject.key, version, scan.packed, scan.packed.indices) }
+        let note = Note(version: version, kind: subject.kind)
+        content.withLock { $0.scans.put(subject.key, note, scan.bytes, scan.range) }
     }
 
     func begin(at version: UInt64) {

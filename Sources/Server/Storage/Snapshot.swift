@@ -8,23 +8,39 @@ import StateTree
 /// The state at one finalized height, while later blocks are committed: what queries read and
 /// blocks are executed over.
 public struct Snapshot: CommittedState {
+    /// Behind one reference, a snapshot is cheap to copy and fits an existential without a box.
+    private final class Content: Sendable {
+        let rows: DatabaseSnapshot
+        let status: StateStatus
+        let cache: StateCache
+        let tree: LazyTree
+
+        init(_ rows: DatabaseSnapshot, _ status: StateStatus, _ cache: StateCache, _ tree: LazyTree)
+        {
+            (self.rows, self.status, self.cache, self.tree) = (rows, status, cache, tree)
+        }
+    }
+
     private static let readAheadMax = 8
 
-    public let status: StateStatus
-    private(set) var values: StoredValues
-    let cache: StateCache
-    private let lazyTree: LazyTree
+    private let content: Content
+    private var use = CacheUse.fill
 
     init(_ rows: DatabaseSnapshot, _ status: StateStatus, cache: StateCache, tree: LazyTree) {
-        (self.status, self.cache, lazyTree) = (status, cache, tree)
-        values = StoredValues(rows: rows)
+        content = Content(rows, status, cache, tree)
     }
+
+    public var status: StateStatus { content.status }
+
+    var values: StoredValues { StoredValues(rows: content.rows, use: use) }
+
+    var cache: StateCache { content.cache }
 
     /// The same state, to answer others from: what they read takes no room in the caches from what
     /// the node needs.
     public func forOthers() -> Snapshot {
         var snapshot = self
-        snapshot.values.use = .pass
+        snapshot.use = .pass
         return snapshot
     }
 
@@ -34,7 +50,7 @@ public struct Snapshot: CommittedState {
 
     var database: Database { values.rows.database }
 
-    private var fillsCache: Bool { values.use == .fill }
+    private var fillsCache: Bool { use == .fill }
 
     // MARK: Values
 
@@ -46,8 +62,9 @@ public struct Snapshot: CommittedState {
         let value: [UInt8]?
         // A recipient's balance is all that is read of its account, and a seek costs more.
         let loads = AccountRecordKey.covers(key) && !key.starts(with: AccountRecordKey.balance)
-        if let known = scannedEntry(from: key, loads: loads) {
-            value = known?.key == key ? known?.value : nil
+        if let known = scanned(from: key, loads: loads, { $0.value(for: key) }) {
+            charge(cached: known)
+            value = known
         } else {
             value = values.value(for: key)
         }
@@ -60,24 +77,23 @@ public struct Snapshot: CommittedState {
         if !fillsCache { WorkMeter.current?.addRow(value) }
     }
 
-    /// The first entry from `key` on, in the scan of the key's address. It may be of a later kind.
-    /// The outer nil means that no cached scan covers the key.
-    private func scannedEntry(from key: [UInt8], loads: Bool) -> StateEntry?? {
+    /// Looks into the scan of the key's address. Nil if no cached scan covers the key.
+    private func scanned<Found>(
+        from key: [UInt8], loads: Bool, _ lookUp: (Scan) -> Found?
+    ) -> Found? {
         guard key.count >= AccountRecordKey.prefixBytes else { return nil }
         let isAccountRecord = AccountRecordKey.covers(key)
         let subject: ScanCache.Subject =
             isAccountRecord ? .init(accountOf: key) : .init(prefixOf: key)
-        var scan = cache.scans.scan(of: subject, at: status.version)
-        if scan == nil, loads, fillsCache {
-            let loaded =
-                isAccountRecord
-                ? values.records(of: AccountRecordKey.address(of: key)) : readAhead(from: key)
-            cache.scans.found(loaded, of: subject, at: status.version)
-            scan = loaded
+        if let found = cache.scans.withScan(of: subject, at: status.version, lookUp) {
+            return found
         }
-        guard let known = scan?.firstEntry(from: key) else { return nil }
-        charge(cached: known?.value)
-        return .some(known)
+        guard loads, fillsCache else { return nil }
+        let scan =
+            isAccountRecord
+            ? values.records(of: AccountRecordKey.address(of: key)) : readAhead(from: key)
+        cache.scans.found(scan, of: subject, at: status.version)
+        return lookUp(scan)
     }
 
     /// The first records of one kind and address, because the ledger asks for the others next.
@@ -88,21 +104,23 @@ public struct Snapshot: CommittedState {
     }
 
     public func firstEntry(from lower: [UInt8], to upper: [UInt8]) -> StateEntry? {
+        func lookUp(in scan: Scan) -> StateEntry?? { scan.firstEntry(from: lower, to: upper) }
         if lower.count >= AccountRecordKey.prefixBytes {
-            let order = BytesKey.order(upper, AccountRecordKey.end(ofPrefix: lower))
+            let order = AccountRecordKey.order(upper, toEndOfPrefix: lower)
             // Reading ahead for a narrower range could walk over rows that it does not pay for.
             let isWhole = order == 0 && lower.count == AccountRecordKey.prefixBytes
             if order <= 0,
-                let known = scannedEntry(
-                    from: lower, loads: isWhole || AccountRecordKey.covers(lower))
+                let known = scanned(
+                    from: lower, loads: isWhole || AccountRecordKey.covers(lower), lookUp)
             {
-                return known.flatMap { BytesKey.precedes($0.key, upper) ? $0 : nil }
+                charge(cached: known?.value)
+                return known
             }
         }
         guard let range = ScanCache.Subject(from: lower, to: upper) else {
             return search(from: lower, to: upper, limit: 1).first
         }
-        if let known = cache.scans.scan(of: range, at: status.version)?.firstEntry(from: lower) {
+        if case let known?? = cache.scans.withScan(of: range, at: status.version, lookUp) {
             charge(cached: known?.value)
             return known
         }
@@ -129,7 +147,7 @@ public struct Snapshot: CommittedState {
         if isRemembered, isQueue || SkippedRows.count - before >= KnownGaps.skippedMin {
             cache.foundNothing(from: lower, to: entries.first?.key ?? end, at: status.version)
         }
-        return entries.filter { BytesKey.precedes($0.key, upper) }
+        return queueEnd == nil ? entries : entries.filter { BytesKey.precedes($0.key, upper) }
     }
 
     public func entries(from lower: [UInt8], to upper: [UInt8], limit: Int) -> [StateEntry] {
@@ -153,7 +171,7 @@ public struct Snapshot: CommittedState {
     /// Recovers or rebuilds the tree now, instead of on first use.
     @discardableResult
     public func loadTree(_ progress: ProgressReport) throws(StorageError) -> TreeStore {
-        try lazyTree.get(for: self, progress)
+        try content.tree.get(for: self, progress)
     }
 
     /// Derives the root from the values alone.
@@ -201,7 +219,7 @@ public struct Snapshot: CommittedState {
     }
 
     func root(at version: UInt64) -> Digest? {
-        let row = values.rows.get(.meta, MetaKey.root(version), cache: values.use)
+        let row = values.rows.get(.meta, MetaKey.root(version), cache: use)
         return StateStatus.read(row, path: database)?.root
     }
 

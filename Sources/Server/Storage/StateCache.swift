@@ -68,7 +68,8 @@ final class StateCache: Sendable {
         guard Self.isKept(valueCount: bytes.count, keyCount: key.range.count) else { return }
         shards[Self.shard(of: key.hash)].content.withLock { content in
             // A reader that is late takes no value away from those of the newest version.
-            guard content.entries.row(for: key)?.note.isCurrent != true else { return }
+            let isCurrent = content.entries.withRow(for: key) { note, _, _ in note.isCurrent }
+            guard isCurrent != true else { return }
             let entry = Entry(
                 since: version, isCurrent: version == content.version, isAbsent: value == nil)
             content.entries.put(key, entry, bytes, bytes.indices)

@@ -22,12 +22,19 @@ struct StoredValues: Sendable {
     func records(of address: [UInt8]) -> Scan {
         guard hasAccounts else { return Scan(from: [], [], isComplete: false) }
         var iterator = rows.rows(ofAccount: address, cache: use)
-        var entries: [StateEntry] = []
-        while entries.count < Self.accountRecordsMax, let row = iterator.next() {
-            entries.append(StateEntry(key: AccountRecordKey.stateKey(row.key), value: row.value))
+        var (builder, count) = (Scan.Builder(from: []), 0)
+        // Safe because the builder copies the row.
+        while count < Self.accountRecordsMax,
+            unsafe iterator.withNext({ row, value in
+                builder.add(
+                    keyCount: row.count, valueCount: value.count,
+                    key: { unsafe AccountRecordKey.writeStateKey(of: row, to: &$0) },
+                    value: { unsafe $0.writeBytes(value) })
+            }) != nil
+        {
+            count += 1
         }
-        let isComplete = entries.count < Self.accountRecordsMax && !iterator.isCutShort
-        return Scan(from: [], entries, isComplete: isComplete)
+        return builder.finish(isComplete: count < Self.accountRecordsMax && !iterator.isCutShort)
     }
 
     /// The first entries with lower <= key < upper.

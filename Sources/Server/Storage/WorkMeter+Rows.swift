@@ -1,9 +1,11 @@
 import Metering
 
 extension WorkMeter {
-    func addRow(_ value: [UInt8]?) {
+    func addRow(_ value: [UInt8]?) { addRow(byteCount: value?.count ?? 0) }
+
+    func addRow(byteCount: Int) {
         add(1, .row)
-        add(value?.count ?? 0, .storedByte)
+        add(byteCount, .storedByte)
     }
 
     /// Charges the deleted rows that moving an iterator steps over, if there is a meter.

@@ -6,6 +6,7 @@ import Foundation
 import GenesisTool
 import HomeDirectory
 import KeyTool
+import Synchronization
 import Terminal
 
 // A genesis grows with the membership, so a home downloads a large one only once.
@@ -48,12 +49,12 @@ extension Client {
 
     /// Shows its progress in a terminal.
     package func genesisBytes() async throws -> [UInt8] {
-        let total = try? await trusting.unverified(Routes.status).marked.genesisBytes?.value
-        guard let total, total > Self.largeGenesisBytes else { return try await bytes(Routes.genesis) }
-        defer { Console.showInPlace("") }
+        let isShown = Atomic(false)
+        defer { if isShown.load(ordering: .relaxed) { Console.showInPlace("") } }
         return try await reporting { received in
-            let percent = min(100, UInt64(received) * 100 / total)
-            Console.showInPlace("downloading the genesis: \(percent)%")
+            guard received > Self.largeGenesisBytes else { return }
+            isShown.store(true, ordering: .relaxed)
+            Console.showInPlace("downloading the genesis: \(sizeText(bytes: received))")
         }.bytes(Routes.genesis)
     }
 

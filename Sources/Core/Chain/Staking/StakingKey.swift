@@ -179,7 +179,12 @@ extension StakeHolding {
             defer { rest = rest.dropFirst(count) }
             return rest.prefix(count)
         }
-        func address() -> Address? { take(32).map { Address(Array($0)) } }
+        func address() -> Address? {
+            take(32).flatMap { field in
+                var reader = ByteReader(field.span.bytes)
+                return try? Address(from: &reader)
+            }
+        }
         func epoch() -> Epoch? {
             take(8).map { Epoch(UInt64(keyField: $0)) }
         }

@@ -76,6 +76,8 @@ extension Governance {
         }
         var proposal = old
         proposal.vote = vote
+        // Of all that the indexes depend on, a ballot can change only the end.
+        guard vote.end != old.vote?.end else { return state.write(.proposal(old.id), proposal) }
         store(proposal, replacing: old, in: &state)
     }
 

@@ -321,13 +321,20 @@ extension Staking {
 
     /// The value of one position. It is part of the supply, which fits 63 bits.
     static func value(of account: Address, in holding: StakeHolding, _ state: State) -> UInt64 {
-        guard let position = position(of: account, in: holding, state) else { return 0 }
-        let tokens =
+        guard let position: StakePosition = state.read(.staking(.position(account, holding)))
+        else { return 0 }
+        func part(of record: ShareRecord?) -> UInt128? {
+            guard let record, record.generation == position.generation else { return nil }
+            return record.value(of: position.shares, in: state)
+        }
+        let tokens: UInt128? =
             switch holding {
-            case .bucket(let id): bucket(id, in: state)?.value(of: position.shares, in: state)
-            case .place(let place):
-                pool(of: place.validator, in: state)?.stake
-                    .value(of: poolShares(of: account, in: place, state), in: state)
+            case .bucket(let id): part(of: bucket(id, in: state))
+            case .place(.pool(let validator)): part(of: pool(of: validator, in: state)?.stake)
+            case .place(.lot(let id)):
+                part(of: lot(id, in: state)?.stake).flatMap {
+                    pool(of: id.validator, in: state)?.stake.value(of: $0, in: state)
+                }
             }
         return UInt64(truncatingIfNeeded: tokens ?? 0)
     }

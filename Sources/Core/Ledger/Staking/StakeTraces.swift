@@ -27,7 +27,7 @@ extension Staking {
         let horizon = horizon(in: state)
         guard horizon > .genesis else { return }
         // Heights are complemented: this is the last entry at or before the horizon.
-        let end = past(.genesis).bytes + [0]
+        let end = past(.genesis).successor
         let from = past(horizon).bytes
         guard let kept = state.firstEntry(from: from, to: end) else { return }
         for _ in 0..<trimmedPerWrite {
@@ -58,7 +58,7 @@ extension Staking {
             StakingKey.traceHeight(newest.key) <= horizon(in: state),
             State.decode(newest.value, as: PositionTrace.self).shares == 0
         else { return }
-        let end = StateKey.staking(.bucketTrace(account, oldest, .genesis)).bytes + [0]
+        let end = StateKey.staking(.bucketTrace(account, oldest, .genesis)).successor
         for _ in 0..<trimmedPerWrite {
             guard let old = state.firstEntry(from: newest.key + [0], to: end) else {
                 state.remove(key: newest.key)
@@ -74,7 +74,7 @@ extension Staking {
         at key: (Height) -> StateKey
     ) -> Value? {
         let entry = state.firstEntry(
-            from: key(snapshot).bytes, to: key(.genesis).bytes + [0])
+            from: key(snapshot).bytes, to: key(.genesis).successor)
         return entry.map { State.decode($0.value) }
     }
 
@@ -115,7 +115,7 @@ extension Staking {
             } else {
                 try count(2)
             }
-            lower = past(.genesis).bytes + [0]
+            lower = past(.genesis).successor
         }
         return found
     }
@@ -135,7 +135,7 @@ extension Staking {
                 corruptStorage("a trace's key names a place")
             }
             places.append(place)
-            lower = StateKey.staking(.positionTrace(account, place, .genesis)).bytes + [0]
+            lower = StateKey.staking(.positionTrace(account, place, .genesis)).successor
             try count(1)
         }
         return places
@@ -157,7 +157,7 @@ extension Staking {
                 corruptStorage("a trace's key names a bucket")
             }
             buckets.append(bucket)
-            lower = StateKey.staking(.bucketTrace(account, bucket, .genesis)).bytes + [0]
+            lower = StateKey.staking(.bucketTrace(account, bucket, .genesis)).successor
             try count(1)
         }
         return buckets
@@ -174,7 +174,7 @@ extension Staking {
         let horizon = horizon(in: state)
         var left = places.count
         for old in places {
-            let end = StateKey.staking(.positionTrace(account, old, .genesis)).bytes + [0]
+            let end = StateKey.staking(.positionTrace(account, old, .genesis)).successor
             let first = state.firstEntry(
                 from: StateKey.staking(.positionTrace(account, old, Height(.max))).bytes, to: end)
             guard let first, StakingKey.traceHeight(first.key) <= horizon,

@@ -140,7 +140,7 @@ enum Received {
                 // What a slot had once is looked at as well.
                 try count(2)
             }
-            spans[0].lower = past(.genesis).bytes + [0]
+            spans[0].lower = past(.genesis).successor
         }
         return found
     }
