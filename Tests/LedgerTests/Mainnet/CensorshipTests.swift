@@ -163,6 +163,23 @@ import Testing
         #expect(try nextBlock().first == raised)
     }
 
+    /// Neither Alice's second ballot nor a committee's gets reserved space.
+    /// Remedy for ALT-10, ALT-21.
+    @Test(arguments: [false, true], [2, 11] as [UInt64])
+    mutating func `a ballot without reserved space outbids spam`(isMotion: Bool, price: UInt64)
+        throws
+    {
+        try net.send(ballot)
+        let create = CommitteeAction.create(name: "crew", Roster([Mainnet.alice], threshold: 1))
+        try net.send(.committee(create), from: Mainnet.bob)
+        let crew = Address(creator: Mainnet.bob, lane: 0, sequence: 0, actionIndex: 0)
+        let content = MotionContent(committee: crew, title: "t", actions: [ballot])
+        let motion = Action.committee(.open(content, lifetime: Milliseconds.day))
+        try flood()
+        let offered = try offer(isMotion ? motion : ballot, lane: 0, gas: 400_000, price: price)
+        #expect(try nextBlock().contains(offered) == (price > 10))
+    }
+
     @Test func `no spam makes clients offer more than a hundred times the minimum`() {
         let spam = GasOffer(maxFee: Amount(.max), gasLimit: 1)
         let rival = FeeEstimate.offerToExceed([spam, spam, spam], floor: Ratio(1, 1_000))
