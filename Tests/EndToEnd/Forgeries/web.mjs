@@ -86,9 +86,13 @@ function objectsIn(value, seen = new Set()) {
 }
 
 /** These screens need a wallet, or read only what another screen does. */
-const SKIPPED =
-  'deposit discover invitations invite keys payroll profile propose delegates represent sent';
-const SUBJECTS = { ...world, ballots: ['2'], assets: [...world.assets, 'gold-1'] };
+const SKIPPED = 'discover invitations invite keys payroll profile propose delegates represent sent';
+const SUBJECTS = {
+  ...world,
+  ballots: ['2'],
+  deposits: ['1', '3'],
+  assets: [...world.assets, 'gold-1'],
+};
 const SCREENS = new URL('../../../Sources/Client/PageFiles/www/js/screens/', import.meta.url);
 const READS_PROOFS = /\b(proven\w*|(committee|motion|profile)Of|searchProposals)\(/;
 

@@ -107,6 +107,8 @@ class Election(Debate):
         self.confirm("candidate-refund", "Claim your deposit", "Claimed")
         self.skip_to("executed", days=91)
         self.see("archived-election", "Archived proposal")
+        self.browser.wait("Unverified: voter counts and thresholds.")
+        self.browser.wait("Unverified: votes per candidate.")
         self.record("archivedElection", "1?proof=1")
 
     def reappoint(self) -> None:

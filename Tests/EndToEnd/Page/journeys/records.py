@@ -100,7 +100,7 @@ class Records(Debate):
             self.browser.wait(text)
         assert self.download("Download", "quote.txt") == b"A quote."
         self.show("archived-ranked", "proposals/2", verified, "“Crew” won", "Head to head")
-        self.show("search", "proposals?q=pier", payment)
+        self.show("search", "proposals?q=pier", f"pays “Carol” {carol[:13]}…{carol[-6:]} 300 ALT")
         self.show("voting-record", f"accounts/{self.alice}", "Pier")
         page = self.get("gov/proposals?status=executed&proof=1")
         page["records"] = {each["key"]: each.get("value") for each in page["proof"]["records"]}
@@ -199,7 +199,7 @@ class Records(Debate):
     def read_report(self):
         """the report's totals lead to their entries"""
         for line, total in (("Spending", "312.125"), ("Proposal 1: Pier", "300")):
-            self.show("report", "report?since=", "Budget 1: Upkeep", "hold 387.875 ALT")
+            self.show("report", "report?since=", "Budget 1: Upkeep", "and streams\t387.875")
             self.browser.press(line)
             self.see("report-entries", f"Total: \N{MINUS SIGN}{total}\n")
 

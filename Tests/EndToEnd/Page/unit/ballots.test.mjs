@@ -8,7 +8,7 @@ import { recorded } from '../support/recorded.mjs';
 const { addressText, short } = await module('client/index');
 const { ballot, headCount } = await module('model/governance/tally');
 const { common } = await module('model/session');
-const { voteCards } = await module('components/cards');
+const { proposalList, voteCards } = await module('components/cards');
 const { candidateList } = await module('components/election');
 const { ranksOf } = await module('components/ranking-form');
 const { headsOf } = await module('components/results');
@@ -67,6 +67,10 @@ test('a sentence names a payee, whose address appears once, in full', () => {
   assert.equal(shown(named)[0], 'The treasury pays Nora 0.000005 ALT.');
   assert.ok(shown(named)[1].includes(named));
   assert.ok(shown(unnamed)[0].includes(short(unnamed)));
+  // A list has no full address below the sentence.
+  const actions = [{ type: 'spend', payments: [{ recipient: named, amount: '5', asset: 0 }] }];
+  const list = mainText(proposalList([recorded('executed', { actions, options: undefined })]));
+  assert.ok(list.includes(`pays Nora ${short(named)}`), list);
 });
 
 test('a card has the state, the deadline and the leader', () => {

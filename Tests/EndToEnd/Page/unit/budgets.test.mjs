@@ -140,18 +140,21 @@ test('a payment that comes too early names the budget and the date', async () =>
   const { explainShortfall } = await module('components/costs');
   const { budgetShortfall } = await module('model/treasury/streams');
   const day = 86_400_000;
-  const schedule = { amount: '100000000', startMs: 1, cliffMs: 1, endMs: 100 * day + 1 };
-  const text = (tokens, expiresMs = 200 * day, delay = 0) => {
-    const managed = { available: '5000000', expiresMs };
+  const zero = Math.floor(Date.now() / 60_000) * 60_000 - 15 * day;
+  const [startMs, endMs] = [zero + 1, zero + 100 * day + 1];
+  const schedule = { amount: '100000000', startMs, cliffMs: startMs, endMs };
+  const text = (tokens, lifetime = 200 * day, delay = 0) => {
+    const managed = { available: '5000000', expiresMs: zero + lifetime };
     const budget = { managed, schedule, claimed: '10000000', total: schedule.amount };
     return budgetShortfall(budget, BigInt(tokens * 1e6), chain, delay);
   };
   assert.equal(text(5), null);
-  assert.equal(
-    text(20),
-    `This budget has only 5 ALT available. You can pay 20 ALT from ${date(30 * day + 60_000)}.`,
-  );
-  assert.match(text(20, 200 * day, day), /before its wait begins, so you can open one for 20 ALT/);
+  const from = date(zero + 30 * day + 60_000);
+  assert.equal(text(20), `This budget has only 5 ALT available. You can pay 20 ALT from ${from}.`);
+  const opening = `open a motion for 20 ALT from ${date(zero + 29 * day + 60_000)}.`;
+  assert.ok(text(20, 200 * day, day).endsWith(opening));
+  assert.equal(text(7, 200 * day, 3 * day), null, 'the allowance grows during the wait');
+  assert.match(text(7, 17.5 * day, 3 * day), /expires before a motion’s wait would end/);
   assert.match(text(91), /Pay a smaller amount/);
   assert.match(text(20, 30 * day), /Pay a smaller amount/);
 

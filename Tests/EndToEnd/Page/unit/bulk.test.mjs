@@ -8,7 +8,7 @@ import { account, address, sender } from '../support/payer.mjs';
 import { execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
-const { abandonAttempt, openRun, planBatch, runStatus, sendBatch } =
+const { abandonAttempt, checkFunds, openRun, planBatch, runStatus, sendBatch } =
   await module('model/bulk/sender');
 const { migrateRecords } = await module('model/storage');
 
@@ -296,4 +296,16 @@ test('a list of several transactions says where to continue', async () => {
   const { view } = await module('screens/bulk');
   const data = { ...(await runStatus(await open())), unfinished: [], plans: [] };
   assert.match(mainText(view({ data, state: {} })), /continue in this browser/);
+});
+
+test('whoever signs a budget’s list must afford the fees of all its transactions', async () => {
+  const member = address(99);
+  const holding = (amount) => ({ balances: [{ asset: 0, amount }] });
+  responses[`accounts/${member}`] = holding('10');
+  responses['accounts/board'] = holding('0');
+  const motions = Array(2).fill({ member, deposit: '3' });
+  await checkFunds(member, [], 10n, []);
+  await assert.rejects(checkFunds(member, [], 11n, []), /for fees and deposits/);
+  await checkFunds('board', [], 4n, motions);
+  await assert.rejects(checkFunds('board', [], 5n, motions), { payer: member, missing: 1n });
 });

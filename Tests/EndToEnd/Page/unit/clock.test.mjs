@@ -17,6 +17,8 @@ test('only a dev chain can move the clock', () => {
 test('countdowns follow a warp', () => {
   syncClock('dev', { timeMs: machineMs + 6 * DAY });
   assert.equal(left(machineMs + 9 * DAY), '3 days left');
+  assert.equal(left(machineMs + 11 * DAY - 60_000), '5 days left', 'a vote that has just opened');
+  assert.equal(left(machineMs + 10.9 * DAY), '4 days left');
   assert.equal(left(machineMs + 5 * DAY), 'ends now');
 });
 

@@ -101,6 +101,22 @@ test('a committee’s plan is a member’s motion, unless its dry run fails', as
   await assert.rejects(plan(crew, [{ type: 'unjail' }]), { code: 'motion.action_not_allowed' });
 });
 
+test('a payroll can count on the allowance that its budget gains during the wait', async () => {
+  const [day, startMs] = [86_400_000, Date.now()];
+  const schedule = { amount: '100', startMs, cliffMs: startMs, endMs: startMs + 100 * day };
+  const managed = { available: '0', expiresMs: schedule.endMs };
+  Object.assign(responses, {
+    [`committees/${crew}`]: { threshold: 2, delay: 3 * day },
+    'motions/dry-run': { ...dryRun, code: 'stream.above_allowance', warnings: ['A repeat.'] },
+    'streams/1': { schedule, managed, claimed: '0', total: '100' },
+  });
+  const wage = { ...pay(1), type: 'payFromStream', stream: 1, amount: '1' };
+  const { motion } = await plan(crew, [wage, wage]);
+  assert.match(motion.warnings.join(), /^A repeat.*could not check every payment/);
+  for (const actions of [Array(4).fill(wage), [wage, pay(1)]])
+    await assert.rejects(plan(crew, actions), { code: 'stream.above_allowance' });
+});
+
 test('a list without a note has the title that nodes treat as generated', async () => {
   const title = async (...actions) => (await plan(crew, actions)).motion.title;
   const wage = { ...pay(1), type: 'payFromStream', stream: 1 };

@@ -102,3 +102,15 @@ test('a fast chain keeps its transactions, and does not restart the search', asy
   assert.equal(activity.transactions[0]?.hash, 'a');
   assert.equal(list.mock.callCount(), 16);
 });
+
+test('a failed lookup says so', async () => {
+  const { page, update } = explorer();
+  grow(1, { txs: ['lost'] });
+  delete responses['txs/lost'];
+  await update();
+  assert.match(mainText(transactionPanel(page)), /Could not load this transaction.*in block 1/);
+
+  globalThis.matchMedia = () => ({});
+  const { loadOne, viewOne } = await module('screens/blocks');
+  assert.match(mainText(viewOne({ data: await loadOne({ id: 1 }) })), /Could not load this block/);
+});

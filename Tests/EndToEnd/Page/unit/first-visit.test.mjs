@@ -8,13 +8,15 @@ import { recorded } from '../support/recorded.mjs';
 
 globalThis.matchMedia = () => ({});
 const { futureVotes, representedVotes } = await module('model/governance/governance');
-const { keepKey, newSeed } = await module('model/keys');
+const { keepKey, mayEvictKeys, newSeed } = await module('model/keys');
 const session = await module('model/session');
+const { duration } = await module('model/text/format');
 const { voteCards } = await module('components/cards');
 const review = await module('components/invitation-review');
 const { headsOf, rankedResults } = await module('components/results');
-const { effects } = await module('components/say');
+const { effects, eventText } = await module('components/say');
 const { taskList } = await module('components/tasks');
+const members = await module('screens/delegates');
 const home = await module('screens/home');
 
 const DAY_MS = 86_400_000;
@@ -45,9 +47,10 @@ test('Home lists open votes before committee decisions, which stay marked', () =
   assert.doesNotMatch(text, /proof|3% of the/);
 });
 
-test('joining gives one voting date, the risk and the time to unstake', async () => {
+test('joining gives its deposit, one voting date, the risk and the time to unstake', async () => {
   const actions = [{ type: 'delegate', amount: '5' }];
-  const planned = { transaction: { actions, maxFee: 1n }, simulation: { events: [] } };
+  const events = [{ type: 'transferred', from: 'me', to: chain.depositAccount, amount: '2' }];
+  const planned = { transaction: { sender: 'me', actions, maxFee: 1n }, simulation: { events } };
   const start = { atMs: Date.now() + 7 * DAY_MS, countsInPolls: true };
   Object.assign(responses, {
     staking: { nextElection: { expected: { atMs: Date.now() } } },
@@ -55,7 +58,7 @@ test('joining gives one voting date, the risk and the time to unstake', async ()
   });
   const terms = review.acceptanceTerms({ amount: '9' }, planned, start);
   const text = mainText([terms, review.votingNote(start), await futureVotes()]);
-  assert.match(text, /You can vote ?from/);
+  assert.match(text, /refundable deposit of 0.000002 ALT.*You can vote ?from/);
   assert.doesNotMatch(text, /poll/);
   assert.match(await representedVotes(), /^polls that open from now on/);
   assert.match(
@@ -75,6 +78,7 @@ test('a card says that a unanimous vote lacks its quorum', () => {
     mainText(voteCards([proposal])),
     /Quorum not reached.*100% Yes.*Turnout 1%, 15% required/,
   );
+  assert.match(mainText(voteCards([{ ...proposal, totalPower: '99999' }])), /Turnout under 0.1%/);
 });
 
 test('a ranked vote never speaks of Yes, and names the option that would pass', () => {
@@ -95,4 +99,43 @@ test('a test wallet that cannot take part in any open vote is offered a poll', a
     mainText(taskList([{ owner: session.me, votes: [{ mine: { power, ballot: {} } }] }]));
   assert.match(text('0'), /sample poll/);
   assert.doesNotMatch(text('1'), /sample poll/);
+});
+
+test('inflation has its cap before the first epoch applies it', () => {
+  assert.match(homeText(), /Annual inflation0\.9% \(unverified\)/);
+  const staking = { bonded: '60', supply: '100', inflationRate: '130000000000' };
+  assert.match(homeText({ staking }), /Annual inflation13%/);
+});
+
+test('Members names an inviter without a profile, and offers no payment to yourself', async () => {
+  const [own, funder] = [session.me.address, address(7)];
+  const events = [{ type: 'invitationAccepted', member: own, funder }];
+  Object.assign(responses, {
+    delegates: { items: [] },
+    [`accounts/${own}/history`]: { items: [{ events }] },
+  });
+  const data = await members.load({ query: new URLSearchParams() });
+  const entry = { profile: { name: 'Maya' }, votes: [], topics: [], warming: { amount: 0n } };
+  const text = (shown) =>
+    mainText(members.view({ data: { ...data, items: [{ ...entry, address: shown }] } }));
+  assert.match(text(own), new RegExp(`${funder.slice(-6)} invited you`));
+  assert.doesNotMatch(text(own), /Send/);
+  assert.match(text(address(8)), /Send/);
+});
+
+test('durations and status changes read as English', () => {
+  assert.deepEqual([400, 980].map(duration), ['0.4 seconds', '1 second']);
+  const text = (status) =>
+    mainText(eventText({ type: 'proposalStatusChanged', proposal: 7, status }));
+  assert.deepEqual(['deposit', 'voting'].map(text), [
+    'Proposal 7 awaits its vote',
+    'Voting on proposal 7 opened',
+  ]);
+});
+
+test('only WebKit is said to delete wallets', async () => {
+  navigator.vendor = 'Google Inc.';
+  assert.equal(await mayEvictKeys(), false);
+  navigator.vendor = 'Apple Computer, Inc.';
+  assert.equal(await mayEvictKeys(), true);
 });

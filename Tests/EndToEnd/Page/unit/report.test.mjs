@@ -72,6 +72,7 @@ test('pages add up, and missing blocks are neither income nor spending', async (
   const text = markup(screen(await read())).replace(/(<[^>]*>|\s)+/g, ' ');
   assert.match(text, /Unverified.*lacks blocks 3 to 7/);
   assert.match(text, /740,993 Income 9 Fees 9 Spending −10 Wages −10 Unrecorded −1 .*740,991/);
+  assert.match(text, /740,991 In the treasury \S+740,983 In budgets, grants and streams 8/);
   assert.match(text, /Wages 20 10 50% 2 8/);
 });
 

@@ -106,8 +106,10 @@ export function validatorPanel(page) {
 }
 
 /** @param {Fields} transaction */
-const transactionRow = ({ hash, height, timeMs, code, actions, events, sender }) => [
-  happened({ code, events, sender, actions: [...actions].map(({ type }) => type) }),
+const transactionRow = ({ hash, height, timeMs, code, actions, events, sender, isMissing }) => [
+  isMissing
+    ? soft('Could not load this transaction.')
+    : happened({ code, events, sender, actions: [...actions].map(({ type }) => type) }),
   metaLine([link(`txs/${hash}`, `Transaction in block ${height}`), instant(timeMs)]),
 ];
 

@@ -5,7 +5,7 @@ import { canCastBallot, expectsSecondCall } from '../model/governance/governance
 import { verdict } from '../model/governance/tally.js';
 import { left, part } from '../model/text/format.js';
 import { html } from './dom.js';
-import { badge, bar, listed, metaLine, small, soft, time } from './parts.js';
+import { badge, bar, listed, metaLine, small, soft, time, who } from './parts.js';
 import {
   leaderText,
   mine,
@@ -80,7 +80,7 @@ function ownPart(proposal) {
 /** @param {Fields} proposal */
 function description(proposal) {
   const { submittedAtMs, comments, actions, status } = proposal;
-  const [first, ...others] = effects(proposal);
+  const [first, ...others] = effects(proposal, who);
   return [
     soft(first),
     small(others.length > 0 && `This is the first of ${actions.length} actions.`),

@@ -96,7 +96,7 @@ export function cashFlowCharts(flow, unit) {
     'Opening balance': opening,
     [ACCOUNT_NAMES.income]: total('income'),
     [ACCOUNT_NAMES.spending]: total('spending'),
-    'Closing balance': buckets.at(-1)?.balance,
+    'Current balance': buckets.at(-1)?.balance,
   }).map(([name, value]) => [
     name,
     sure(null, `${rounded(value, unit.decimals)} ${unit.symbol.toUpperCase()}`),

@@ -34,10 +34,15 @@ const storageDeposit = ({ transaction, simulation }) =>
 /** @type {(invitation: Fields, planned: Fields, start: VotingStart | null) => unknown} */
 export function acceptanceTerms(invitation, planned, start) {
   const profile = actionOf(planned, 'setProfile');
+  const deposit = storageDeposit(planned);
   const representative = actionOf(planned, 'setRepresentatives')?.representatives[0].account;
   return terms([
     profile && ['Public name', untranslated(userText(profile.name))],
-    ['You receive', bold(sure(invitation, chain.exact(invitation.amount)))],
+    [
+      'You receive',
+      bold(sure(invitation, chain.exact(invitation.amount))),
+      deposit > 0n && `Less a fee and a refundable deposit of ${chain.exact(deposit)}.`,
+    ],
     actionOf(planned, 'delegate') && [
       'You can vote',
       bold(start ? sure(null, `from ${votingDate(start)}`) : 'in every new vote'),
@@ -59,11 +64,12 @@ export function stakeSummary(invitation, planned) {
   const unbonding = duration(Number(chain.parameter('staking.unbonding')));
   return paragraphs([
     [
-      `To give you a vote, ${chain.exact(stake.amount)} is staked.`,
+      `To give you a vote, ${chain.exact(stake.amount)} is staked with a validator, which helps
+      run the network.`,
       kept > 0n && ` About ${chain.has(kept)} stays available for fees and proposals.`,
     ],
     `The stake stays yours, and unstaking takes at least ${unbonding}. You can lose some or all of
-    it if your validator cheats.`,
+    it if the validator cheats.`,
   ]);
 }
 

@@ -225,6 +225,7 @@ export function rankedResults(proposal, explanation, heads) {
   const row = supportRow.bind(null, proposal, result, heads);
   return html`${tieNotice(proposal, result)}
     ${listed('stack support', [...proposal.options.keys()], row)}
+    ${result.qualified.length > 1 && small('Among qualified options, voters’ rankings decide.')}
     ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
     ${results(proposal, verdict(proposal), explanation, heads)}`;

@@ -139,6 +139,7 @@ const writers = {
   option: (index) => index + 1,
   taken: native, depositMax: native, treasury: native,
   proposal: (id) => numbered('proposal', id),
+  Proposal: (_, { proposal }) => link(`proposals/${proposal}`, `Proposal ${proposal}`),
   pausedBy: (_, { proposal }) =>
     (Number(proposal) ? numbered('proposal', proposal) : 'the chain restart'),
   stream: (id) => streamLink(id),
@@ -167,20 +168,17 @@ const streamLink = (id) => live(() => {
 export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((part, index) =>
   (index % 2 ? writers[part]?.(fields[part], fields) ?? plain(fields[part], named) : part));
 
-/** For sentences whose accounts `paymentList` gives in full. */
-const fillPayees = (sentence, fields) => fill(sentence, fields, nameOnly);
-
 /** @param {number | string} delayMs */
 const afterExecution = (delayMs) =>
   (Number(delayMs) ? `${exactDuration(delayMs)} after execution` : 'execution');
 
 /** A proposed stream. Its times are either dates or delays after the proposal's execution. */
-function streamText({ recipient, asset, schedule }) {
+function streamText({ recipient, asset, schedule }, named) {
   const { kind, tranches } = schedule;
   const isRelative = kind.startsWith('relative');
   const when = isRelative ? afterExecution : date;
   const sentence = (total, vesting) => html`The treasury sets ${amountOf(total, asset)} aside for
-    ${nameOnly(recipient)}, vesting ${vesting}.`;
+    ${named(recipient)}, vesting ${vesting}.`;
   if (kind === 'tranches' || kind === 'relativeTranches') {
     return sentence(tranches.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
       tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
@@ -223,12 +221,12 @@ export function payeeNames(addresses) {
   return series(names.filter(Boolean));
 }
 
-/** @param {{payments: Payment[]}} spend */
-function spendText({ payments }) {
+/** @type {(spend: {payments: Payment[]}, named: typeof who) => unknown} */
+function spendText({ payments }, named) {
   return payments.length > INLINE_PAYMENTS_MAX
     ? html`The treasury pays ${totals(payments)} in ${payments.length} payments.`
     : html`The treasury pays ${series(payments.map((each) =>
-      fillPayees('{recipient} {amount}', each)))}.`;
+      fill('{recipient} {amount}', each, named)))}.`;
 }
 
 /**
@@ -340,18 +338,19 @@ const decisions = {
   spend: spendText,
   stream: streamText,
   recallStream: 'The treasury cancels {stream}, pays what is claimable and takes back the rest.',
-  budget: (each) => fillPayees(`The treasury gives {manager} a budget of {amount}, available
-    ${Number(each.over) ? 'gradually over {over}, starting at zero' : 'at once'}. ${unspent}`, each),
-  grant: (each) => ['The treasury grants ', totals(each.milestones), fillPayees(` to {recipient},
-    paid as {reviewer} approves each milestone: {milestones}. ${unspent}`, each)],
-  vesting: (each) => fillPayees(`The treasury gives {recipient} {amount}, vesting over {over}${
+  budget: (each, named) => fill(`The treasury gives {manager} a budget of {amount}, available
+    ${Number(each.over) ? 'gradually over {over}, starting at zero' : 'at once'}. ${unspent}`,
+  each, named),
+  grant: (each, named) => ['The treasury grants ', totals(each.milestones), fill(` to {recipient},
+    paid as {reviewer} approves each milestone: {milestones}. ${unspent}`, each, named)],
+  vesting: (each, named) => fill(`The treasury gives {recipient} {amount}, vesting over {over}${
     Number(each.cliff) ? ' with a cliff of {cliff}' : ''}. It cannot be cancelled, and all of it can
-    be staked and vote.`, each),
+    be staked and vote.`, each, named),
   describe: (each) => (profileFields(each).length
     ? ['The community’s profile is replaced with ', profileFields(each), '.']
     : 'The community’s profile is removed.'),
-  appointCommittee: (each) => [fill('The committee {name} is seated with ', each),
-    each.members.length ? series(each.members.map(nameOnly)) : 'nobody',
+  appointCommittee: (each, named) => [fill('The committee {name} is seated with ', each),
+    each.members.length ? series(each.members.map(named)) : 'nobody',
     fill(`, for {term}. Its approval threshold is {threshold}. They replace any sitting
       members.`, each)],
   electCommittee: (each) => fill(`An election fills {seats} seat${each.seats === 1 ? '' : 's'} of
@@ -360,7 +359,7 @@ const decisions = {
   suspendCommittee: `The committee {name} is suspended for 60 days, or until it is seated again.
     This voids its open motions.`,
   createAsset: assetText,
-  mint: (each) => fillPayees('The chain mints {amount} for {recipient}.', each),
+  mint: (each, named) => fill('The chain mints {amount} for {recipient}.', each, named),
   returnStake: 'Slashed holders can reclaim their stake from escrow {escrow}.',
   upgrade: `The protocol upgrade {name} activates {window},
     as soon as validators with 80% of the voting power are ready.`,
@@ -410,20 +409,23 @@ function choiceText(proposal) {
     `. ${effect}`];
 }
 
-/** @param {Record<string, any>} proposal */
-export function effects(proposal) {
+/**
+ * @param {Record<string, any>} proposal
+ * @param {typeof who} [named] by default without addresses, which `particulars` gives in full
+ */
+export function effects(proposal, named = nameOnly) {
   const actions = proposal.actions.map(withOwnTexts);
   if (isRanked(proposal)) return [choiceText(proposal)];
   if (!hasPart(proposal, 'text')) return ['This node lacks this proposal’s text and actions.'];
   if (!actions.length) return ['This is a poll. It has no on-chain effect.'];
   // A long payment list is split over several actions, but voters decide on its total.
   if (actions.every(({ type }) => type === 'spend')) {
-    return [spendText({ payments: actions.flatMap(({ payments }) => payments) })];
+    return [spendText({ payments: actions.flatMap(({ payments }) => payments) }, named)];
   }
   return actions.map((action) => {
     const words = decisions[action.type]
       ?? 'Unsupported action: {type}. Read this proposal on a newer node.';
-    return typeof words === 'string' ? fill(words, action) : words(action);
+    return typeof words === 'string' ? fill(words, action) : words(action, named);
   });
 }
 
@@ -511,7 +513,18 @@ const byField = ({ type, ...rest }) => html`${type}: ${Object.entries(rest)
   .filter(([name]) => !/^(cursor|height|tx)$|Ms$/.test(name))
   .map(([name, value], index) => html`${index ? ', ' : ''}${name} ${plain(value)}`)}`;
 
-function sentenceFor({ type, from, to }) {
+const statusSentences = {
+  draft: 'Discussion of {proposal} opened', deposit: '{Proposal} awaits its vote',
+  voting: 'Voting on {proposal} opened', queued: '{Proposal} passed',
+  executed: '{Proposal} was executed', rejected: '{Proposal} was rejected',
+  vetoed: '{Proposal} was vetoed', failed: '{Proposal} failed to execute',
+  cancelled: '{Proposal} was cancelled', expired: '{Proposal} expired',
+};
+
+function sentenceFor({ type, from, to, status }) {
+  if (type === 'proposalStatusChanged' && Object.hasOwn(statusSentences, status)) {
+    return statusSentences[status];
+  }
   if (type !== 'transferred') return sentences[type];
   const { depositAccount } = chain;
   if (to === depositAccount) return '{from} paid a deposit of {amount}';

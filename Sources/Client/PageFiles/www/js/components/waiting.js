@@ -112,7 +112,7 @@ function motionRow(motion, isGrouped) {
   return html`<div>${paragraph(bold(link(`motions/${id}`, [`Motion ${id}: `, userText(title)])))}
     ${paragraph(paymentText([motion]), 'small')}
     ${unusual.length > 0 && paragraph([icon('alert'), ' ', unusual.join(' ')], 'small care')}
-    ${small([!isGrouped && [committeeName(motion), ' · '], deadlineText(motion)])}</div>
+    ${!isGrouped && small(committeeName(motion))}${small(deadlineText(motion))}</div>
     ${objectionLink(motion, motion.isObjected)}`;
 }
 
@@ -131,7 +131,7 @@ function groupRow(motions) {
   const rows = listed('tasks', motions, (/** @type {Fields} */ each) => motionRow(each, true));
   return html`<div>${paragraph(bold(`${motions.length} routine motions`))}
     ${paragraph(paymentText(motions), 'small')}
-    ${small([committeeName(first), ' · ', deadlineText(first)])}
+    ${small(committeeName(first))}${small(deadlineText(first))}
     ${folded('Show each motion', rows)}</div> ${objectionLink(target, target.isObjected)}`;
 }
 

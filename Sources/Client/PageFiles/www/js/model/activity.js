@@ -126,17 +126,16 @@ async function transactionsIn(summaries, limit) {
     count += transactions;
     return isNeeded;
   });
-  const places = (await Promise.all(needed.map(blockOf))).flatMap(({ txs, timeMs }) =>
-    [...txs].reverse().map((hash) => ({ hash, timeMs })),
+  const places = (await Promise.all(needed.map(blockOf))).flatMap(({ txs, height, timeMs }) =>
+    [...txs].reverse().map((hash) => ({ hash, height, timeMs })),
   );
-  const found = await Promise.all(
-    places.slice(0, limit).map(({ hash, timeMs }) =>
+  return Promise.all(
+    places.slice(0, limit).map(({ hash, height, timeMs }) =>
       // A node may have pruned its index.
       get(`txs/${hash}`).then(
         (transaction) => ({ ...transaction, timeMs }),
-        () => [],
+        () => ({ hash, height, timeMs, isMissing: true }),
       ),
     ),
   );
-  return found.flat();
 }

@@ -19,8 +19,12 @@ export async function canKeepKeys() {
   }
 }
 
-/** @returns {Promise<boolean>} whether the browser may delete the stored keys without asking */
-export const mayEvictKeys = async () => !await navigator.storage?.persisted?.().catch(() => false);
+/**
+ * Only WebKit, which every iOS browser uses, deletes the storage of a site that is not visited.
+ * @returns {Promise<boolean>}
+ */
+export const mayEvictKeys = async () => navigator.vendor === 'Apple Computer, Inc.'
+  && !await navigator.storage?.persisted?.().catch(() => false);
 
 /**
  * WebKitGTK rejects a seed whose first byte is zero (WebKit pull request 72772).

@@ -8,7 +8,7 @@ import { chain, learnValidators } from '../model/session.js';
 import { transactionPanel, validatorPanel } from '../components/activity.js';
 import { html } from '../components/dom.js';
 import { figures, goTo, heading, instant, link, listed, mono, more, paragraphs, quiet, section,
-  table, terminal, terms, whoAt } from '../components/parts.js';
+  soft, table, terminal, terms, whoAt } from '../components/parts.js';
 import { eventText } from '../components/say.js';
 
 /** @param {URLSearchParams} query */
@@ -63,7 +63,7 @@ export function view(page) {
     <form class="row" role="search" @submit="${(typed) => goTo('search', typed)}">
       <label for="q" class="hear">Search</label>
       <span class="field wide"><input id="q" name="q" type="search" required
-        placeholder="Height, hash, address, name, title" autocomplete="off"></span><button
+        placeholder="Block, hash or name" autocomplete="off"></span><button
           class="button plain">Search</button></form>${vitals(page)}
     <div class="live"><div class="panel">${validatorPanel(page)}</div>
       <div class="panel">${transactionPanel(page)}</div></div>
@@ -73,11 +73,11 @@ export function view(page) {
 
 export async function loadOne({ id, data }) {
   // Nothing changes a final block.
-  if (data) return data;
+  if (data?.events) return data;
   const [block, validators] = await Promise.all([get(`blocks/${id}`), learnValidators()]);
   const events = await list('events', { since: `${block.height - 1}.4294967295` }, 100)
-    .catch(() => []);
-  return { block, validators, events: events.filter(({ height }) => height === block.height) };
+    .catch(() => null);
+  return { block, validators, events: events?.filter(({ height }) => height === block.height) };
 }
 
 export function viewOne({ data: { block, validators, events } }) {
@@ -88,7 +88,7 @@ export function viewOne({ data: { block, validators, events } }) {
     return found ? whoAt(found.operator, `validators/${found.operator}`) : `seat ${index}`;
   };
   const total = seated[0]?.seat.totalPower;
-  const own = events.filter(({ tx }) => !tx);
+  const own = events?.filter(({ tx }) => !tx);
   return html`${heading(`Block ${height}`, html`Finalized. Created on ${instant(timeMs)}.`,
     html`${height > 1 && link(`blocks/${height - 1}`, 'Previous')}
       ${link(`blocks/${height + 1}`, 'Next')}${link('blocks?all', 'All blocks')}`)}
@@ -103,7 +103,7 @@ export function viewOne({ data: { block, validators, events } }) {
   ])}
     ${txs.length ? section('in', 'Transactions', table([['Hash', (hash) =>
     quiet(`txs/${hash}`, mono(hash))]], txs)) : ''}
-    ${own.length > 0 && section('own', 'Block events',
-    listed('stack', own, eventText))}
+    ${own?.length > 0 && section('own', 'Block events', listed('stack', own, eventText))}
+    ${!own && soft('Could not load this block’s events.')}
     ${terminal(`block show ${height}`)}`;
 }

@@ -6,6 +6,7 @@ import { refuseRepeats, unfinishedBeside } from '../model/bulk/overlap.js';
 import {
   abandonAttempt,
   batchActions,
+  checkFunds,
   planBatch,
   runStatus,
   sendBatch,
@@ -15,7 +16,7 @@ import { writeCSV } from '../model/lists/csv.js';
 import { contact, get, pageProblem } from '../model/node.js';
 import { chain, membershipIn } from '../model/session.js';
 import { withStorageLock } from '../model/storage.js';
-import { exactDuration, inUnits } from '../model/text/format.js';
+import { exactDuration } from '../model/text/format.js';
 import { loadLabels } from '../model/text/labels.js';
 import { explainShortfall, fundingAdvice, splitStorageCosts } from '../components/costs.js';
 import { budgetShortfall, totalAmount } from '../model/treasury/streams.js';
@@ -71,24 +72,6 @@ const INVITATIONS_LISTED_MAX = 10;
 const budgetOf = ({ budget, batches }) => budget ?? batches[0].rows[0].action.stream;
 
 /**
- * Each dry run covers one batch, so only the total shows whether the list would stop halfway.
- * @type {(sender: string, actions: Fields[], costs: bigint) => Promise<void>}
- */
-async function checkFunds(sender, actions, costs) {
-  for (const { asset, amount } of (await get(`accounts/${sender}`)).balances) {
-    const needed =
-      totalAmount(actions.filter((each) => (each.asset ?? 0) === asset)) + (asset ? 0n : costs);
-    if (needed <= BigInt(amount)) continue;
-    const unit = await unitOf(asset);
-    const problem = pageProblem(
-      'funds',
-      `This list needs ${inUnits(needed, unit)}, but only ${inUnits(amount, unit)} is available.`,
-    );
-    throw Object.assign(problem, { missing: !asset && needed - BigInt(amount) });
-  }
-}
-
-/**
  * Precedes the dry runs, whose error does not say when the budget will have enough.
  * @type {(run: Run, actions: Fields[]) => Promise<void>}
  */
@@ -116,9 +99,7 @@ async function dryRun(run, statuses) {
   }
   if (!unsigned.length) return { plans };
   const motions = plans.flatMap(({ motion }) => motion ?? []);
-  // A committee's members pay the fees and balance deposits.
-  if (!budgetOf(run))
-    await checkFunds(run.sender, actionsOf(unsigned), motions.length ? 0n : fee + deposit);
+  await checkFunds(run.sender, budgetOf(run) ? [] : actionsOf(unsigned), fee + deposit, motions);
   const payments = paymentsIn(actionsOf(unsigned));
   return {
     plans,
@@ -284,7 +265,7 @@ const isQueued = ({ openMotion }) => Boolean(openMotion && waitStanding(openMoti
  */
 const explained = (problem, { sender }) =>
   problem.missing
-    ? { ...problem, message: problem.message, hint: fundingAdvice(sender, problem.missing) }
+    ? { ...problem, message: problem.message, hint: fundingAdvice(problem.payer, problem.missing) }
     : explainShortfall(problem, [sender, membershipIn(sender)?.member]);
 
 /** @param {Page} page */

@@ -30,6 +30,7 @@ import {
   soft,
   terminal,
   userText,
+  who,
 } from '../components/parts.js';
 import { declaredName } from '../components/profile.js';
 import { titled } from '../components/proposals.js';
@@ -65,13 +66,22 @@ function powerText(delegate) {
   return ['Votes with ', sure(null, chain.staked(power > 0n ? power : 0n))];
 }
 
+/** @returns {Promise<string | undefined>} from the recent history, which has no proof */
+async function loadInviter() {
+  /** @type {Fields[]} */
+  const history = await list(`accounts/${me.address}/history`, {}, 100);
+  return history
+    .flatMap(({ events }) => events ?? [])
+    .find(({ type, member }) => type === 'invitationAccepted' && member === me.address)?.funder;
+}
+
 /** @param {Fields} page */
 export async function load({ query, data }) {
   requireCommunity();
   // Loads once, so that entries do not move under the pointer.
   if (data) return data;
   const [q, start] = [query.get('q')?.trim() ?? '', Number(query.get('cursor')) || 0];
-  const all = await listDelegates();
+  const [all, inviter] = await Promise.all([listDelegates(), me && !q && !start && loadInviter()]);
   const matches = all.filter(({ address, profile }) =>
     [address, nameOf(address), profile.name, profile.statement]
       .join(' ')
@@ -89,7 +99,14 @@ export async function load({ query, data }) {
       }),
     ),
   );
-  return { q, items, next: end < matches.length && end, isPartial: all.length >= DELEGATES_MAX };
+  const isListed = inviter === chain.treasury || all.some(({ address }) => address === inviter);
+  return {
+    q,
+    items,
+    next: end < matches.length && end,
+    isPartial: all.length >= DELEGATES_MAX,
+    unlistedInviter: !isListed && inviter,
+  };
 }
 
 /** @param {string} address */
@@ -127,7 +144,7 @@ function entry(delegate) {
     column(
       statement && html`<figure class="said">${statement}</figure>`,
       folded(
-        html`<span>${powerText(delegate)}: details</span>`,
+        html`<span>${powerText(delegate)}: <u>details</u></span>`,
         html`<div class="stack"><h3>Recent votes</h3>
           ${votes.length ? votes.map(voteLine) : paragraph('None yet')}
           ${paragraph(link(`accounts/${address}?kind=votes`, 'Voting history'))}
@@ -135,13 +152,14 @@ function entry(delegate) {
       ),
       paragraph(
         [
-          address !== me?.address &&
+          address !== me?.address && [
             button(
               html`Delegate votes<span class="hear"> to ${bdi(whoText(address))}</span>`,
               () => delegateVotes(address),
               'plain slim',
             ),
-          link(`send?to=${address}`, 'Send'),
+            link(`send?to=${address}`, 'Send'),
+          ],
           link(`accounts/${address}`, 'Account'),
         ],
         'row',
@@ -152,13 +170,13 @@ function entry(delegate) {
 
 /** @param {Fields} page */
 export function view({ data }) {
-  const { q, items, isPartial } = data;
+  const { q, items, isPartial, unlistedInviter } = data;
   /** @param {FormData} typed */
   const search = (typed) => goTo('delegates', typed);
   return [
     heading('Members', '', '', [
       soft(
-        'Anyone can publish a profile under any name. A delegate votes for you when you do not.',
+        'Members with a profile, under a name of their choice. A delegate votes when you do not.',
       ),
       paragraph(
         [link('profile', 'Edit your profile'), link('invitations', 'Invite members')],
@@ -173,6 +191,8 @@ export function view({ data }) {
     items.length
       ? html`<div class="members">${items.map(entry)}</div>`
       : paragraph(q ? 'No matching members.' : 'No profiles yet.'),
+    unlistedInviter &&
+      paragraph([who(unlistedInviter), ' ', sure(null, 'invited you'), ', and has no profile.']),
     more('delegates', data, 'More members', { q }),
     isPartial && soft(`This directory covers only the first ${DELEGATES_MAX} accounts.`),
     terminal('gov delegates'),

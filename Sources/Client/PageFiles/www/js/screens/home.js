@@ -65,8 +65,24 @@ const noVotes = (isNew) => emptyState('No votes are open.',
   [link('propose', isNew ? 'Make the first proposal' : 'New proposal', 'button plain'),
     isNew && link('blocks', 'Watch the validators')]);
 
-function common({ staking, treasury, validators }) {
+/**
+ * A new chain stores a starting rate, which is never paid: each epoch's end first applies the yield
+ * cap. That parameter has no proof here.
+ * @param {Record<string, any>} staking
+ */
+function inflation(staking) {
   const { bonded, supply, inflationRate } = staking;
+  const stored = percent(inflationRate, 10n ** 12n);
+  const { numerator = 0, denominator = 1 } = chain.parameter('staking.yieldMax') ?? {};
+  const minted = BigInt(bonded) * BigInt(numerator);
+  const whole = BigInt(supply) * BigInt(denominator);
+  const isCapped = numerator > 0 && minted * 10n ** 12n < BigInt(inflationRate) * whole;
+  const rate = isCapped ? percent(minted, whole) : stored;
+  return sure(rate === stored ? staking : null, rate);
+}
+
+function common({ staking, treasury, validators }) {
+  const { bonded, supply } = staking;
   // Only the balances that the node lists have a proof.
   const source = nativeOf(treasury) === '0' ? null : treasury;
   return figures([
@@ -74,8 +90,7 @@ function common({ staking, treasury, validators }) {
       'Controlled by governance'],
     ['Staked', sure(staking, chain.has(bonded)),
       `${percent(bonded, supply)} of all ${chain.symbol}`],
-    ['Annual inflation', sure(staking, percent(inflationRate, 10n ** 12n)),
-      'Paid to stakers and the treasury'],
+    ['Annual inflation', inflation(staking), 'Paid to stakers and the treasury'],
     ['Validators', validators.filter(({ seat }) => seat).length,
       link('blocks', 'Watch them live')],
   ]);

@@ -18,7 +18,7 @@ import { planAcceptance } from '../model/accounts/joining.js';
 import { isSound, stakeAfterReserve, validatorsWithCapacity } from '../model/accounts/staking.js';
 import { listDelegates } from '../model/governance/delegates.js';
 import { votingStart, warmUpEnd } from '../model/governance/governance.js';
-import { canKeepKeys, keepKey, newPhrase } from '../model/keys.js';
+import { canKeepKeys, keepKey, mayEvictKeys, newPhrase } from '../model/keys.js';
 import { lie, profileOf, verified } from '../model/light/seal.js';
 import { browserProblem, client, explained, get, pageProblem } from '../model/node.js';
 import {
@@ -128,7 +128,8 @@ function asProblem(problem) {
 async function loadStep() {
   const progress = savedProgress();
   if (['phrase', 'confirm'].includes(progress.step)) return progress;
-  if (progress.step === 'done') return { ...progress, ...(await loadMembership(progress)) };
+  if (progress.step === 'done')
+    return { ...progress, ...(await loadMembership(progress)), mayEvict: await mayEvictKeys() };
   const invite = parseInvitation(new URLSearchParams(progress.query));
   // Verification starts once the user has agreed to the link's checkpoint.
   const { invitation, ending } = await findInvitation(invite, progress.step === 'review');
@@ -487,7 +488,7 @@ function review(page) {
 }
 
 /** @param {Fields} page */
-const done = ({ data: { account, outcome, hasStake, start } }) => [
+const done = ({ data: { account, outcome, hasStake, start, mayEvict } }) => [
   heading(['Welcome to ', bdi(communityName())]),
   hasStake && votingNote(start),
   paragraph(outcome),
@@ -496,9 +497,10 @@ const done = ({ data: { account, outcome, hasStake, start } }) => [
     [link('', 'Go to Home', 'button'), link('wallet', 'Open the wallet', 'button plain')],
     'row',
   ),
-  small(
-    'Keep your recovery phrase safe. Browsers can delete a wallet after 7 days without a visit.',
-  ),
+  small([
+    'Keep your recovery phrase safe.',
+    mayEvict && ' This browser can delete your wallet after 7 days without a visit.',
+  ]),
 ];
 
 const accepted = () => [

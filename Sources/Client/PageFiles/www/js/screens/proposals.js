@@ -37,7 +37,7 @@ function controls({ q = '', status = '' }, { items, next }, isPaged) {
   return html`<form class="row" role="search" @submit="${search}">
       <label for="q" class="hear">Search proposals</label>
       <span class="field wide"><input id="q" name="q" type="search" .value="${q}"
-        placeholder="Title, number or proposer" autocomplete="off"></span>
+        placeholder="Title or number" autocomplete="off"></span>
       <button class="button plain">Search</button></form>
     <div class="filters" role="group" aria-label="Filter by status">${filters}</div>`;
 }

@@ -75,11 +75,13 @@ function summary(data) {
   const { report, unit } = data;
   /** @type {(name: unknown, value: bigint) => unknown} */
   const totalRow = (name, value) => ledgerRow(name, [ledgerAmount(data, value)], 'total');
+  /** @type {(name: unknown, value: bigint) => unknown} */
+  const partRow = (name, value) => ledgerRow(name, [ledgerAmount(data, value)], 'detail');
   /** @param {Fields} line */
   const lineRow = (line) => {
     const days = { since: utcDay(line.firstMs), until: utcDay(line.lastMs) };
     const name = entriesLink(data, prose(line.name), { ...days, category: line.category });
-    return ledgerRow(name, [ledgerAmount(data, line.amount)], 'detail');
+    return partRow(name, line.amount);
   };
   /** @param {string} name */
   const side = (name) => {
@@ -89,6 +91,7 @@ function summary(data) {
     return [totalRow(entriesLink(data, name, { category }), total(lines)), lines.map(lineRow)];
   };
   const receipts = total(linesOf(report, 'income.receipt'));
+  const setAside = total(report.budgets, 'closing');
   return section('summary', 'Income and spending', [
     ledger(
       ['Treasury and budgets', untranslated(unit.symbol.toUpperCase())],
@@ -98,14 +101,15 @@ function summary(data) {
         side('Spending'),
         linesOf(report, 'unrecorded').length > 0 && side('Unrecorded'),
         totalRow('Closing balance', report.closing.balance),
+        setAside > 0n && [
+          partRow('In the treasury', BigInt(report.closing.balance) - setAside),
+          partRow('In budgets, grants and streams', setAside),
+        ],
       ],
     ),
     receipts > 0n &&
       small(`Income includes ${inUnits(receipts, unit)} of refunds and other receipts of budgets.
         Spending is shown before refunds.`),
-    total(report.budgets, 'closing') > 0n &&
-      small(`Budgets, grants and streams hold ${inUnits(total(report.budgets, 'closing'), unit)}
-        of the closing balance.`),
   ]);
 }
 

@@ -75,7 +75,7 @@ function settings(page) {
 
 /** @param {{data: {mayEvict: boolean}}} page */
 const evictionWarning = ({ data }) => data.mayEvict && caution('care small',
-  'This browser may delete your wallet.', `Safari does so after 7 days without a visit. Keep your
+  'This browser may delete your wallet.', `It can do so after 7 days without a visit. Keep your
   recovery phrase and account addresses on paper.`);
 
 const testWalletNotice = () => caution('care small', 'This is a test wallet.', [

@@ -10,9 +10,11 @@ import {
   wire,
   withSignatures,
 } from '../../client/index.js';
-import { pageProblem } from '../node.js';
+import { unitOf } from '../light/seal.js';
+import { get, pageProblem } from '../node.js';
 import { chain, membershipIn } from '../session.js';
 import { withStorageLock } from '../storage.js';
+import { inUnits } from '../text/format.js';
 import {
   executeAtOnce,
   hasMotionChanged,
@@ -92,6 +94,36 @@ function memoOf(run, { rows }) {
 /** @type {(run: Run, batch: Batch) => Promise<Fields>} */
 export const planBatch = (run, batch) =>
   plan(run.sender, batchActions(run, batch), { memo: memoOf(run, batch) });
+
+/** @type {(payer: string, actions: Fields[], costs: bigint) => Promise<void>} */
+async function checkBalances(payer, actions, costs) {
+  for (const { asset, amount } of (await get(`accounts/${payer}`)).balances) {
+    const needed =
+      totalAmount(actions.filter((each) => (each.asset ?? 0) === asset)) + (asset ? 0n : costs);
+    if (needed <= BigInt(amount)) continue;
+    const unit = await unitOf(asset);
+    const total = `${inUnits(needed, unit)}${actions.length ? '' : ' for fees and deposits'}`;
+    const problem = pageProblem(
+      'funds',
+      `This list needs ${total}, but only ${inUnits(amount, unit)} is available.`,
+    );
+    throw Object.assign(problem, { payer, missing: !asset && needed - BigInt(amount) });
+  }
+}
+
+/**
+ * Each dry run covers one batch, so only the total shows whether the list would stop halfway.
+ * @param {string} sender
+ * @param {Fields[]} actions those that the sender's own balance pays
+ * @param {bigint} costs fees and storage deposits
+ * @param {Fields[]} motions their author pays the costs, and a deposit for each
+ */
+export async function checkFunds(sender, actions, costs, motions) {
+  if (!motions.length) return checkBalances(sender, actions, costs);
+  await checkBalances(sender, actions, 0n);
+  const deposits = motions.reduce((sum, { deposit }) => sum + BigInt(deposit ?? 0), 0n);
+  return checkBalances(motions[0].member, [], costs + deposits);
+}
 
 const changedProblem = () =>
   pageProblem(

@@ -51,7 +51,8 @@ function linesOf(proposal, votes, isReduced) {
     const lacks = () => `${chain.lacks((whole * n + d - 1n) / d - value)} short`;
     return {
       id, name, isMet, needed: numerator / denominator,
-      share: percent(value, whole), of: isApproval ? 'non-abstaining votes' : 'eligible stake',
+      share: value > 0n && 1000n * value < whole ? 'under 0.1%' : percent(value, whole),
+      of: isApproval ? 'non-abstaining votes' : 'eligible stake',
       threshold: `${id === 'approve' ? 'more than ' : ''}${ratioPercent(ratio)} required`,
       state: isMet ? '' : !isApproval ? lacks() : 'Too little support',
     };

@@ -105,7 +105,7 @@ const count = (number, name) => `${number} ${name}${number === 1 ? '' : 's'}`;
 /** `9 days`, `1 day 4 hours`, `40 seconds`: the greatest unit, and the next one below two of it. */
 export function duration(milliseconds) {
   const index = units.findIndex(([, length]) => milliseconds >= length);
-  if (index < 0) return `${Math.max(1, Math.round(milliseconds / 100)) / 10} seconds`;
+  if (index < 0) return count(Math.max(1, Math.round(milliseconds / 100)) / 10, 'second');
   const [name, length] = units[index];
   const number = Math.floor(milliseconds / length);
   const [small, smallLength] = units[index + 1] ?? [];
@@ -127,7 +127,15 @@ export function exactDuration(milliseconds) {
   }).join(' ');
 }
 
-export const left = (time) => (time > chainNow() ? `${duration(away(time))} left` : 'ends now');
+/**
+ * Rounds down, except that a period of several days keeps its full length for its first hour.
+ * @param {number} time
+ */
+export function left(time) {
+  if (!(time > chainNow())) return 'ends now';
+  const span = away(time);
+  return `${duration(span > 2 * 86_400_000 ? span + 3_600_000 : span)} left`;
+}
 
 /**
  * A duration as forms and the CLI accept it.

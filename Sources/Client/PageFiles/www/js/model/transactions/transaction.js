@@ -7,6 +7,7 @@ import { signWithPasskey } from '../accounts/passkeys.js';
 import { client, get, pageProblem, post } from '../node.js';
 import { chain, keyring, membershipIn } from '../session.js';
 import { capital, duration } from '../text/format.js';
+import { isFundedAfterWait, totalAmount } from '../treasury/streams.js';
 
 /** Matches `Motion.defaultLifetime`. */
 const MOTION_LIFETIME_MS = 14 * 86_400_000;
@@ -111,6 +112,21 @@ function listTitle(actions) {
   return capital(words) + (actions.length > 1 ? ` (${actions.length} actions)` : '');
 }
 
+/**
+ * A node simulates a motion at today's allowance, which grows during the motion's wait. Only plain
+ * payments from one budget qualify, because the dry run has stopped before any later action.
+ * @type {(run: Record<string, any>, actions: any[], delay?: number) => Promise<boolean>}
+ */
+async function awaitsAllowance({ code }, actions, delay) {
+  if (code !== 'stream.above_allowance' || !delay) return false;
+  const [{ stream }] = actions;
+  return actions.every((each) => each.type === 'payFromStream' && each.stream === stream)
+    && isFundedAfterWait(await get(`streams/${stream}`), totalAmount(actions), delay);
+}
+
+const ALLOWANCE_WARNING = 'The budget will have enough only during the motion’s wait, so the dry '
+  + 'run could not check every payment.';
+
 /** The plan's simulation gets the effects of the motion's actions, which need the review. */
 async function requestMotion({ address: committee, member }, actions, memo, feePayer) {
   // Only an earlier release's list without a note is signed with the default title.
@@ -118,8 +134,10 @@ async function requestMotion({ address: committee, member }, actions, memo, feeP
   const opening = { type: 'openMotion', committee, title, actions, expires: MOTION_LIFETIME_MS };
   const [run, { threshold, delay }] =
     await Promise.all([simulateMotion(opening, member), get(`committees/${committee}`)]);
-  if (run.code !== 'ok') throw new Problem({ ...run, detail: run.error }, 422);
-  const { events, proposals, deposit, warnings = [] } = run;
+  const isEarly = await awaitsAllowance(run, actions, delay);
+  if (run.code !== 'ok' && !isEarly) throw new Problem({ ...run, detail: run.error }, 422);
+  const { events, proposals, deposit } = run;
+  const warnings = [...run.warnings ?? [], ...isEarly ? [ALLOWANCE_WARNING] : []];
   const withMotion = (planned) => ({
     ...planned,
     simulation: { ...planned.simulation, events, proposals, warnings: [] },

@@ -1,6 +1,7 @@
 // Schedules and milestones of treasury streams.
 
 import { wire } from '../../client/index.js';
+import { chainNow } from '../clock.js';
 import { date, inUnits } from '../text/format.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -35,24 +36,44 @@ function vestingTime({ amount, startMs, cliffMs, endMs }, wanted) {
 }
 
 /**
- * Why a budget cannot pay `amount` now, if it cannot.
+ * When a linear budget will have `amount` available; null if it ends first, or has tranches.
+ * @type {(budget: Stream, amount: bigint) => number | null}
+ */
+function fundedFrom({ managed, schedule, claimed, total }, amount) {
+  const wanted = BigInt(claimed) + amount;
+  if (schedule.tranches || wanted > BigInt(total)) return null;
+  // Dates show whole minutes.
+  const fromMs = Math.ceil(vestingTime(schedule, wanted) / 60_000) * 60_000;
+  return fromMs < managed?.expiresMs ? fromMs : null;
+}
+
+/**
+ * Whether a budget will have `amount` when a motion that opens now has waited for `delay`.
+ * @type {(budget: Stream, amount: bigint, delay?: number) => boolean}
+ */
+export function isFundedAfterWait(budget, amount, delay) {
+  if (!delay) return false;
+  const [fromMs, endMs] = [fundedFrom(budget, amount), chainNow() + delay];
+  return fromMs !== null && fromMs <= endMs && endMs < budget.managed?.expiresMs;
+}
+
+/**
+ * Why a budget cannot pay `amount` now, or after its manager's wait, if it cannot.
  * @param {Stream} budget
  * @param {bigint} amount
  * @param {{symbol: string, decimals: number}} unit
  * @param {number} [delay] how long the manager's motions wait
  */
-export function budgetShortfall({ managed, schedule, claimed, total }, amount, unit, delay) {
-  if (amount <= BigInt(managed?.available)) return null;
-  const wanted = BigInt(claimed) + amount;
+export function budgetShortfall(budget, amount, unit, delay = 0) {
+  const { managed } = budget;
+  if (amount <= BigInt(managed?.available) || isFundedAfterWait(budget, amount, delay)) return null;
   const now = `This budget has only ${inUnits(managed?.available, unit)} available.`;
-  if (schedule.tranches || wanted > BigInt(total)) return `${now} Pay a smaller amount.`;
-  // Dates show whole minutes.
-  const fromMs = Math.ceil(vestingTime(schedule, wanted) / 60_000) * 60_000;
-  if (fromMs >= managed?.expiresMs) return `${now} Pay a smaller amount.`;
-  const later = `${inUnits(amount, unit)} from ${date(fromMs)}`;
-  return delay
-    ? `${now} A motion needs its funds before its wait begins, so you can open one for ${later}.`
-    : `${now} You can pay ${later}.`;
+  const fromMs = fundedFrom(budget, amount);
+  if (fromMs === null) return `${now} Pay a smaller amount.`;
+  if (delay && chainNow() + delay >= managed?.expiresMs)
+    return `${now} It expires before a motion’s wait would end.`;
+  const later = `${inUnits(amount, unit)} from ${date(fromMs - delay)}`;
+  return `${now} You can ${delay ? 'open a motion for' : 'pay'} ${later}.`;
 }
 
 /**
