@@ -125,7 +125,8 @@ class Story:
         self.cli("stake delegate validator1 100alt --from alice -y")
         self.cli("devnet warp 12h")
         self.alice = self.restore(self.net.page, "alice")
-        self.propose("budget", {"manager": self.crew, "amount": "200", "expires": "13 months"})
+        budget = {"manager": self.crew, "amount": "200", "over": "", "expires": "13 months"}
+        self.propose("budget", budget)
         milestones = {
             "0.label": "design",
             "0.amount": "20",

@@ -37,6 +37,16 @@ SubtleCrypto.prototype.importKey = function (format, key, kind, ...rest) {
   return Promise.reject(new DOMException('Unrecognized name', 'NotSupportedError'));
 };
 """
+HEADER_FAULTS = """
+const tabs = [...document.querySelectorAll('.top nav a')];
+const isClipped = (each) =>
+  each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight + 2;
+return [
+  ...[...document.querySelectorAll('.brand bdi, .switcher summary bdi')].filter(isClipped),
+  ...tabs.filter(({ offsetTop }) => offsetTop !== tabs[0].offsetTop),
+  ...tabs.filter((each) => getComputedStyle(each).textDecorationLine !== 'none'),
+].map(({ textContent }) => textContent);
+"""
 TOO_OLD = "This browser is too old"
 UNEXPECTED = "The app met an unexpected error"
 
@@ -69,6 +79,11 @@ def try_the_chain(story: Story) -> None:
     sign(browser, "Vote recorded")
     browser.press("Wallet")
     story.see("try-wallet", "This is a test wallet")
+    browser.look(360, "light")
+    browser.press("Explorer")
+    browser.wait("Explorer", ".top nav [aria-current]")
+    equal(browser.run(HEADER_FAULTS), [])
+    browser.look(1280, "light")
 
 
 def share_the_faucet(story: Story) -> None:
