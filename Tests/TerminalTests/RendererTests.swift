@@ -73,6 +73,19 @@ import Testing
         }
     }
 
+    @Test(arguments: ["\u{115F}", "\u{1100}", "\u{93E}", " ", "x"], [80, nil] as [Int?])
+    func `padding cannot push a forged field to the start of a row`(part: String, columns: Int?) {
+        for count in 1..<90 {
+            let text = "Fix" + String(repeating: part, count: count) + "  Fee  0.001 ALT"
+            let renderer = Renderer(columns: columns)
+            let rows = renderer.render([.title(text), .field("memo", text)])
+            #expect(!rows.contains { $0.contains("Fee  ") })
+            for row in renderer.render([.quote(text)]) {
+                #expect(row.unicodeScalars.reduce(0) { $0 + ($1.isASCII ? 1 : 2) } <= 80)
+            }
+        }
+    }
+
     @Test func `an excerpt says how much is left`() {
         let rows = Renderer().render([.quote("a\n\nb\nc\nd", linesMax: 2)])
         #expect(rows == ["  > a", "  > b", "  (2 more lines)"])

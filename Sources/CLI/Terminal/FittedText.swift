@@ -62,15 +62,15 @@ public enum FittedText {
         return rows + [row]
     }
 
-    /// Rows that never exceed the width, broken at spaces where possible. A character outside ASCII
-    /// counts as two columns, because terminals disagree about many.
+    /// Rows that never exceed the width in any terminal, broken at spaces where possible.
     static func broken(_ text: String, width: Int) -> [String] {
         var (rows, rest) = ([String](), text[...])
         repeat {
             var count = 0
             var row = rest.prefix {
-                count += $0.isASCII ? 1 : 2
-                return count <= max(2, width)
+                let isFirst = count == 0
+                count += $0.columnCountMax
+                return count <= width || isFirst
             }
             let space = row.endIndex < rest.endIndex ? row.lastIndex(of: " ") : nil
             if let space { row = row[..<space] }
@@ -78,6 +78,15 @@ public enum FittedText {
             rest = rest[row.endIndex...].dropFirst(space == nil ? 0 : 1)
         } while !rest.isEmpty
         return rows
+    }
+
+    /// Wide gaps could imitate a field wherever a terminal or a pager wraps the line.
+    static func singleSpaced(_ text: String) -> String {
+        var result = ""
+        for character in text where !character.isBlank || result.last != " " {
+            result.append(character.isBlank ? " " : character)
+        }
+        return result
     }
 
     /// A command, or one word such as an address, a hash, a path or a URL.
@@ -125,7 +134,24 @@ public enum FittedText {
 extension Character {
     /// Whitespace, the Braille blank and the Hangul fillers.
     fileprivate var isBlank: Bool {
-        isWhitespace || ["\u{2800}", "\u{115F}", "\u{1160}", "\u{3164}", "\u{FFA0}"].contains(self)
+        isWhitespace
+            || spacingScalars.allSatisfy {
+                [0x2800, 0x115F, 0x1160, 0x3164, 0xFFA0].contains($0.value)
+            }
+    }
+
+    /// Terminals disagree about much outside ASCII, and many draw each part of a cluster.
+    var columnCountMax: Int {
+        isASCII ? 1 : Swift.max(2, spacingScalars.reduce(0) { $0 + ($1.isASCII ? 1 : 2) })
+    }
+
+    /// The first scalar, and the others that take columns of their own.
+    fileprivate var spacingScalars: [Unicode.Scalar] {
+        let overlaid: [Unicode.GeneralCategory] = [.nonspacingMark, .enclosingMark, .format]
+        return unicodeScalars.prefix(1)
+            + unicodeScalars.dropFirst().filter {
+                !overlaid.contains($0.properties.generalCategory)
+            }
     }
 }
 
@@ -133,12 +159,16 @@ extension StringProtocol {
     /// How many columns of a terminal the text takes: East Asian characters and emoji take two.
     public var columnCount: Int {
         reduce(0) { sum, character in
-            guard let scalar = character.unicodeScalars.first else { return sum }
-            let isWide =
-                scalar.properties.isEmojiPresentation
-                || character.unicodeScalars.contains("\u{FE0F}")
-                || wideBlocks.contains { $0.contains(scalar.value) }
-            return sum + (isWide ? 2 : 1)
+            guard !character.isASCII else { return sum + 1 }
+            let scalars = character.spacingScalars
+            let isEmoji =
+                scalars.allSatisfy(\.properties.isEmoji)
+                && (scalars[0].properties.isEmojiPresentation
+                    || character.unicodeScalars.contains("\u{FE0F}"))
+            guard !isEmoji else { return sum + 2 }
+            return scalars.reduce(sum) { sum, scalar in
+                sum + (wideBlocks.contains { $0.contains(scalar.value) } ? 2 : 1)
+            }
         }
     }
 }

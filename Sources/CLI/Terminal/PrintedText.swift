@@ -19,8 +19,12 @@ func printable(_ text: String, keeping kept: Set<Unicode.Scalar>) -> String {
         let isShown = kept.contains(scalar) || isPrintable(scalar, after: previous, before: next)
         result.append(isShown ? scalar : "\u{FFFD}")
     }
-    return String(result)
+    // One character can have any number of parts, and no layout could break it.
+    return String(String(result).map { $0.columnCountMax > characterColumnsMax ? "\u{FFFD}" : $0 })
 }
+
+/// Enough for the longest emoji sequence.
+private let characterColumnsMax = 12
 
 private func isPrintable(
     _ scalar: Unicode.Scalar, after previous: Unicode.Scalar?, before next: Unicode.Scalar?

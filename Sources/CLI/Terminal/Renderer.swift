@@ -63,7 +63,7 @@ public struct Renderer: Sendable {
             var start = margin + name + padding + Self.gap
             var (text, indent) = (value[...], margin.count + labelWidth + Self.gap.count)
             // The last cell wraps in its own column, unless that is narrow.
-            let last = printable(cells.last ?? "")
+            let last = printableCell(cells.last ?? "")
             let leading = value.dropLast(last.count)
             if !last.isEmpty, value.hasSuffix(last), let columns,
                 indent + leading.columnCount <= columns / 3
@@ -97,7 +97,7 @@ public struct Renderer: Sendable {
         var values: [String] = []
         var rest = lines[...]
         while let first = rest.first {
-            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map { printable($0) } }
+            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map(printableCell) }
             values += grid.isEmpty ? [first.printableValue] : aligned(grid)
             rest = rest.dropFirst(max(1, grid.count))
         }
@@ -127,12 +127,19 @@ public struct Renderer: Sendable {
     }
 }
 
+private func printableCell(_ text: String) -> String { FittedText.singleSpaced(printable(text)) }
+
 extension Line {
     fileprivate var isGap: Bool { if case .text = content { value.isEmpty } else { false } }
 
     /// Only plain text can have several lines.
     fileprivate var printableValue: String {
-        if case .text = content { printable(value, keeping: ["\n"]) } else { printable(value) }
+        switch content {
+        case .text: printable(value, keeping: ["\n"])
+        case .field: printableCell(value)
+        case .sentence where style == .strong: printableCell(value)
+        case .sentence, .verbatim, .quote, .table: printable(value)
+        }
     }
 
     fileprivate var cells: [String] {

@@ -202,7 +202,7 @@ package struct AssetCommand: ParsableCommand {
             let found = try await client.get(Routes.asset, asset.lowercased())
             options.output.show(found, id: "\(found.asset)") {
                 [
-                    Line.field("asset", "\(found.asset)  \(printable(found.symbol))"),
+                    Line.cells("asset", ["\(found.asset)", printable(found.symbol)]),
                     .field("name", found.name.map(printable) ?? "-"),
                     .field("decimals", "\(found.decimals)"),
                     .field("supply", "\(found.supplyText)"),

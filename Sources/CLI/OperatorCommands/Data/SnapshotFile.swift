@@ -223,7 +223,7 @@ extension SnapshotManifest {
         let bytes = (facts?[.size] as? NSNumber)?.uint64Value ?? 0
         output.show(json(bytes: bytes), id: "\(height)") {
             [
-                Line.field("height", "\(height)  \(TimeText.print(header.timestamp))"),
+                Line.cells("height", ["\(height)", TimeText.print(header.timestamp)]),
                 .field("block", "\(header.hash)"), .field("state", "\(header.stateRoot)"),
                 .field("genesis", "\(header.genesisHash)"),
                 .field("size", "\(sizeText(bytes: bytes))"),

@@ -56,7 +56,7 @@ extension SignerCommand {
             if let networkKey { rows.append(("network", networkKey)) }
             for node in settings.nodes {
                 let role = node.name == settings.active ? "active" : "standby"
-                rows.append((role, "\(node.name)  \(node.id.hex)"))
+                rows.append((role, "\(node.name) \(node.id.hex)"))
                 if let contact = snapshot?[node.name] { rows.append(("", text(contact))) }
             }
             rows += problems.map { ($0.severity, "\($0.message) \($0.advice)") }

@@ -78,7 +78,7 @@ extension GovernanceCommand {
             }
             lines += revision.conditions.map { .field("only if", text.condition($0)) }
             lines += revision.documents.map {
-                .field("document", "\(printable($0.name))  \($0.length) bytes  \($0.root)")
+                .cells("document", [printable($0.name), "\($0.length) bytes", "\($0.root)"])
             }
             // A fixed label column keeps unchanged lines equal, and the JSON as it was released.
             return Renderer().render(lines, after: [.field("document", "")])

@@ -16,8 +16,8 @@ extension ProposalView {
             let deposit =
                 candidate.deposit > .zero ? ", deposit \(chain.text(candidate.deposit))\(loss)" : ""
             return [
-                Line.field(
-                    "candidate", "\(index + 1)  \(names.long(candidate.account.text))\(deposit)"),
+                Line.cells(
+                    "candidate", ["\(index + 1)", names.long(candidate.account.text) + deposit]),
                 .quote(words.joined(separator: " ")),
             ]
         }
