@@ -135,7 +135,11 @@ def defer_one_recipient(net: DAO) -> None:
         for _ in range(2):
             net.run(command)
         equal((box.texts(), box.other_messages), (replay(net, "").field("text"), []))
-        box.other_reply = OK
+        box.other_reply, box.logins = OK, []
+        (net.directory / "password").write_text("wrong")
+        net.expect_error(command, "535")
+        equal(len(box.logins), 1)
+        (net.directory / "password").write_text(PASSWORD)
         for _ in range(2):
             net.run(command)
     late = [email.message_from_bytes(each)["Message-ID"] for each in box.other_messages]

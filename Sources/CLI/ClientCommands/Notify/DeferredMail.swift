@@ -1,25 +1,32 @@
 import AlthingClient
 import Terminal
 
-/// A message that the server accepted for the other recipients, but deferred for this one.
+/// A message that the server deferred for one of several recipients.
 struct DeferredMail: Codable, Equatable {
     static let countMax = 500
 
     let recipient: String
-    let message: String
+    /// The message, and then its form without a title, in case a spam filter refuses the first.
+    let messages: [String]
 }
 
 extension MailingList {
     /// - Returns: whether the message is settled: delivered, or refused permanently.
-    func retry(_ mail: DeferredMail) async -> Bool {
+    /// - Throws: `DeliveryFailure` if the login is refused.
+    func retry(_ mail: DeferredMail) async throws -> Bool {
+        guard let message = mail.messages.first else { return true }
         do {
-            try await transport.send(mail.message, from: sender, to: [mail.recipient])
+            try await transport.send(message, from: sender, to: [mail.recipient])
             return true
         } catch {
+            guard error.kind != .login else { throw failure(error) }
+            if error.kind == .content, mail.messages.count > 1 {
+                let rest = Array(mail.messages.dropFirst())
+                return try await retry(DeferredMail(recipient: mail.recipient, messages: rest))
+            }
             let isRefused = error.kind == .content || error.kind == .setup && error.recipient != nil
-            Console.note(
-                "warning: cannot send mail to \(mail.recipient): \(printable(error.cause)); "
-                    + (isRefused ? "skipping this recipient" : "retrying later"))
+            let next = isRefused ? "skipping this recipient" : "retrying later"
+            Console.note("warning: \(failure(error).error.message); \(next)")
             return isRefused
         }
     }
@@ -46,7 +53,7 @@ extension Notifier {
         }
         var failing: Set<String> = []
         for mail in progress.state.deferred ?? [] where !failing.contains(mail.recipient) {
-            if await list.retry(mail) {
+            if try await list.retry(mail) {
                 try progress.update { $0.deferred?.removeAll { $0 == mail } }
             } else {
                 failing.insert(mail.recipient)

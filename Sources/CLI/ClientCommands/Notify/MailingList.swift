@@ -17,42 +17,45 @@ struct MailingList: NoticeDestination {
     var identity: String { "mailto:" + recipients.sorted().joined(separator: ",") }
 
     func deliver(_ notice: ChainNotice) async throws -> [DeferredMail] {
-        try await deliver(notice, to: recipients)
+        var (current, envelope, deferred) = (notice, recipients, [DeferredMail]())
+        while !envelope.isEmpty {
+            do {
+                try await transport.send(message(current), from: sender, to: envelope)
+                break
+            } catch {
+                // A title that trips a spam filter must not block all later notices.
+                if error.kind == .content, current.title != nil {
+                    current = notice.withoutTitle
+                    continue
+                }
+                guard let refused = error.recipient, error.kind != .login else {
+                    throw failure(error)
+                }
+                envelope.removeAll { $0 == refused }
+                let isDeferred = error.kind == .temporary
+                // If the server takes it for nobody, the notice is retried or fails as a whole.
+                guard !envelope.isEmpty || !isDeferred && !deferred.isEmpty else {
+                    throw failure(error)
+                }
+                let next = isDeferred ? "deferring" : "skipping"
+                Console.note("warning: \(failure(error).error.message); \(next) this recipient")
+                guard isDeferred else { continue }
+                let forms = notice.title == nil ? [notice] : [notice, notice.withoutTitle]
+                deferred.append(DeferredMail(recipient: refused, messages: forms.map(message)))
+            }
+        }
+        return deferred
     }
 
-    private func deliver(_ notice: ChainNotice, to envelope: [String]) async throws
-        -> [DeferredMail]
-    {
-        do {
-            try await transport.send(message(notice), from: sender, to: envelope)
-            return []
-        } catch {
-            // A title that trips a spam filter must not block all later notices.
-            if error.kind == .content, notice.title != nil {
-                var plain = notice
-                (plain.title, plain.text) = (nil, notice.headline + ".")
-                return try await deliver(plain, to: envelope)
-            }
-            let (host, refused) = (transport.server.host ?? "", error.recipient)
-            let target = refused.map { " to \($0)" } ?? ""
-            let text = "cannot send mail\(target) through \(host): \(printable(error.cause))"
-            let others = envelope.filter { $0 != refused }
-            if error.kind == .setup, refused != nil, !others.isEmpty {
-                Console.note("warning: \(text); skipping this recipient")
-                return try await deliver(notice, to: others)
-            }
-            if error.kind == .temporary, let refused, !others.isEmpty {
-                let deferred = try await deliver(notice, to: others)
-                Console.note("warning: \(text); deferring this recipient")
-                return deferred + [DeferredMail(recipient: refused, message: message(notice))]
-            }
-            // systemd does not restart after a usage error, which avoids an account lockout.
-            throw DeliveryFailure(
-                error: CommandError(
-                    "mail.failed", text, hint: Self.hint(for: error.cause),
-                    exit: error.kind == .login ? .usage : .failed),
-                retrySeconds: error.kind == .temporary ? 0 : nil)
-        }
+    func failure(_ error: MailTransport.Failure) -> DeliveryFailure {
+        let (host, target) = (transport.server.host ?? "", error.recipient.map { " to \($0)" })
+        // systemd does not restart after a usage error, which avoids an account lockout.
+        return DeliveryFailure(
+            error: CommandError(
+                "mail.failed",
+                "cannot send mail\(target ?? "") through \(host): \(printable(error.cause))",
+                hint: Self.hint(for: error.cause), exit: error.kind == .login ? .usage : .failed),
+            retrySeconds: error.kind == .temporary ? 0 : nil)
     }
 
     private static func hint(for cause: String) -> String {
@@ -97,5 +100,13 @@ struct MailingList: NoticeDestination {
         (formatter.locale, formatter.timeZone) = (Locale(identifier: "en_US_POSIX"), .gmt)
         formatter.dateFormat = "EEE, d MMM yyyy HH:mm:ss Z"
         return formatter.string(from: .now)
+    }
+}
+
+extension ChainNotice {
+    fileprivate var withoutTitle: ChainNotice {
+        var plain = self
+        (plain.title, plain.text) = (nil, headline + ".")
+        return plain
     }
 }
