@@ -88,7 +88,7 @@ import Testing
 }
 
 extension ScanCache {
-    fileprivate func scan(of subject: Subject, at version: UInt64) -> [UInt8]? {
+    func scan(of subject: Subject, at version: UInt64) -> [UInt8]? {
         withScan(of: subject, at: version) { Array($0.bytes[$0.range]) }
     }
 }

@@ -30,7 +30,7 @@ extension Ledger {
             preconditionFailure("a genesis without problems is a state: \(error)")
         }
         // Benchmarks measure a settled chain, not its first blocks.
-        while !holders.isEmpty, genesis.parameters.revision.linksStakeKeys,
+        while !holders.isEmpty, genesis.revision.linksStakeKeys,
             !KeyLinks.isComplete(in: state)
         {
             KeyLinks.extend(in: &state)

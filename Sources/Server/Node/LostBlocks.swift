@@ -57,10 +57,9 @@ struct LostBlocks: Hashable, Sendable {
             message: "the node has lost blocks that it signed after block \(current.head.height). "
                 + "It is the chain's only validator, and will not sign conflicting blocks",
             advice: "stop the node and restore the data directory from a backup, or connect to a "
-                + "node that has the blocks. If that node has only some, remove "
-                + "signer/signed-votes and run "
-                + "`althing validator resume --node-home HOME --node URL`. "
-                + "Otherwise they are lost permanently: to continue "
+                + "node that has the blocks. If that node has only some, let this one sync them, "
+                + "and restart the chain from a snapshot: see `althing genesis continue --help`. "
+                + "If no other node exists, they are lost permanently: to continue "
                 + "from an older backup, remove signer/signed-votes and start with "
                 + "--i-lost-state. Without any backup, start a new chain in a new home")
     }

@@ -5,6 +5,7 @@ extension BlockStore where Disk == NodeTables {
     /// Runs a pruner to its end in a stopped node. Deleting first writes tombstones, so on a nearly
     /// full disk it frees space between its steps.
     ///
+    /// - Precondition: no state is open, because it would keep the deleted rows.
     /// - Parameter freeBytes: the disk's free space.
     /// - Returns: false if it stopped early because it could not free enough.
     public func prune(
@@ -13,6 +14,7 @@ extension BlockStore where Disk == NodeTables {
         let database = tables.database
         // A background compaction could take the remaining space.
         database.pauseCompactions()
+        defer { database.compact() }
         while pruner.step(oldestSnapshot: oldestSnapshot) {
             guard freeBytes() < Database.openingBytesMin else { continue }
             database.emptyLog()

@@ -13,7 +13,7 @@ public final class DatabaseSnapshot: @unchecked Sendable {
     private let readOptions: ReadOptions
     /// A cursor pins memtables, so only the node's own reads of the state keep theirs: those
     /// snapshots are replaced with every block.
-    private let idleCursors = Mutex<[RangeCursor]>([])
+    private let idleCursors = Mutex<[RangeCursor]?>([])
 
     init(_ database: Database) {
         self.database = database
@@ -24,7 +24,7 @@ public final class DatabaseSnapshot: @unchecked Sendable {
     }
 
     deinit {
-        idleCursors.withLock { $0 = [] }
+        stopKeepingCursors()
         // Safe because iterators hold the object, so none is left, and no read goes on.
         unsafe rocksdb_release_snapshot(database.handle, handle)
     }
@@ -57,13 +57,17 @@ public final class DatabaseSnapshot: @unchecked Sendable {
 
     private func takeCursor(_ scope: RangeCursor.Scope) -> RangeCursor? {
         idleCursors.withLock { idle in
-            idle.lastIndex { $0.scope == scope }.map { idle.remove(at: $0) }
+            guard let index = idle?.lastIndex(where: { $0.scope == scope }) else { return nil }
+            return idle?.remove(at: index)
         }
     }
 
     fileprivate func keep(_ cursor: RangeCursor) {
-        idleCursors.withLock { if $0.count < Self.idleCursorsMax { $0.append(cursor) } }
+        idleCursors.withLock { if $0?.count ?? 0 < Self.idleCursorsMax { $0?.append(cursor) } }
     }
+
+    /// Call this before you hold the snapshot for long.
+    func stopKeepingCursors() { idleCursors.withLock { $0 = nil } }
 }
 
 /// Rows in key order. A failed read ends the process.

@@ -82,6 +82,7 @@ struct StoredValues: Sendable {
 
     /// All entries, in the order of their rows.
     func pages() -> AnyIterator<[StateEntry]> {
+        rows.stopKeepingCursors()
         var (columns, lower) = ([.accounts, main], [UInt8]())
         return AnyIterator {
             while let column = columns.last {

@@ -72,7 +72,8 @@ def full_disk(cluster):
 
 @trial
 def prune_on_a_nearly_full_disk(cluster):
-    parameters = {"consensus.epochLength": 16, "consensus.idleInterval": "20ms"}
+    parameters = {"consensus.epochLength": 16}
+    parameters |= {"consensus.blockInterval": "20ms", "consensus.idleInterval": "20ms"}
     settings = {"disk.keep": "archive", "snapshots.interval": 16}
     (node,) = cluster.found((100_000,), kind="dev", parameters=parameters, settings=settings)
     node.start().wait_height(700)
@@ -213,13 +214,16 @@ def follower_lacks_last_blocks(cluster):
     follower.start()
     node.wait_height(goal)
     halt = node.status()["halt"]
-    equal(halt["kind"], "lostBlocks")
+    assert halt["kind"] == "lostBlocks" and "genesis continue" in halt["advice"], halt
 
-    node.stop()
-    (node.home / "signer/signed-votes").unlink()
-    print(cluster.attempt(f"validator resume --node-home {node.home} --node {follower.api} --yes"))
-    node.start()
-    node.wait_blocks(3)
+    for each in node, follower:
+        each.stop()
+    node.output("snapshot create last.snapshot")
+    cluster.output("genesis continue last.snapshot --write-to restart.json")
+    for each in node, follower:
+        each.output("snapshot restore last.snapshot --genesis restart.json")
+    cluster.start(node, follower)
+    follower.wait_height(goal + 5)
 
 
 @trial

@@ -156,7 +156,7 @@ package struct DatabaseCommand: ParsableCommand {
             }
             let before = bytes(below: home.folder.database)
             let snapshot = home.folder.snapshots.all().last?.manifest.height
-            let (first, lowest, isComplete) = try home.change { blocks, _ in
+            let (first, lowest, isComplete) = try home.changeBlocks { blocks in
                 // RocksDB tells its caller nothing of damage that a merge meets.
                 try home.checkRows(blocks)
                 let first = blocks.lowest
@@ -171,10 +171,6 @@ package struct DatabaseCommand: ParsableCommand {
                     "db.space",
                     "the disk filled up while pruning; the oldest block is now \(lowest)",
                     hint: "free some space, and run this command again to continue", exit: .storage)
-            }
-            // Tables keep every row that a state which is open could still read.
-            try home.files.whileStopped {
-                try home.mapped { try Database(path: home.folder.database).compact() }
             }
             let after = bytes(below: home.folder.database)
             let json = JSON.object([

@@ -71,11 +71,27 @@ struct StoredHome {
         }
     }
 
+    /// Holds no state open, which would keep every row that `work` deletes.
+    func changeBlocks<Result>(_ work: (BlockStore<NodeTables>) throws -> Result) throws -> Result {
+        guard files.exists(folder.database) else { throw noData }
+        return try files.whileStopped { try openBlocks(folder.database, work) }
+    }
+
     /// - Parameter needsHistory: migrates a database of an older format, which otherwise stays as
     ///   its release wrote it.
     func open<Result>(
         _ path: String, needsHistory: Bool = false,
         _ work: (BlockStore<NodeTables>, Snapshot) throws -> Result
+    ) throws -> Result {
+        try openBlocks(path, needsHistory: needsHistory) { blocks in
+            guard let state = blocks.tables.state() else { throw noData }
+            return try work(blocks, state)
+        }
+    }
+
+    private func openBlocks<Result>(
+        _ path: String, needsHistory: Bool = false,
+        _ work: (BlockStore<NodeTables>) throws -> Result
     ) throws -> Result {
         try mapped {
             let failure = StorageFailureHandler.exit.naming(folder.database)
@@ -85,7 +101,7 @@ struct StoredHome {
                     path, failure: failure, progress: .console)
                 : Database(path: path, createIfMissing: false, failure: failure)
             let blocks = BlockStore(NodeTables(database: database))
-            guard let found = blocks.genesisHash, let state = blocks.tables.state() else {
+            guard let found = blocks.genesisHash, blocks.tables.states.status != nil else {
                 throw noData
             }
             guard found == genesis.hash else {
@@ -93,7 +109,7 @@ struct StoredHome {
                     .genesisMismatch(path: folder.database, expected: genesis.hash, found: found),
                     home: files)
             }
-            return try work(blocks, state)
+            return try work(blocks)
         }
     }
 
