@@ -228,6 +228,11 @@ struct CommitteeRoutesTests {
                 let page = try await client.get("/v1/committees/\(crewText)/motions?\(query)")
                 #expect(page.items.count == count)
             }
+            let path = "/v1/committees/\(crewText)/motions?archived=1&proof=1"
+            let plain = try await client.get(path)
+            let packed = try await client.get(path, headers: ["Accept-Encoding": "gzip"])
+            #expect([plain, packed].map { $0.headers["content-encoding"] } == [nil, "gzip"])
+            #expect(packed.body.count < plain.body.count / 2)
         }
     }
 

@@ -21,3 +21,25 @@ func jsonResponse(_ json: ByteBuffer, status: HTTPResponse.Status = .ok) -> Resp
         status: status, headers: [.contentType: jsonType],
         body: ResponseBody(byteBuffer: json))
 }
+
+extension Request {
+    /// Below this size, compression saves less time than it takes.
+    private static let compressedBytesMin = 16 << 10
+
+    /// For responses with many proofs, whose paths repeat the same hashes.
+    func compressedAnswer(_ value: some Encodable) -> Response {
+        let json = jsonBytes(value)
+        guard json.readableBytes >= Self.compressedBytesMin,
+            Gzip.isAccepted(by: headers[values: .acceptEncoding])
+        else { return jsonResponse(json) }
+        // Compressing a byte costs about as much as sending it.
+        WorkMeter.charge(json.readableBytes, .transferredByte)
+        guard let compressed = Gzip.compress(json, level: .fastest) else {
+            return jsonResponse(json)
+        }
+        var response = jsonResponse(compressed)
+        response.headers[.contentEncoding] = "gzip"
+        response.headers[.vary] = "Accept-Encoding"
+        return response
+    }
+}

@@ -80,7 +80,8 @@ struct StateRule: Sendable {
         let motions = recorder.motions.withLock { $0 }.sorted { $0.key < $1.key }
         if !motions.isEmpty { proof?.motions = motions.map { HexJSON($0.value.encoded()) } }
         switch answer {
-        case .success(let value): return jsonResponse(WithProof(answer: value, proof: proof))
+        case .success(let value):
+            return request.compressedAnswer(WithProof(answer: value, proof: proof))
         case .failure(let problem):
             // That there is nothing is proven, too.
             return problemResponse(
