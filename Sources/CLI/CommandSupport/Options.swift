@@ -13,7 +13,7 @@ package final class ClientOptions: ParsableArguments {
         help: """
             The node's API, like http://127.0.0.1:7070 (default: $ALTHING_NODE or the profile).
             """)
-    var node: String?
+    package var node: String?
 
     @Option(
         help: "The keystore and profile directory (default: $ALTHING_HOME or ~/.althing/default).")

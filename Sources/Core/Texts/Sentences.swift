@@ -333,10 +333,10 @@ public enum Sentences {
             - `gov show` gives its state, and `gov list` the other proposals.
         gov.not_voting status=voting
             The vote on proposal {proposal} is over.
-            - `gov show` gives its state, and `gov list` the other proposals.
+            - `althing gov list` shows the open votes.
         gov.not_voting
             Nobody can vote on proposal {proposal} now: {status}.
-            - `gov show` gives its state, and `gov list` the other proposals.
+            - `althing gov list` shows the open votes.
         gov.not_proposer
             Only the proposer can cancel or revise proposal {proposal}.
             - Ask the proposer, or vote against it.

@@ -30,21 +30,29 @@ struct ParameterOverview {
         return lines + list("other", others)
     }
 
-    /// A value with its unit. A share is a percentage, unless that would round it.
+    /// A value with its unit.
     static func text(of parameter: ParameterJSON) -> String {
         let (text, id) = (printable(parameter.text), ParameterID(name: parameter.name))
         switch (id, parameter.value.value) {
         case (.general(.priceFloor), _): return text + " base units per gas"
         case (.general(.secondCall), .integer(let value)): return value == 0 ? "off" : "on"
-        case (.general(.exitPeriod), _): return text + " epochs"
+        case (.general(.exitPeriod), _): return text + (text == "1" ? " epoch" : " epochs")
         case (.track(_, .deposit), _): return text + " × base"
-        case (_, .ratio(let numerator, let denominator)):
-            let points = UInt64(numerator) * 10_000
-            guard denominator > 0, points.isMultiple(of: UInt64(denominator)) else { return text }
-            return PercentText.print(basisPoints: points / UInt64(denominator))
+        case (_, .ratio): return percentage(parameter.value.value, of: id) ?? text
+        case (_, .integer) where parameter.unit == "baseUnits": return text.uppercased()
         case (_, .integer):
             return ["blocks", "gas"].contains(parameter.unit) ? "\(text) \(parameter.unit)" : text
         }
+    }
+
+    /// Nil unless the value is a share that a percentage gives exactly.
+    static func percentage(_ value: ParameterValue, of id: ParameterID?) -> String? {
+        guard id != .general(.priceFloor), case .ratio(let numerator, let denominator) = value,
+            denominator > 0
+        else { return nil }
+        let (points, rest) = (UInt64(numerator) * 10_000)
+            .quotientAndRemainder(dividingBy: UInt64(denominator))
+        return rest == 0 ? PercentText.print(basisPoints: points) : nil
     }
 
     private var votingRules: TextTable {

@@ -70,8 +70,8 @@ package struct QueryCommand: ParsableCommand {
                 options.output.show(parameter, id: printable(parameter.text)) {
                     // A parameter of a newer node has no id here.
                     let id = ParameterID(name: name)
-                    let least = id.map { chain.text(parameter.min.value, of: $0) }
-                    let most = id.map { chain.text(parameter.max.value, of: $0) }
+                    let least = id.map { chain.shown(parameter.min.value, of: $0) }
+                    let most = id.map { chain.shown(parameter.max.value, of: $0) }
                     let other = id.flatMap { chain.otherValue(of: $0) }
                     return [
                         .field("name", printable(parameter.name)),
@@ -99,7 +99,9 @@ package struct QueryCommand: ParsableCommand {
             }
             guard options.showsNames else { return }
             let example = NextCommand.text(["gov", "params", "gov.textQuorum"])
-            options.output.note([.sentence("for a parameter's meaning and bounds: " + example)])
+            options.output.note([
+                .sentence("for details, such as the text track's quorum: " + example)
+            ])
         }
 
         private func show(_ list: [Answered<ParameterJSON>]) {
@@ -183,6 +185,10 @@ package struct QueryCommand: ParsableCommand {
 }
 
 extension ChainInfo {
+    fileprivate func shown(_ value: ParameterValue, of id: ParameterID) -> String {
+        ParameterOverview.percentage(value, of: id) ?? text(value, of: id)
+    }
+
     /// What no decision may go beyond.
     func bounds(of id: ParameterID) -> (least: ParameterValue, most: ParameterValue) {
         parameters.bounds(of: id, revision, decimals: decimals)
@@ -225,7 +231,7 @@ extension ChainInfo {
                 && parameters.problem(changingTo: changed, supply: supply, decimals: decimals)
                     == nil
         }
-        return other.map { text($0, of: id).replacing(" ", with: "").lowercased() }
+        return other.map { shown($0, of: id).replacing(" ", with: "").lowercased() }
     }
 }
 

@@ -159,7 +159,7 @@ extension DevnetCommand {
             let isNamed = environment["ALTHING_NODE"] != nil || environment["ALTHING_HOME"] != nil
             let json = JSON.object([
                 "home": .string(devnet.path), "node": .string(first),
-                "validators": .number(devnet.nodes.count),
+                "validators": .number(devnet.nodes.count), "testWallet": .string(first + "/#/try"),
             ])
             let parameters = try await ChainInfo(client).parameters
             let decision =

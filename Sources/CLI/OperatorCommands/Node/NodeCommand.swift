@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import Foundation
 import Terminal
 
 /// `althing node`: runs a node, and asks one how it is.
@@ -51,15 +52,18 @@ package struct NodeCommand: ParsableCommand {
         private func lines(_ status: StatusJSON, _ health: HealthJSON?, api: String) -> [Line] {
             let seat = status.validator
             let role = health?.votingText ?? (seat.index == nil ? "no" : "has a seat")
+            let isOverridden =
+                options.node == nil && ProcessInfo.processInfo.environment["ALTHING_NODE"] != nil
             var lines: [Line] = [
                 .title("node of \(printable(status.chainID)): \(state(status))"),
                 .field("height", "\(status.height), of \(WhenText.print(at: status.timeMs))")
                     .verbose(if: status.startsAt != nil),
                 .field("voting", role), .field("peers", "\(status.peers.value)"),
-                .field("API", printable(api)), .field("genesis", "\(status.genesisHash)"),
+                .field("API", printable(api) + (isOverridden ? " (from $ALTHING_NODE)" : "")),
             ]
             lines +=
                 [
+                    .field("genesis", "\(status.genesisHash)"),
                     .field("node", printable(status.nodeID)), .field("validator", validator(seat)),
                     .field("view", "\(status.view), epoch \(status.epoch)"),
                     .field("version", printable(status.version)),

@@ -65,7 +65,7 @@ package struct ValidatorCommand: ParsableCommand {
             guard options.showsNames, !options.verbose,
                 list.contains(where: { $0.seat?.share != $0.forecastSeat?.share })
             else { return }
-            Console.note("Shares follow the stake at later elections; --verbose projects them.")
+            Console.note("New stake counts after a later election; --verbose shows the projection.")
         }
 
         /// Says how the chain stands, and who has much of the power.
@@ -96,7 +96,17 @@ package struct ValidatorCommand: ParsableCommand {
                 "epoch \(staking.epoch); the validator set for epoch \(election.epoch) is elected "
                     + "at height \(election.height), \(WhenText.print(election.expected))")
             let bonded = PercentText.print(staking.bonded.value, of: staking.supply.value)
-            let rate = PercentText.print(basisPoints: staking.inflationRate.value / 100_000_000)
+            var points = staking.inflationRate.value / 100_000_000
+            // The stored rate lacks the yield cap until the first epoch ends.
+            if chain.revision.capsStakingYield {
+                let yield = chain.parameters.yieldMax
+                let share = multiplyDividingDown(
+                    staking.bonded.value, 10_000, by: max(1, staking.supply.value))
+                let cap = multiplyDividingDown(
+                    share ?? 10_000, UInt64(yield.numerator), by: UInt64(yield.denominator))
+                points = min(points, cap ?? points)
+            }
+            let rate = PercentText.print(basisPoints: points)
             Console.note(
                 "\(chain.text(staking.bonded)) are bonded, \(bonded) of the supply; "
                     + "inflation \(rate) a year")

@@ -73,10 +73,12 @@ struct Commitment {
                 "The same committee's members are also being decided in \($0). \(precedence)"
             },
             Self.list(paid).map {
-                "Most of these payments were already made by \($0). Check that they are due again."
+                "The same or similar payments were already made by \($0). "
+                    + "Check that they are due again."
             },
             Self.list(similar.filter { $0.executedAt == nil }).map {
-                "Most of these payments are also in the open \($0). Executing both pays twice."
+                "The same or similar payments are also in the open \($0). "
+                    + "Executing both pays twice."
             },
             Self.list(competitors(among: open, available)).map {
                 "Together with the open \($0), this spends more than is available."
