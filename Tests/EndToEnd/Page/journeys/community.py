@@ -310,7 +310,7 @@ class Story:
         browser.wait("Public name\n“Zoë”")
         browser.press("Sign and join")
         arrive("You have staked")
-        browser.wait("You can vote from")
+        browser.wait("You can vote on proposals that open after")
         assert len(set(screens)) == 5, screens
 
         self.member = browser.text(".terms .code")
@@ -329,7 +329,7 @@ class Story:
         """the new member learns what a poll costs, and proposes it"""
         browser = self.browser
         browser.press("Open the wallet")
-        self.see("wallet", "You can vote from")
+        self.see("wallet", "You can vote on proposals that open after")
         assert not re.search("Ed25519|Redelegate", browser.text()), browser.text()
         browser.go("#/propose/text", "Cost: a refundable deposit of 100 ALT")
         self.see("cost", "ALT more.")
@@ -423,7 +423,7 @@ class Story:
         self.browser.open(f"{phone.address}/#/try")
         self.browser.press("Create a test wallet")
         self.see("try-warm-up", "althing devnet warp")
-        self.browser.wait("You can vote from")
+        self.browser.wait("You can vote on proposals that open after")
 
 
 def tell():

@@ -139,18 +139,18 @@ def warm_up(browser, net, earlier_poll):
         browser.press("Timeline")
         for text in texts:
             browser.wait(text)
-        assert "If the deposit is incomplete" not in browser.text(), browser.text()
+        text = browser.text()
+        assert "If the deposit is incomplete" not in text and "No invitations" not in text, text
         net.output("gov", "cancel", proposal, "--from", "alice", "-y")
 
     dates = set()
     for path in "", "wallet", f"proposals/{earlier_poll}":
-        browser.open(f"{net.page}/#/{path}", "You can vote from")
+        browser.open(f"{net.page}/#/{path}", "You can vote on new polls now")
         browser.screenshot(f"warming-{path[:8]}")
-        dates.update(re.findall(r"You can vote from (?:about )?(\d+ \w+)", browser.text()))
+        dates.update(re.findall(r"other proposals that open after (\d+ \w+)", browser.text()))
     assert len(dates) == 1 and "Stake for future" not in browser.text(), dates
-    check_proposal(earlier_poll, "Your voting power\n\nNone", "You can vote from",
-                   "can get a second call", "of the supply outside the treasury",
-                   "No invitations are still open")
+    check_proposal(earlier_poll, "Your voting power\n\nNone", "You can vote on new polls now",
+                   "can get a second call", "of the supply outside the treasury")
     check_proposal(propose(net, "text Later"), "Your voting power\n\n2,000 ALT")
     check_proposal(propose(net, "param staking.minDelegation=3alt"), "cannot open before about",
                    "The deposit is complete", "Voting has not opened yet")

@@ -1,16 +1,17 @@
 // What a newcomer reads on Home, in a list of votes and while joining must not raise a question.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import test from 'node:test';
 import { fullText, mainText, module, responses } from '../support/app.mjs';
 import { address } from '../support/payer.mjs';
 import { recorded } from '../support/recorded.mjs';
 
 globalThis.matchMedia = () => ({});
-const { futureVotes, representedVotes } = await module('model/governance/governance');
+const { futureVotes } = await module('model/governance/governance');
 const { keepKey, mayEvictKeys, newSeed } = await module('model/keys');
 const session = await module('model/session');
-const { duration } = await module('model/text/format');
+const { day, duration } = await module('model/text/format');
 const { voteCards } = await module('components/cards');
 const review = await module('components/invitation-review');
 const { headsOf, rankedResults } = await module('components/results');
@@ -18,11 +19,19 @@ const { effects, eventText } = await module('components/say');
 const { taskList } = await module('components/tasks');
 const members = await module('screens/delegates');
 const home = await module('screens/home');
+const trial = await module('screens/try');
 
 const DAY_MS = 86_400_000;
 const { chain } = session;
 chain.protocolVersion = 6;
 chain.parameters = Object.entries({
+  'fees.priceFloor': { numerator: 1, denominator: 1_000 },
+  'gov.depositBase': '100000000',
+  'gov.peopleDeposit': '5',
+  'gov.spendMediumDeposit': '5',
+  'gov.spendSmallDeposit': '2',
+  'gov.textDeposit': '1',
+  'staking.minDelegation': '1000000',
   'staking.unbonding': 21 * DAY_MS,
   'staking.warmUp': 7 * DAY_MS,
   'staking.yieldMax': { numerator: 30, denominator: 100 },
@@ -57,14 +66,36 @@ test('joining gives its deposit, one voting date, the risk and the time to unsta
     'gov/opening-delay': { end: start },
   });
   const terms = review.acceptanceTerms({ amount: '9' }, planned, start);
-  const text = mainText([terms, review.votingNote(start), await futureVotes()]);
-  assert.match(text, /refundable deposit of 0.000002 ALT.*You can vote ?from/);
-  assert.doesNotMatch(text, /poll/);
-  assert.match(await representedVotes(), /^polls that open from now on/);
+  const statement = `You can vote on new polls now, and on other proposals that open after ${day(
+    start.atMs,
+  )} (estimated).`;
+  assert.match(mainText(terms), /refundable deposit of 0.000002 ALT for storing your data/);
+  assert.ok(mainText(terms).endsWith(statement), mainText(terms));
+  assert.equal(mainText(review.votingNote(start)).trim(), statement);
+  assert.match(mainText(review.votingNote(null)), /on proposals that open from now on/);
+  assert.match(await futureVotes(), /^polls that open from now on/);
   assert.match(
     mainText(review.stakeSummary({ amount: '9' }, planned)),
     /unstaking takes at least 21 days\. You can lose some or all .* validator cheats/,
   );
+});
+
+test('joining mentions proposals only if the unstaked rest covers a minimum deposit', () => {
+  const transaction = { actions: [{ type: 'delegate', amount: '5' }], maxFee: 1n };
+  const planned = { transaction, simulation: { events: [] } };
+  const text = (amount) => mainText(review.stakeSummary({ amount }, planned));
+  assert.match(text('20000005'), /stays available for fees\./);
+  assert.match(text('20000006'), /20 ALT stays available for fees and proposals\./);
+});
+
+test('the recovery phrase is numbered across rows, so the fold hides only its end', () => {
+  const file = new URL('../../../../Sources/Client/PageFiles/www/style.css', import.meta.url);
+  const rules = readFileSync(file, 'utf8').match(/^ *\.words \{.*/gm);
+  assert.equal(rules.length, 2);
+  for (const rule of rules) {
+    assert.match(rule, /grid-template-columns/);
+    assert.doesNotMatch(rule, /auto-flow|rows/);
+  }
 });
 
 test('a card says that a unanimous vote lacks its quorum', () => {
@@ -99,6 +130,13 @@ test('a test wallet that cannot take part in any open vote is offered a poll', a
     mainText(taskList([{ owner: session.me, votes: [{ mine: { power, ballot: {} } }] }]));
   assert.match(text('0'), /sample poll/);
   assert.doesNotMatch(text('1'), /sample poll/);
+});
+
+test('the test wallet promises no more stake than it shows, and its amounts add up', () => {
+  const text = (data) => mainText(trial.view({ data, state: {} }));
+  assert.match(text({}), /with 1,000 ALT\. Most is staked/);
+  const account = { balances: [{ asset: 0, amount: '30190000' }] };
+  assert.match(text({ stake: { bonded: '969800000' }, account }), /969\.8 ALT.*30\.19 ALT/);
 });
 
 test('inflation has its cap before the first epoch applies it', () => {

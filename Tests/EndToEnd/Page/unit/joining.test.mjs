@@ -113,11 +113,13 @@ test('the voting date follows the epoch in which the stake was bonded', async ()
     return start && votingStartText(start);
   }
   const estimate = day(NOW + 60_000 + 7 * DAY_MS);
-  assert.equal(await text('0', 60), `You can vote from ${estimate}.`);
-  assert.ok(eligibleVotes(session.chain, staking).includes(`from ${estimate},`));
-  assert.equal(await text('0', 60, 20, 5), `You can vote from ${date(endMs + 7 * DAY_MS)}.`);
-  assert.equal(await text('50', 60, 20), `You can vote from ${estimate}.`, 'the newest stake');
-  assert.equal(await text('0', 30), `You can vote from ${estimate}.`, 'a pruned block');
+  const after = (when) => `You can vote on proposals that open after ${when} (estimated).`;
+  assert.equal(await text('0', 60), after(estimate));
+  assert.ok(eligibleVotes(session.chain, staking).includes(`from about ${estimate},`));
+  assert.equal(await text('0', 60, 20, 5), after(day(endMs + 7 * DAY_MS)));
+  assert.equal(await text('50', 60, 20), after(estimate), 'the newest stake');
+  assert.equal(await text('0', 30), after(estimate), 'a pruned block');
+  assert.equal(votingStartText({ atMs: NOW + 60_000 }), after(date(NOW + 60_000)), 'soon');
   assert.equal(await text('99', 60), null, 'reinvested rewards');
 });
 

@@ -188,12 +188,15 @@ test('the wallet and Home give the voting date only for new stake', () => {
     return mainText(possessions({ ...data, start: warmingStake(own) && start }, true));
   }
   assert.match(figures(1_000), /^Available5 ALT.*Staked3,000 ALT.*Voting power1,000 ALT/);
-  assert.match(figures(1_000), /2,000 ALT of new stake votes from \w/);
-  assert.doesNotMatch(figures(2_990), /vote from|votes from|Unbonding/);
-  assert.match(figures(0), /You can vote from \w/);
+  assert.match(figures(1_000), /2,000 ALT.* of new stake can vote on proposals that open after/);
+  assert.doesNotMatch(figures(2_990), /can vote|Unbonding/);
   const home = (votes) => mainText(votingStartNotice([agenda({ start }, votes, board)]));
-  assert.match(home([{ mine: { power: '0' } }]), /^You can vote from \w/);
-  assert.equal(home([{ mine: { power: '1' } }]), '', 'a new chain’s poll already counts the stake');
+  assert.match(home([]), /^You can vote on proposals that open after [^(]+\(estimated\)\.$/);
+  start.countsInPolls = true;
+  const statement = home([{ mine: { power: '1' } }]);
+  assert.match(statement, /^You can vote on new polls now, and on other proposals that open after/);
+  assert.ok(figures(0).endsWith(statement), figures(0));
+  assert.doesNotMatch(figures(0), /Voting power/);
   assert.equal(tasks(agenda({ start })), '');
 });
 

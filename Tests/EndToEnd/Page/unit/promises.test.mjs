@@ -72,6 +72,13 @@ test('the node reports the opening delay, its pauses and early votes', async () 
   assert.deepEqual(await notices(3, 'text'), {});
 });
 
+test('an early vote mentions invitations only if some are open', async () => {
+  const message = 'Some had no say. No invitations are still open.';
+  responses['gov/opening-delay'] = { earlyVote: { message } };
+  const notices = await under(4, () => openingNotices({ id: 1, track: 'text', actions: [] }));
+  assert.deepEqual(notices, { early: 'Some had no say.' });
+});
+
 test('a withdrawal review states the cost under the version in force', async () => {
   const history = [{ code: 'gov.deposit_rose' }];
   for (const [version, missing, fields, text] of [

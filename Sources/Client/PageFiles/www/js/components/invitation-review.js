@@ -1,7 +1,8 @@
 // The terms that a new member reads before accepting an invitation.
 
 import { feeCeiling, wire } from '../client/index.js';
-import { votingDate, votingStartText, warmUpText } from '../model/governance/governance.js';
+import { proposalDepositMin } from '../model/accounts/staking.js';
+import { votingStartText } from '../model/governance/governance.js';
 import { chain } from '../model/session.js';
 import { duration } from '../model/text/format.js';
 import { splitStorageCosts } from './costs.js';
@@ -13,7 +14,6 @@ import {
   note,
   paragraph,
   paragraphs,
-  small,
   terms,
   untranslated,
   userText,
@@ -41,12 +41,10 @@ export function acceptanceTerms(invitation, planned, start) {
     [
       'You receive',
       bold(sure(invitation, chain.exact(invitation.amount))),
-      deposit > 0n && `Less a fee and a refundable deposit of ${chain.exact(deposit)}.`,
+      deposit > 0n &&
+        `Less a fee and a refundable deposit of ${chain.exact(deposit)} for storing your data.`,
     ],
-    actionOf(planned, 'delegate') && [
-      'You can vote',
-      bold(start ? sure(null, `from ${votingDate(start)}`) : 'in every new vote'),
-    ],
+    actionOf(planned, 'delegate') && ['Voting', votingStartText(start)],
     representative && [
       'Representative',
       inFull(representative),
@@ -61,12 +59,13 @@ export function stakeSummary(invitation, planned) {
   if (!stake) return paragraph('You stake nothing now, and cannot vote until you do.');
   const costs = storageDeposit(planned) + feeCeiling(planned.transaction);
   const kept = BigInt(invitation.amount) - BigInt(stake.amount) - costs;
+  const uses = kept >= proposalDepositMin() ? 'fees and proposals' : 'fees';
   const unbonding = duration(Number(chain.parameter('staking.unbonding')));
   return paragraphs([
     [
       `To give you a vote, ${chain.exact(stake.amount)} is staked with a validator, which helps
       run the network.`,
-      kept > 0n && ` About ${chain.has(kept)} stays available for fees and proposals.`,
+      kept > 0n && ` About ${chain.has(kept)} stays available for ${uses}.`,
     ],
     `The stake stays yours, and unstaking takes at least ${unbonding}. You can lose some or all of
     it if the validator cheats.`,
@@ -101,11 +100,4 @@ export function acceptanceDetails(planned) {
 }
 
 /** @param {VotingStart | null} start */
-export const votingNote = (start) =>
-  note(
-    '',
-    'check',
-    start
-      ? [paragraph(bold(sure(null, votingStartText(start)))), small(warmUpText())]
-      : paragraph(bold('You can vote in every vote that opens from now on.')),
-  );
+export const votingNote = (start) => note('', 'check', paragraph(bold(votingStartText(start))));

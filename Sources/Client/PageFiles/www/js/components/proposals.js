@@ -102,7 +102,8 @@ export async function openingNotices({ id, track, actions }) {
   const request = chain.protocolVersion ? get('gov/opening-delay', id ? { proposal: id } : {})
     : computedDelay();
   const { end, tracks, pausedFor, earlyVote } = await request.catch(() => null) ?? {};
-  if (earlyVote) return { early: earlyVote.message };
+  // Only open invitations say that more members are coming.
+  if (earlyVote) return { early: earlyVote.message.replace(' No invitations are still open.', '') };
   const waits = end?.atMs > chainNow() && !isSuspension({ actions })
     && (tracks.includes(track) || actions.some(concernsTreasury));
   const pauses = pausedFor > 0 ? ` Pauses have added ${duration(pausedFor)}.` : '';

@@ -46,7 +46,6 @@ import {
   act,
   asked,
   bdi,
-  bold,
   button,
   icon,
   link,
@@ -406,14 +405,10 @@ export const unlistedMotionNotice = (agendas) =>
 /** @param {Agenda} agenda */
 const hasOpenVote = ({ votes }) => votes?.some(({ mine }) => mine && mine.power !== '0');
 
-/**
- * The active account's voting date, unless a new chain's poll already counts its stake.
- * @param {Agenda[]} agendas
- */
+/** @param {Agenda[]} agendas */
 export function votingStartNotice(agendas) {
-  const own = agendas.find(({ owner }) => owner.address === me?.address);
-  const start = own && !hasOpenVote(own) && own.wallet?.start;
-  return start && paragraph(bold(sure(null, votingStartText(start))));
+  const start = agendas.find(({ owner }) => owner.address === me?.address)?.wallet?.start;
+  return start && paragraph(votingStartText(start));
 }
 
 /** @type {Task} */

@@ -4,7 +4,7 @@ import { among, check, checkStream, hasCommittees, hasCommunity, keyOf, keyText,
   from '../client/index.js';
 import { formerKeyUses, isKeyReplaced, ownersOf, rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
-import { votingDate, votingStart, votingStartText, warmingStake }
+import { votingScope, votingStart, votingStartText, warmingStake }
   from '../model/governance/governance.js';
 import { date, inUnits } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
@@ -70,19 +70,21 @@ export function load({ id, query, recall, data }) {
 export const links = (all) =>
   Object.entries(all).map(([path, text]) => link(path, text, 'button plain slim'));
 
-/** @type {(data: Record<string, any>, mine: boolean) => unknown} */
-function powerRemark({ stake, start, representation }, mine) {
+/** @param {Record<string, any>} data */
+function powerRemark({ stake, start, representation }) {
   const power = stake.votingPower;
   if (start) {
-    return sure(null, mine && power === '0' ? votingStartText(start)
-      : `${chain.staked(warmingStake(stake))} of new stake votes from ${votingDate(start)}`);
+    return [surePower(stake, chain.staked(warmingStake(stake))),
+      ` of new stake can vote on ${votingScope(start)}`];
   }
   if (representation.topics.some(({ received }) => received !== '0')) return 'Plus delegated votes';
   return power === '0' ? 'Only staked tokens vote' : 'In a vote that opens now';
 }
 
 export function possessions(data, mine) {
-  const { account, stake } = data;
+  const { account, stake, start } = data;
+  // A voting power of 0 would contradict a new chain's polls, which count new stake at once.
+  const isNewVoter = mine && start && stake.votingPower === '0';
   const others = account.balances.filter(({ asset }) => asset !== 0);
   const dates = stake.items.filter((item) => item.free && !item.free.isFree)
     .map((item) => item.free.atMs);
@@ -93,12 +95,14 @@ export function possessions(data, mine) {
     ['Available', sure(account, chain.has(nativeOf(account))), 'To send or stake'],
     ['Staked', sure(stake, chain.staked(stake.bonded)),
       ['Earns ', link(`accounts/${account.address}?kind=rewards`, 'rewards')]],
-    ['Voting power', surePower(stake, chain.staked(stake.votingPower)), powerRemark(data, mine)],
+    !isNewVoter
+      && ['Voting power', surePower(stake, chain.staked(stake.votingPower)), powerRemark(data)],
     stake.unbonding !== '0' && ['Unbonding', sure(stake, chain.staked(stake.unbonding)),
       maturedStake(stake) > 0n ? claim : waiting],
     stake.claimable !== '0' && ['Staking rewards', sure(stake, chain.has(stake.claimable)),
       mine ? link('do/collect', 'Claim rewards') : 'Ready to claim'],
-  ].filter(Boolean))}${others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
+  ].filter(Boolean))}${isNewVoter && paragraph(votingStartText(start))}${
+    others.length > 0 && section('assets', 'Other assets', paragraphs(others.map((each) =>
     quiet(`assets/${each.asset}`, sure(account, inUnits(each.amount, each))))),
   small(others.length > 98 && 'This list may be incomplete.'))}`;
 }

@@ -8,7 +8,7 @@ import { held } from '../model/governance/attachments.js';
 import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, futureVotes, isSuspension,
-  petitionNeeded, representedVotes, withdrawalCost } from '../model/governance/governance.js';
+  petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
 import { provenWeight } from '../model/governance/proposals.js';
 import { learnCode, unitOf } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
@@ -132,7 +132,7 @@ async function draftedActions() {
   }
   if (type === 'setRepresentatives') {
     after.push(['Changeable', `At any time, also by topic in your wallet. This replaces your current
-      representatives in ${await representedVotes()}. Your own vote always overrides theirs.`]);
+      representatives in ${await futureVotes()}. Your own vote always overrides theirs.`]);
   }
   return {
     next: draft.back, ...draft, after, lead: subject && userText(subject),
@@ -494,7 +494,7 @@ export async function represent({ topic, account = '', weight = '' }) {
     terms: chosen.map((each) => [`${each.weight / 100}%`, inFull(each.account)]),
     costRemark,
     after: [['Changeable',
-      `At any time. This change applies to ${await representedVotes()}. Your own vote always
+      `At any time. This change applies to ${await futureVotes()}. Your own vote always
         overrides your representatives.`]],
     action: { type: 'setRepresentatives', topic, representatives: chosen },
     command: [...(hasSome ? [`gov represent remove all --topic ${topic}`] : []),

@@ -60,7 +60,7 @@ async function loadWarming(address) {
 /** @param {Delegate & Fields} delegate */
 function powerText(delegate) {
   const { amount, isNew, start } = delegate.warming;
-  if (start) return sure(null, votingStartText(start).slice(0, -1));
+  if (start) return votingStartText(start).slice(0, -1);
   if (amount && isNew) return 'New stake is warming up';
   const power = delegatePower(delegate) - amount;
   return ['Votes with ', sure(null, chain.staked(power > 0n ? power : 0n))];

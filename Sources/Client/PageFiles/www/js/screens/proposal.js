@@ -427,11 +427,11 @@ function bystander({ voter, weight, outlook }) {
   const { hasStake, start } = outlook;
   if (!hasStake) {
     return weighs(powerTitle(voter), 'None', `Only tokens that were staked before this vote opened
-      count. ${start ? warmUpText() : ''}`,
+      count. ${start && !start.countsInPolls ? warmUpText() : ''}`,
     link('validators', 'Stake for future votes', 'button plain'));
   }
   return weighs(powerTitle(voter), 'None', start
-    ? ['Your stake is too new for this vote. ', bold(sure(null, votingStartText(start)))]
+    ? ['Your stake is too new for this vote. ', votingStartText(start)]
     : 'Your stake is too new for this vote. It counts in votes that open from now on.',
   me.testChain && link('try', 'Try a sample poll', 'button plain'));
 }

@@ -79,7 +79,7 @@ function offer(page) {
   return [
     heading(
       ['Try ', bdi(communityName())],
-      `Get a test wallet with ${chain.exact(faucetGift())}, staked so that you can vote.`,
+      `Get a test wallet with ${chain.exact(faucetGift())}. Most is staked so that you can vote.`,
     ),
     paragraph(mainButton(page, `${isUnfinished ? 'Finish the' : 'Create a'} test wallet`, setUp)),
     small([
@@ -104,11 +104,11 @@ function ready(page) {
   return [
     heading('Your test wallet is ready', 'It works only on this devnet.'),
     figures([
-      ['Staked', sure(stake, chain.staked(stake.bonded)), 'For voting'],
+      ['Staked', sure(stake, chain.exact(stake.bonded)), 'For voting'],
       ['Available', sure(account, chain.has(nativeOf(account))), 'To send or propose'],
     ]),
     !canVote && [
-      paragraph([sure(null, votingStartText(start)), ' To skip the wait, advance the clock:']),
+      paragraph([votingStartText(start), ' To skip the wait, advance the clock:']),
       shell(`althing devnet warp ${Math.ceil(chain.parameter('staking.warmUp') / 864e5) + 1}d`),
     ],
     paragraph(

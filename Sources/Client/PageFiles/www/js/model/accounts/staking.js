@@ -1,7 +1,7 @@
 // Suggests how much a newcomer stakes, and with which validator.
 
 import { atPrice } from '../../client/index.js';
-import { commentCharge } from '../governance/governance.js';
+import { commentCharge, depositTopUp } from '../governance/governance.js';
 import { chain, lookalikes } from '../session.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -17,14 +17,18 @@ const ORDINARY_TRACKS = ['text', 'spendSmall', 'spendMedium', 'people'];
 /** @returns {bigint} */
 export const feeReserve = () => atPrice(RESERVE_GAS, chain.parameter('fees.priceFloor'));
 
-/** Fees, comments and the deposit of an ordinary proposal. */
-function wantedReserve() {
-  const factor = Math.max(
-    ...ORDINARY_TRACKS.map((track) => Number(chain.parameter(`gov.${track}Deposit`))),
-  );
-  const deposit = BigInt(chain.parameter('gov.depositBase')) * BigInt(factor);
-  return feeReserve() + RESERVE_COMMENTS * commentCharge(1) + deposit;
+/** @param {(...factors: number[]) => number} pick chooses among the ordinary tracks */
+function ordinaryDeposit(pick) {
+  const factors = ORDINARY_TRACKS.map((track) => Number(chain.parameter(`gov.${track}Deposit`)));
+  return BigInt(chain.parameter('gov.depositBase')) * BigInt(pick(...factors));
 }
+
+/** The least that a proposer must pay. Others can contribute the rest. */
+export const proposalDepositMin = () => depositTopUp(ordinaryDeposit(Math.min), 0n, true);
+
+/** Fees, comments and the deposit of an ordinary proposal. */
+const wantedReserve = () =>
+  feeReserve() + RESERVE_COMMENTS * commentCharge(1) + ordinaryDeposit(Math.max);
 
 /**
  * Only the fees may make the reserve exceed a quarter of the amount. `althing invite accept`

@@ -32,19 +32,27 @@ export function outflowWaitEnd({ history }) {
 
 const BONDING_EVENTS = ['delegated', 'unbondingCancelled', 'validatorCreated'];
 
-/** @typedef {{atMs: number, isEstimate?: boolean, countsInPolls?: boolean}} VotingStart */
+/** @typedef {{atMs: number, countsInPolls?: boolean}} VotingStart */
 
 /**
- * A warm-up starts when its epoch ends. That estimate drifts, so it gives only the day.
- * @param {VotingStart} start
+ * A warm-up starts when its epoch ends. That estimate drifts, so a distant one gives only the day.
+ * @param {number} atMs
  */
-export function votingDate({ atMs, isEstimate }) {
-  if (!isEstimate) return date(atMs);
-  return atMs - chainNow() > 86_400_000 ? day(atMs) : `about ${date(atMs)}`;
+const votingDate = (atMs) => (atMs - chainNow() > 86_400_000 ? day(atMs) : date(atMs));
+
+/**
+ * The proposals in which new stake counts. No proof covers a forecast, so the text says that it is
+ * one. Newcomers took the mark for unverified values to mean that someone must still verify them.
+ * @param {VotingStart | null} start
+ */
+export function votingScope(start) {
+  if (!start) return 'proposals that open from now on';
+  const later = `proposals that open after ${votingDate(start.atMs)} (estimated)`;
+  return start.countsInPolls ? `new polls now, and on other ${later}` : later;
 }
 
-/** @param {VotingStart} start */
-export const votingStartText = (start) => `You can vote from ${votingDate(start)}.`;
+/** @param {VotingStart | null} start */
+export const votingStartText = (start) => `You can vote on ${votingScope(start)}.`;
 
 export const warmUpText = () =>
   `New stake counts in votes that open after a warm-up of ${duration(
@@ -60,8 +68,8 @@ export const warmUpText = () =>
 export function eligibleVotes(chain, { nextElection }) {
   const warmUpMs = Number(chain.parameter('staking.warmUp'));
   if (!warmUpMs) return 'votes that open from now on';
-  const from = votingDate({ atMs: nextElection.expected.atMs + warmUpMs, isEstimate: true });
-  return `votes that open from ${from}, after a warm-up of ${duration(warmUpMs)}`;
+  const from = votingDate(nextElection.expected.atMs + warmUpMs);
+  return `votes that open from about ${from}, after a warm-up of ${duration(warmUpMs)}`;
 }
 
 /** Polls skip the warm-up during a new chain's opening delay. */
@@ -70,12 +78,9 @@ async function pollsCountNewStake() {
   return (await get('gov/opening-delay').catch(() => null))?.end?.atMs > chainNow();
 }
 
-/** Omits a new chain's polls, so that every screen gives new stake one voting date. */
-export const futureVotes = async () => eligibleVotes(chain, await get('staking'));
-
-/** Like `futureVotes`, with the polls in which a new representative can vote for you at once. */
-export async function representedVotes() {
-  const votes = await futureVotes();
+/** Like `eligibleVotes`, with a new chain's polls. */
+export async function futureVotes() {
+  const votes = eligibleVotes(chain, await get('staking'));
   return (await pollsCountNewStake())
     ? `polls that open from now on, and in other ${votes}`
     : votes;
@@ -97,7 +102,7 @@ export async function warmUpEnd(height = Infinity) {
   // If the node has pruned the block, the current epoch gives the latest possible date.
   const endMs = epoch?.endTime ? Date.parse(epoch.endTime) : null;
   const atMs = (endMs ?? staking.nextElection.expected.atMs) + warmUpMs;
-  return { atMs, isEstimate: !endMs, countsInPolls };
+  return { atMs, countsInPolls };
 }
 
 /**
