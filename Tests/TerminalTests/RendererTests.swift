@@ -73,7 +73,8 @@ import Testing
         }
     }
 
-    @Test(arguments: ["\u{115F}", "\u{1100}", "\u{93E}", " ", "x"], [80, nil] as [Int?])
+    @Test(
+        arguments: ["\u{115F}", "\u{1100}", "\u{93E}", "\u{600}", " ", "x"], [80, nil] as [Int?])
     func `padding cannot push a forged field to the start of a row`(part: String, columns: Int?) {
         for count in 1..<90 {
             let text = "Fix" + String(repeating: part, count: count) + "  Fee  0.001 ALT"
@@ -84,6 +85,17 @@ import Testing
                 #expect(row.unicodeScalars.reduce(0) { $0 + ($1.isASCII ? 1 : 2) } <= 80)
             }
         }
+    }
+
+    @Test func `a run of blanks is shown, even with invisible marks in it`() {
+        let rows = Renderer().render([.field("memo", "INV  42"), .field("memo", "a \u{200E} b")])
+        #expect(rows == ["memo  INV ␣42", "memo  a \u{200E}␣b"])
+    }
+
+    @Test func `a title that some terminal draws wider is broken`() {
+        let wide = "👍" + String(repeating: "\u{1F3FB}", count: 5)
+        let rows = Renderer(columns: 80).render([.title(String(repeating: wide, count: 8))])
+        #expect(rows.count == 2 && rows[1].hasPrefix("… "))
     }
 
     @Test func `an excerpt says how much is left`() {

@@ -80,13 +80,20 @@ public enum FittedText {
         return rows
     }
 
-    /// Wide gaps could imitate a field wherever a terminal or a pager wraps the line.
-    static func singleSpaced(_ text: String) -> String {
-        var result = ""
-        for character in text where !character.isBlank || result.last != " " {
-            result.append(character.isBlank ? " " : character)
-        }
-        return result
+    /// Shows each further blank of a run, because a wide gap could imitate a field wherever a
+    /// terminal or a pager wraps the line.
+    static func markingGaps(_ text: String) -> String {
+        var isInGap = false
+        return String(
+            text.map { character in
+                guard character.isBlank else {
+                    let first = character.unicodeScalars.first
+                    isInGap = isInGap && first?.properties.isDefaultIgnorableCodePoint == true
+                    return character
+                }
+                defer { isInGap = true }
+                return isInGap ? "␣" : " "
+            })
     }
 
     /// A command, or one word such as an address, a hash, a path or a URL.
@@ -147,10 +154,13 @@ extension Character {
 
     /// The first scalar, and the others that take columns of their own.
     fileprivate var spacingScalars: [Unicode.Scalar] {
-        let overlaid: [Unicode.GeneralCategory] = [.nonspacingMark, .enclosingMark, .format]
-        return unicodeScalars.prefix(1)
+        unicodeScalars.prefix(1)
             + unicodeScalars.dropFirst().filter {
-                !overlaid.contains($0.properties.generalCategory)
+                switch $0.properties.generalCategory {
+                case .nonspacingMark, .enclosingMark: false
+                case .format: !$0.properties.isDefaultIgnorableCodePoint
+                default: true
+                }
             }
     }
 }

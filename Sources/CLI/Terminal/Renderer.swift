@@ -49,7 +49,8 @@ public struct Renderer: Sendable {
         switch line.content {
         case .sentence(let mark):
             let text = columns == nil ? value : mark + Self.capitalized(value)
-            guard line.style == .strong, let columns, text.columnCount > columns else {
+            let widest = text.reduce(0) { $0 + $1.columnCountMax }
+            guard line.style == .strong, let columns, widest > columns else {
                 return FittedText.lines(text, width: columns).map { painted($0, line.style) }
             }
             // A title ends with a user's text, so its further rows are marked.
@@ -127,7 +128,7 @@ public struct Renderer: Sendable {
     }
 }
 
-private func printableCell(_ text: String) -> String { FittedText.singleSpaced(printable(text)) }
+private func printableCell(_ text: String) -> String { FittedText.markingGaps(printable(text)) }
 
 extension Line {
     fileprivate var isGap: Bool { if case .text = content { value.isEmpty } else { false } }

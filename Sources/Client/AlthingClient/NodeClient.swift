@@ -47,11 +47,12 @@ public final class NodeClient: Sendable {
     /// - Parameters:
     ///   - genesisHash: from somebody whom you trust; all else follows from it.
     ///   - light: what an earlier run has followed; nil begins with the genesis.
-    public convenience init(_ address: String, genesisHash: Digest, light: LightClient? = nil)
-        async throws
-    {
+    public init(_ address: String, genesisHash: Digest, light: LightClient? = nil) async throws {
         let genesis = try await Self.downloadGenesis(from: address, hash: genesisHash)
-        try self.init(address, genesis: genesis, light: light)
+        self.genesis = genesis
+        self.genesisHash = genesisHash
+        connection = try Self.connection(to: address)
+        followed = Mutex(try light ?? LightClient(genesis))
     }
 
     /// Sends no request.

@@ -64,7 +64,7 @@ def play(random):
     with Cluster("signatures") as cluster:
         # Each is needed for a quorum, so the chain would stall if they disagreed.
         fast, plain = cluster.found(
-            (100_000, 100_000), kind="dev", settings={"disk.keep": "archive"}
+            (100_000, 100_000), kind="dev", settings={"disk.keep": "archive", "log.level": "debug"}
         )
         plain.configure({"node.avx512": "false"})
         cluster.start()

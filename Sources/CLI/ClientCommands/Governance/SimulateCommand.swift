@@ -185,7 +185,7 @@ extension GovernanceCommand {
                 [
                     Line.field(
                         "kind",
-                        "\(printable(found.kind))  "
+                        "\(printable(found.kind)) "
                             + "{\"type\": \"\(printable(found.action))\", …}"),
                     .field("does", printable(found.summary)),
                     .field("topic", printable(found.group)),

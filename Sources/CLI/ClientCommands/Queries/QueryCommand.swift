@@ -154,7 +154,7 @@ package struct QueryCommand: ParsableCommand {
                     Line.field(
                         "version",
                         "\(Revision(version: upgrade.version)?.name ?? "\(upgrade.number)")"
-                            + "  \(upgrade.version), since epoch \(upgrade.since)")
+                            + " \(upgrade.version), since epoch \(upgrade.since)")
                 guard let scheduled = upgrade.scheduled else {
                     return [now, .field("scheduled", "nothing")]
                 }
@@ -162,7 +162,7 @@ package struct QueryCommand: ParsableCommand {
                     now,
                     .field(
                         "scheduled",
-                        "\(printable(scheduled.name))  \(scheduled.version), by proposal "
+                        "\(printable(scheduled.name)) \(scheduled.version), by proposal "
                             + "\(scheduled.proposal)"),
                     .field(
                         "window",

@@ -135,8 +135,8 @@ package struct NodeCommand: ParsableCommand {
 
         private func validator(_ seat: StatusJSON.Seat) -> String {
             guard let index = seat.index else { return "no" }
-            return "\(index)  \(seat.publicKey?.description ?? "-")"
-                + (seat.watching ? "  (checking for a duplicate signer before voting)" : "")
+            return "\(index) \(seat.publicKey?.description ?? "-")"
+                + (seat.watching ? " (checking for a duplicate signer before voting)" : "")
         }
     }
 
