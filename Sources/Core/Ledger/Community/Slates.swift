@@ -25,12 +25,14 @@ enum Slates {
     }
 
     static func views(of content: ProposalContent, in state: State) -> [SlateView] {
-        accounts(in: content).map {
+        // Before version 6, nodes prove a committee's record only if it existed at submission.
+        let revision = Revision(version: Upgrades.version(in: state).hash)
+        let provesCommittees = revision?.overseesCommittees ?? true
+        return accounts(in: content).map {
             let recorded: Digest? = state.read(.community(.slate(content.id, $0)))
-            // Only a committee has a hash without rights. Older nodes prove no committee records.
             let current =
                 signers(of: $0, in: state)
-                ?? (recorded == .zero ? .zero : members(of: $0, in: state))
+                ?? (provesCommittees || recorded != .zero ? members(of: $0, in: state) : .zero)
             return SlateView(account: $0, hasChangedSigners: recorded != current)
         }
     }
