@@ -22,7 +22,7 @@ import Storage
 /// reverse order; what was promised is durable before, so that stopping is only tidier than a
 /// crash, and makes the next start quicker.
 public final class Node: Service {
-    public static let version = "0.5.0"
+    public static let version = "0.6.0"
 
     private let logger: Logger
     private let network: Network

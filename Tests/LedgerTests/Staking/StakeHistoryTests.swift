@@ -271,7 +271,7 @@ import Testing
             try Self.history(66_284, steps: 90, selfBond: 1 << 40, revision: .one) == nil)
     }
 
-    @Test(arguments: [Revision.one, .four, .five])
+    @Test(arguments: [Revision.one, .four, .five, .six])
     func `the same random history has the same root in every process`(revision: Revision) throws {
         // Swift seeds its hashes anew in each process, so that each run is another one.
         var roots: [String] = []

@@ -26,7 +26,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .three: "3"
         case .four: "4"
         case .five: "5"
-        case .six: "6-draft-1"
+        case .six: "6"
         }
     }
 

@@ -104,7 +104,7 @@ for (const [status, proof, state] of [
   ['failed', 'nothing', { sequence: 999 }],
   ['ok', 'nothing', { sequence: 0, version: '4' }],
   ['ok', 'nothing', { sequence: 999, version: '5' }],
-  ['ok', 'nothing', { sequence: 999, version: '6-draft-1' }],
+  ['ok', 'nothing', { sequence: 999, version: '6' }],
   ['ok', 'nothing', { sequence: 999, version: '4', ageMs: 600_001 }],
   ['ok', 'nothing', { sequence: 999, version: '5', records: [] }],
 ]) {
