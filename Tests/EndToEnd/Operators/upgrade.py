@@ -426,6 +426,11 @@ def roll(cluster, release, protocol):
 
 @trial
 def rolling(cluster):
+    roll(cluster, "0.5", protocol=5)
+
+
+@trial
+def rolling_from_0_4(cluster):
     roll(cluster, "0.4", protocol=4)
 
 

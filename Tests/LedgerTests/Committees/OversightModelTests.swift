@@ -23,6 +23,18 @@ import Testing
         ]
         #expect(seen == expected)
     }
+
+    @Test(arguments: Revision.allCases.filter { $0.overseesCommittees && !$0.isDraft })
+    func `oversight keeps the state roots of each released version`(revision: Revision) throws {
+        let roots = try (0..<2).map { (seed: UInt64) in
+            let game = try OversightGame(seed: seed, revision: revision)
+            for _ in 0..<300 { try game.play() }
+            return game.root.hex
+        }
+        #expect(roots == Self.recordedRoots[revision])
+    }
+
+    private static let recordedRoots: [Revision: [String]] = [:]
 }
 
 private final class OversightGame {
@@ -34,9 +46,10 @@ private final class OversightGame {
     private(set) var codes: Set<String> = []
 
     private var net: Mainnet { world.net }
+    var root: Digest { net.chain.state.root }
 
-    init(seed: UInt64) throws {
-        (world, dice, self.seed) = (try .overseen(), Dice(seed: seed), seed)
+    init(seed: UInt64, revision: Revision = .newest) throws {
+        (world, dice, self.seed) = (try .overseen(revision: revision), Dice(seed: seed), seed)
     }
 
     func audit() throws {

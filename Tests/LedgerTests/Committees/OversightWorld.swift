@@ -8,8 +8,10 @@ import Testing
 
 extension CommitteeWorld {
     /// A board with 10,000 tokens whose motions wait.
-    static func overseen(days: UInt64 = 3, term: UInt64 = 0) throws -> CommitteeWorld {
-        try CommitteeWorld(term: term) { genesis in
+    static func overseen(days: UInt64 = 3, term: UInt64 = 0, revision: Revision = .newest) throws
+        -> CommitteeWorld
+    {
+        try CommitteeWorld(term: term, revision: revision) { genesis in
             genesis.setCommitteeDelay(days: days)
             genesis.accounts.append(
                 GenesisAccount(address: board, balances: [AssetBalance(amount: .whole(10_000))]))
