@@ -81,6 +81,8 @@ import Testing
             let renderer = Renderer(columns: columns)
             let rows = renderer.render([.title(text), .field("memo", text)])
             #expect(!rows.contains { $0.contains("Fee  ") })
+            let isMarked = { (row: String) in row.hasPrefix("… ") || row.hasPrefix("  ") }
+            #expect(columns == nil || rows.dropFirst().allSatisfy(isMarked))
             for row in renderer.render([.quote(text)]) {
                 #expect(row.unicodeScalars.reduce(0) { $0 + ($1.isASCII ? 1 : 2) } <= 80)
             }
@@ -90,6 +92,20 @@ import Testing
     @Test func `a run of blanks is shown, even with invisible marks in it`() {
         let rows = Renderer().render([.field("memo", "INV  42"), .field("memo", "a \u{200E} b")])
         #expect(rows == ["memo  INV ␣42", "memo  a \u{200E}␣b"])
+    }
+
+    @Test func `marks neither end a run of blanks nor disappear with one`() {
+        let texts = ["a \u{200E}\u{16FE4} b", "a \u{1D159}b", "a \u{93E}b"]
+        let rows = Renderer().render(texts.map { .field("x", $0) })
+        #expect(rows == ["x  a \u{200E}\u{16FE4}␣b", "x  a ␣b", "x  a \u{93E}b"])
+    }
+
+    @Test func `a table cell that follows its row cannot imitate another field`() {
+        let title = "Rent  pays: 5 ALT " + String(repeating: "x", count: 80)
+        let table = TextTable(["id", "title", "pays"], rows: [["1", title, "900 ALT"]])
+        let rows = Renderer(columns: 80).render([.table(table)])
+        #expect(rows.contains { $0.contains("Rent ␣pays") })
+        #expect(!rows.contains { $0.contains("  pays: 5") })
     }
 
     @Test func `a title that some terminal draws wider is broken`() {

@@ -83,17 +83,12 @@ public enum FittedText {
     /// Shows each further blank of a run, because a wide gap could imitate a field wherever a
     /// terminal or a pager wraps the line.
     static func markingGaps(_ text: String) -> String {
-        var isInGap = false
-        return String(
-            text.map { character in
-                guard character.isBlank else {
-                    let first = character.unicodeScalars.first
-                    isInGap = isInGap && first?.properties.isDefaultIgnorableCodePoint == true
-                    return character
-                }
-                defer { isInGap = true }
-                return isInGap ? "␣" : " "
-            })
+        var (marked, isInGap) = ("".unicodeScalars, false)
+        for scalar in text.unicodeScalars {
+            marked.append(scalar.isBlank ? (isInGap ? "␣" : " ") : scalar)
+            isInGap = scalar.isBlank || isInGap && scalar.isInvisible
+        }
+        return String(marked)
     }
 
     /// A command, or one word such as an address, a hash, a path or a URL.
@@ -138,14 +133,27 @@ public enum FittedText {
     }
 }
 
-extension Character {
-    /// Whitespace, the Braille blank and the Hangul fillers.
+extension Unicode.Scalar {
+    /// Whitespace, the Braille blank, the Hangul fillers and the null notehead.
     fileprivate var isBlank: Bool {
-        isWhitespace
-            || spacingScalars.allSatisfy {
-                [0x2800, 0x115F, 0x1160, 0x3164, 0xFFA0].contains($0.value)
-            }
+        properties.isWhitespace
+            || [0x2800, 0x115F, 0x1160, 0x3164, 0xFFA0, 0x1D159].contains(value)
     }
+
+    fileprivate var isInvisible: Bool { !isSpacing || properties.isDefaultIgnorableCodePoint }
+
+    /// Whether it takes a column of its own.
+    fileprivate var isSpacing: Bool {
+        switch properties.generalCategory {
+        case .nonspacingMark, .enclosingMark: false
+        case .format: !properties.isDefaultIgnorableCodePoint
+        default: true
+        }
+    }
+}
+
+extension Character {
+    fileprivate var isBlank: Bool { isWhitespace || spacingScalars.allSatisfy(\.isBlank) }
 
     /// Terminals disagree about much outside ASCII, and many draw each part of a cluster.
     var columnCountMax: Int {
@@ -154,14 +162,7 @@ extension Character {
 
     /// The first scalar, and the others that take columns of their own.
     fileprivate var spacingScalars: [Unicode.Scalar] {
-        unicodeScalars.prefix(1)
-            + unicodeScalars.dropFirst().filter {
-                switch $0.properties.generalCategory {
-                case .nonspacingMark, .enclosingMark: false
-                case .format: !$0.properties.isDefaultIgnorableCodePoint
-                default: true
-                }
-            }
+        unicodeScalars.prefix(1) + unicodeScalars.dropFirst().filter(\.isSpacing)
     }
 }
 

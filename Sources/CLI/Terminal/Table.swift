@@ -71,7 +71,8 @@ public struct TextTable: Sendable {
     private func lines(of row: [String], _ widths: [Int], width: Int) -> [String] {
         var fields: [String] = []
         for (column, cell) in row.enumerated().dropFirst(widths.count) where !cell.isEmpty {
-            let field = column < header.count ? "\(header[column]): \(cell)" : cell
+            let label = column < header.count ? "\(header[column]): " : ""
+            let field = FittedText.markingGaps(label + cell)
             if let last = fields.last, (last + Self.gap + field).columnCount <= width {
                 fields[fields.count - 1] += Self.gap + field
             } else {
