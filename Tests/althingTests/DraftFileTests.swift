@@ -124,7 +124,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
     @Test(arguments: KindJSON.all)
     func `a file may have every field that is shown for its kind`(_ kind: KindJSON) throws {
         let names = GovernanceCommand.Kinds.fields(of: kind).map(\.name)
-        for name in names where !name.hasPrefix(" ") {
+        for name in names where !name.hasPrefix("-") {
             var reader = DraftReader(desk: try desk())
             let text = #"{"actions": [{"type": "\#(kind.kind)", "\#(name)": "x"}]}"#
             _ = reader.draft(try JSON(parsing: text))

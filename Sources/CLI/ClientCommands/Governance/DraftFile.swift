@@ -272,7 +272,7 @@ struct DraftReader {
         ("start", "time, optional: the start, such as +1d; defaults to the execution time"),
         ("cliff", "duration, optional: the cliff, before which nothing can be claimed"),
         ("tranches", "list, instead of the four fields above: tranches that vest on fixed dates"),
-        ("  time", "time: the vesting date"), ("  amount", "amount with unit"),
+        ("- time", "time: the vesting date"), ("- amount", "amount with unit"),
     ]
 
     private mutating func stream(_ json: JSON, _ path: String) -> Decision? {

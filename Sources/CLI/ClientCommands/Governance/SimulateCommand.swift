@@ -167,7 +167,7 @@ extension GovernanceCommand {
                     [
                         printable(item.kind), printable(item.group),
                         item.track.map { printable($0) } ?? "depends on the action",
-                        Kinds.fields(of: item.value).filter { !$0.name.hasPrefix(" ") }.map(\.name)
+                        Kinds.fields(of: item.value).filter { !$0.name.hasPrefix("-") }.map(\.name)
                             .joined(separator: " "),
                         printable(item.summary),
                     ]
@@ -196,7 +196,7 @@ extension GovernanceCommand {
             }
         }
 
-        /// The fields as a file has them; those of a list's items are indented.
+        /// The fields as a file has them; those of a list's items start with a dash.
         static func fields(of kind: KindJSON) -> [(name: String, text: String)] {
             kind.action == "stream" ? DraftReader.streamFields : lines(kind.fields, indent: "")
         }
@@ -212,7 +212,7 @@ extension GovernanceCommand {
                     + (field.required ? "" : ", optional")
                     + ": \(printable(field.description))" + (choices.map { " (\($0))" } ?? "")
                 return [(indent + printable(field.name), text)]
-                    + lines(field.fields ?? [], indent: indent + "  ")
+                    + lines(field.fields ?? [], indent: indent + "- ")
             }
         }
     }

@@ -80,8 +80,8 @@ extension GovernanceCommand {
             lines += revision.documents.map {
                 .cells("document", [printable($0.name), "\($0.length) bytes", "\($0.root)"])
             }
-            // A fixed label column keeps unchanged lines equal, and the JSON as it was released.
-            return Renderer().render(lines, after: [.field("document", "")])
+            // No line's layout may depend on another, or an unchanged line would differ.
+            return lines.flatMap { Renderer().render([$0], after: [.field("document", "")]) }
                 .map { String($0.trimmingPrefix("  ")) }
         }
     }
