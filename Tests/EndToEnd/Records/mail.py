@@ -135,6 +135,9 @@ def defer_one_recipient(net: DAO) -> None:
         for _ in range(2):
             net.run(command)
         equal((box.texts(), box.other_messages), (replay(net, "").field("text"), []))
+        for refusal in ("530 Authentication required", "554 5.7.1 Relay access denied"):
+            box.other_reply = refusal
+            net.run(command)
         box.other_reply, box.logins = OK, []
         (net.directory / "password").write_text("wrong")
         net.expect_error(command, "535")

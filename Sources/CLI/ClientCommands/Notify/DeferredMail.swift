@@ -24,7 +24,10 @@ extension MailingList {
                 let rest = Array(mail.messages.dropFirst())
                 return try await retry(DeferredMail(recipient: mail.recipient, messages: rest))
             }
-            let isRefused = error.kind == .content || error.kind == .setup && error.recipient != nil
+            // A refusal to relay concerns the sender, and must not empty the queue.
+            let isPolicy = error.cause.hasPrefix("530") || error.cause.contains(/^5\d\d.5\.7\./)
+            let isUnknown = error.kind == .setup && error.recipient != nil && !isPolicy
+            let isRefused = error.kind == .content || isUnknown
             let next = isRefused ? "skipping this recipient" : "retrying later"
             Console.note("warning: \(failure(error).error.message); \(next)")
             return isRefused
