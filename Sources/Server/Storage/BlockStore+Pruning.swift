@@ -14,7 +14,6 @@ extension BlockStore where Disk == NodeTables {
         let database = tables.database
         // A background compaction could take the remaining space.
         database.pauseCompactions()
-        defer { database.compact() }
         while pruner.step(oldestSnapshot: oldestSnapshot) {
             guard freeBytes() < Database.openingBytesMin else { continue }
             database.emptyLog()
@@ -28,6 +27,7 @@ extension BlockStore where Disk == NodeTables {
             }
             guard freeBytes() >= Database.openingBytesMin / 4 else { return false }
         }
+        database.compact()
         return true
     }
 }
