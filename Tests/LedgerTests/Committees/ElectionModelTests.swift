@@ -55,6 +55,12 @@ import Testing
             "e3a3353e3f38ec15557a6d3305f45135de8f04fe81e22e50597716136173e383",
             "7d7fa4d2ad66a1f59e5bb12e18e56197784bb641d27ecbe8942f620802876936",
         ],
+        .six: [
+            "57c3b3afc0e2f7fe7d2a315f03c6a0975d9eb9c7a98ffeba4e9b24a7fec984a2",
+            "299af7fb76d7eda11e9c64f950cd373e78eea063123a24e55324b5f6f0eb55f1",
+            "4f2db8453532ec18678d45aa6b19d89785ee07898ac67ff1786c07c2a47fa364",
+            "ee4dede8144402f733d76abd307dcd623c06fe6c3547852ad138ababe6787b53",
+        ],
     ]
 }
 

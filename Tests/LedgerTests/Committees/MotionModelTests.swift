@@ -49,6 +49,10 @@ import Testing
             "176d0ac4d80e6c0f31e931f419383a5378f7c3d5b0ee23b6c0faefb7e4ebba4c",
             "b81dcbb7ccc01a1ec1b47ab54afd20e9a0f8b1d5ba43284c2e996b7c468ee7bb",
         ],
+        .six: [
+            "3702cd7199d2f06e8ce4cb70cfde57332f4216da2c6717eb48ab44442bb11c18",
+            "2d078a644d9bef1038b3bba028dd35dba7186687e18d706501079216ace58e0b",
+        ],
     ]
 }
 

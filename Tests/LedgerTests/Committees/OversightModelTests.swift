@@ -34,7 +34,12 @@ import Testing
         #expect(roots == Self.recordedRoots[revision])
     }
 
-    private static let recordedRoots: [Revision: [String]] = [:]
+    private static let recordedRoots: [Revision: [String]] = [
+        .six: [
+            "dd75fda4a9ed4072ac169b32d85f6a2fe57a5dab5e53b1b64ed0c9a05ab2be87",
+            "1f51ea1c4f779bb35855bded9d4ef968cddc7d1385e37b65555fec19f685760c",
+        ]
+    ]
 }
 
 private final class OversightGame {

@@ -97,6 +97,12 @@ import Testing
             "2b3aacef074bdb50c4634d66fbd3433ed16a5b38486aa60bcfe257b2d25f9ac8",
             "02db5dff3c31e972f09bf8111679259f6eacf9d7701b508711d7d5b901a3ea75",
         ],
+        .six: [
+            "9801a875a7022a314f9cbf3211202370efaa3bfe04a3e6622e8fa3a13b28a015",
+            "49adc98ea4b51900df3b8140fd7fa76e7ad66a04e94d9d6b9ea5ad5481083a16",
+            "2b3aacef074bdb50c4634d66fbd3433ed16a5b38486aa60bcfe257b2d25f9ac8",
+            "02db5dff3c31e972f09bf8111679259f6eacf9d7701b508711d7d5b901a3ea75",
+        ],
     ]
 
     @Test func `histories vote, lend, take back, change and refuse`() throws {

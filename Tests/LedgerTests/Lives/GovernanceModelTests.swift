@@ -108,6 +108,14 @@ import Testing
             "02cb2fded07df8d12d847b8c080709f1bdf766f935573cc8140d9ddcf4eaf4e4",
             "3b78e3def60fe214080df4a1d3f366abb0b19cca701c84d4af93bb3622f68e1b",
         ],
+        .six: [
+            "6ad8a670014d84466fc14082cf72074a22fb5a2eeb353cf2ac560037c6ff0c3d",
+            "7d5d5c2938462bad5702782f54778a2f673b6a88149df6983f8db0caebcfed72",
+            "6a5a026fe659fd6475b43f441a79cb74b96b37b454bdd88ab6d60b268dc7a7a4",
+            "1238e29b0366ee434e5d5f581661d4cf4ec5974576ebdc70ab57ff6b5f2a5bd9",
+            "06bea3828b9713c4394a44c5802ca3d988ff01d6ec7ecab938fa695023a28d83",
+            "486374f5e3d796862b035a21f5a90ae1ccc19972c1f9772eef1ad203420a1c7e",
+        ],
     ]
 }
 
