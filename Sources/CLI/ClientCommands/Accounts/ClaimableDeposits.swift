@@ -3,7 +3,7 @@ import Chain
 import CommandSupport
 import Terminal
 
-/// An account's deposits on ended proposals, which are not part of its balance until it claims them.
+/// An account's deposits on ended proposals, which join its balance only when it claims them.
 enum ClaimableDeposits {
     /// No index maps accounts to deposits, so only this many recent proposals are searched.
     private static let proposalsMax = 20
