@@ -113,7 +113,7 @@ import Testing
 
     /// The state is large enough for leaf files, and undoing its blocks rewrites some of them.
     @Test func `converting the history leaves the newest tree files valid`() throws {
-        let keys = (UInt64(0)..<135_000).map { [9, 0] + bigEndian($0) }
+        let keys = (UInt64(0)..<36_000).map { [9, 0] + bigEndian($0) }
         let blocks = [
             keys.map { StateWrite(key: $0, value: [0]) },
             keys.prefix(3_000).map { StateWrite(key: $0, value: [1]) },

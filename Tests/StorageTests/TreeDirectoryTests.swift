@@ -216,7 +216,7 @@ import Testing
         try model.commit(SampleKeys.run([5, 0, 4], 0..<10, nil))
         let (old, names) = (try model.snapshot(), try model.directory.names("db/tree"))
         // Enough to exceed the memory budget.
-        let writes = (UInt64(0)..<140_000).map {
+        let writes = (UInt64(0)..<42_000).map {
             StateWrite(key: [9, 0] + bigEndian($0), value: [])
         }
         try model.store().commit(StateTree.apply(writes, version: 2, over: old), sync: false)
@@ -246,7 +246,7 @@ import Testing
     /// At full scale, the leaves exceed the memory budget while they are staged.
     @Test func `staged chunks become a first state that needs no rebuild`() throws {
         var (random, values) = (XorShift(seed: 36), [[UInt8]: [UInt8]]())
-        for number in 0..<scaled(4_200, full: 140_000) {
+        for number in 0..<scaled(4_200, full: 40_000) {
             values[[2, 0, UInt8(number % 2)] + random.bytes(32)] = random.bytes(number % 3)
         }
         let (root, chunks) = try Self.chunks(of: values)

@@ -3,8 +3,8 @@ import Harness
 
 /// Genesis accounts that make the state large enough for leaf files.
 enum Holders {
-    /// Each has several records with its stake. A node keeps 131,072 leaves without files.
-    private static let count = 40_000
+    /// Each has several records with its stake. A node keeps 32,768 leaves without files.
+    private static let count = 10_000
     /// A node keeps 1,000 past states, and the chain advances while a sample is compared.
     private static let depthMax: UInt64 = 800
 

@@ -22,7 +22,7 @@ public struct TreeStore: Sendable {
     let pendingMin: Int
 
     /// - Parameter pendingMin: how many changes may wait in memory even in a small state.
-    public init(pendingMin: Int = 131_072) { self.pendingMin = pendingMin }
+    public init(pendingMin: Int = 32_768) { self.pendingMin = pendingMin }
 
     public var tree: StateTree { StateTree(hashes: hashes, leaves: ShardedLeaves(shards: shards)) }
 
