@@ -162,6 +162,7 @@ import Testing
         #expect(try world.net.chain.simulate(last).failure == .committee(.inUse(by: use)))
     }
 
+    /// Remedy for ALT-09.
     @Test func `a committee that swaps its members while it is a slate is flagged`() throws {
         let world = try CommitteeWorld()
         let id = try world.net.submit(.of([world.address, bob].map { [.budgeting(9, for: $0)] }))
@@ -173,22 +174,6 @@ import Testing
         #expect(flags() == [false, false])
         #expect(try world.run(.committee(.setMembers(Roster([bob], threshold: 1)))) == "ok")
         #expect(flags() == [true, false])
-    }
-
-    @Test(arguments: [Revision.five, .six])
-    func `from version 6, a slate that becomes a committee is flagged`(revision: Revision) throws {
-        let world = try CommitteeWorld(revision: revision)
-        let future = Address(creator: carol, lane: 0, sequence: 0, actionIndex: 0)
-        let id = try world.net.submit(.of([future, bob].map { [.budgeting(9, for: $0)] }))
-        func flags() -> [Bool]? {
-            GovernanceQueries.proposal(id, over: world.net.chain.state)?.slates.map(
-                \.hasChangedSigners)
-        }
-        #expect(flags() == [false, false])
-        let takeover = Action.committee(.create(name: "takeover", Roster([carol], threshold: 1)))
-        try world.net.send(takeover, from: carol)
-        try #require(Committees.exists(future, in: State(over: world.net.chain.state)))
-        #expect(flags() == [revision == .six, false])
     }
 
     @Test func `version 3 refuses committees, even inside a proposal, until the upgrade`() throws {

@@ -22,16 +22,7 @@ import {
 import { signers } from '../definitions.js';
 import { fieldsOf } from '../wire.js';
 import { holdings } from './answers.js';
-import {
-  dated,
-  digits,
-  distinct,
-  predates,
-  readAll,
-  record,
-  stalledMs,
-  unverified,
-} from './result.js';
+import { dated, digits, distinct, readAll, record, stalledMs, unverified } from './result.js';
 
 /** @import {Fields, Read} from './result.js' */
 
@@ -105,9 +96,8 @@ export async function slateHash(owner, stored, prefix) {
  */
 export async function hasSlateChanged(owner, recorded, state) {
   const stored = await state.bytes(`010003${owner}`);
-  // Before version 6, nodes prove a committee's record only if it existed at submission.
-  const isProven = !stored && (recorded.some(Boolean) || !(await predates(state, 6)));
-  const record = isProven && (await state.bytes(`050080${owner}`));
+  // Only a committee has a hash without rights.
+  const record = !stored && recorded.some(Boolean) && (await state.bytes(`050080${owner}`));
   if (!record) return !isEqual(recorded, await slateHash(owner, stored, state.chain.prefix));
   const { members, threshold } = decoded(committeeRecord, toHex(record), state.chain.prefix);
   const current = { members: [...members].map(({ account }) => account), threshold };

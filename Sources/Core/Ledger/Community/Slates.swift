@@ -25,14 +25,12 @@ enum Slates {
     }
 
     static func views(of content: ProposalContent, in state: State) -> [SlateView] {
-        // Before version 6, nodes prove a committee's record only if it existed at submission.
-        let revision = Revision(version: Upgrades.version(in: state).hash)
-        let provesCommittees = revision?.overseesCommittees ?? true
-        return accounts(in: content).map {
+        accounts(in: content).map {
             let recorded: Digest? = state.read(.community(.slate(content.id, $0)))
+            // Only a committee has a hash without rights. Older nodes prove no committee records.
             let current =
                 signers(of: $0, in: state)
-                ?? (provesCommittees || recorded != .zero ? members(of: $0, in: state) : .zero)
+                ?? (recorded == .zero ? .zero : members(of: $0, in: state))
             return SlateView(account: $0, hasChangedSigners: recorded != current)
         }
     }

@@ -28,30 +28,19 @@ for (const [name, record, sets] of [
   });
 }
 
-const member = '33'.repeat(32);
-const none = '00'.repeat(32);
-
-/** An undefined threshold leaves the committee's record out of the proof. */
-function changed(recorded, threshold, version = 6) {
-  const records = {
-    '050047': fromHex(`0100${hash('alt.version.v1', `3${version}`)}${time}`),
-    [`010003${owner}`]: null,
-    [`050080${owner}`]: threshold && fromHex(`0161010001${member}01${threshold}00000000`),
-  };
-  const bytes = async (key) => (records[key] === undefined ? assert.fail(key) : records[key]);
-  return hasSlateChanged(owner, fromHex(recorded), { bytes, chain: { prefix: 'alth' } });
-}
-
 test('a committee is compared by its members and threshold', async () => {
+  const member = '33'.repeat(32);
+  const changed = (recorded, threshold) => {
+    const records = {
+      [`010003${owner}`]: null,
+      [`050080${owner}`]: threshold && fromHex(`0161010001${member}01${threshold}00000000`),
+    };
+    const bytes = async (key) => (records[key] === undefined ? assert.fail(key) : records[key]);
+    return hasSlateChanged(owner, fromHex(recorded), { bytes, chain: { prefix: 'alth' } });
+  };
   const recorded = hash('alt.signers.v1', `01${member}01`);
   assert.equal(await changed(recorded, '01'), false);
   assert.equal(await changed(recorded, '02'), true);
   assert.equal(await changed(recorded, null), true);
-});
-
-test('from version 6, a slate that becomes a committee has changed', async () => {
-  assert.equal(await changed(none, '01'), true);
-  assert.equal(await changed(none, null), false);
-  await assert.rejects(changed(none, undefined));
-  assert.equal(await changed(none, undefined, 5), false);
+  assert.equal(await changed('00'.repeat(32), undefined), false);
 });
