@@ -111,7 +111,8 @@ struct ChainCheck {
         case .three:
             risk = "new stake can bypass the activation limit and withdrawn stake can decide a vote"
         case .four: risk = "a small holder can capture a committee through an election"
-        case .five, .six: return nil
+        case .five: risk = "a minority can take an elected committee, and nobody can stop it"
+        case .six: return nil
         }
         let released = Revision.allCases.last { $0 > revision && !$0.isDraft }
         let remedy =
