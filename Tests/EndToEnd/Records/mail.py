@@ -2,6 +2,7 @@
 
 import email
 import email.policy
+import json
 import logging
 import ssl
 from collections.abc import Iterator
@@ -135,7 +136,7 @@ def defer_one_recipient(net: DAO) -> None:
         for _ in range(2):
             net.run(command)
         equal((box.texts(), box.other_messages), (replay(net, "").field("text"), []))
-        for refusal in ("530 Authentication required", "554 5.7.1 Relay access denied"):
+        for refusal in ("530 Authentication required", "550 relay not permitted"):
             box.other_reply = refusal
             net.run(command)
         box.other_reply, box.logins = OK, []
@@ -147,6 +148,23 @@ def defer_one_recipient(net: DAO) -> None:
             net.run(command)
     late = [email.message_from_bytes(each)["Message-ID"] for each in box.other_messages]
     equal(late, [message["Message-ID"] for message in box.messages])
+
+
+def drop_expired_mail(net: DAO) -> None:
+    with mailbox(net) as box:
+        command = f"{box.command} --mail-to {box.other} --since 0 --once"
+        box.other_reply = "452 Mailbox full"
+        net.run(command)
+        files = net.directory.glob(".althing/*/notify/*.json")
+        (file,) = [each for each in files if box.recipient in each.read_text()]
+        progress = json.loads(file.read_text())
+        progress["deferred"][0]["expiry"] = 0
+        file.write_text(json.dumps(progress))
+        net.run(command)
+        box.other_reply = OK
+        net.run(command)
+    late = [email.message_from_bytes(each)["Message-ID"] for each in box.other_messages]
+    equal(late, [message["Message-ID"] for message in box.messages[1:]])
 
 
 def protect_the_password(net: DAO) -> None:

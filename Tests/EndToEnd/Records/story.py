@@ -75,6 +75,7 @@ MEMBER_CHAPTERS = (
     mail.keep_titles_out_of_headers,
     mail.deliver_at_least_once,
     mail.defer_one_recipient,
+    mail.drop_expired_mail,
     mail.protect_the_password,
     mail.refuse_bad_input,
     committees.report_motions_to_active_members,

@@ -1,17 +1,23 @@
 import AlthingClient
+import Foundation
 import Terminal
 
 /// A message that the server deferred for one of several recipients.
 struct DeferredMail: Codable, Equatable {
     static let countMax = 500
+    /// How long mail servers keep trying (RFC 5321, section 4.5.4.1).
+    private static let lifetimeSeconds = 5 * 86_400
 
     let recipient: String
     /// The message, and then its form without a title, in case a spam filter refuses the first.
-    let messages: [String]
+    var messages: [String]
+    var expiry = Int(Date.now.timeIntervalSince1970) + lifetimeSeconds
+
+    var isExpired: Bool { expiry <= Int(Date.now.timeIntervalSince1970) }
 }
 
 extension MailingList {
-    /// - Returns: whether the message is settled: delivered, or refused permanently.
+    /// - Returns: whether the message is settled: delivered, refused for its content, or expired.
     /// - Throws: `DeliveryFailure` if the login is refused.
     func retry(_ mail: DeferredMail) async throws -> Bool {
         guard let message = mail.messages.first else { return true }
@@ -21,16 +27,15 @@ extension MailingList {
         } catch {
             guard error.kind != .login else { throw failure(error) }
             if error.kind == .content, mail.messages.count > 1 {
-                let rest = Array(mail.messages.dropFirst())
-                return try await retry(DeferredMail(recipient: mail.recipient, messages: rest))
+                var plain = mail
+                plain.messages.removeFirst()
+                return try await retry(plain)
             }
-            // A refusal to relay concerns the sender, and must not empty the queue.
-            let isPolicy = error.cause.hasPrefix("530") || error.cause.contains(/^5\d\d.5\.7\./)
-            let isUnknown = error.kind == .setup && error.recipient != nil && !isPolicy
-            let isRefused = error.kind == .content || isUnknown
-            let next = isRefused ? "skipping this recipient" : "retrying later"
+            // A refused recipient can mean a missing login, which must not empty the queue.
+            let isDropped = error.kind == .content || mail.isExpired
+            let next = isDropped ? "dropping this message" : "retrying later"
             Console.note("warning: \(failure(error).error.message); \(next)")
-            return isRefused
+            return isDropped
         }
     }
 }
