@@ -122,8 +122,8 @@ import Testing
         let path = home.path + "/" + folder
         try FileManager.default.moveItem(atPath: path, toPath: path + "-moved")
         if folder == "signer" {
-            // The record may stand in another home by now.
-            try FileManager.default.removeItem(atPath: home.data)
+            // The record may stand in another home by now. Deleting would race with a compaction.
+            try FileManager.default.moveItem(atPath: home.data, toPath: home.data + "-moved")
             try FileManager.default.createSymbolicLink(
                 atPath: path, withDestinationPath: path + "-moved")
         }
