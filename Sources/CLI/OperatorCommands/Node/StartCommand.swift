@@ -87,9 +87,9 @@ enum StartCommandError {
         case .replayHalted:
             CommandError(
                 "node.halt_height", error.description,
-                hint: "export this state with "
-                    + Shell.command(["snapshot", "create", "FILE", "--home", home.path])
-                    + ", or set \(OperationsSettings.haltKey) to 0 to replay the rest",
+                hint: "set \(OperationsSettings.haltKey) to 0 to replay the rest, "
+                    + "or export this state: "
+                    + Shell.command(["snapshot", "create", "FILE", "--home", home.path]),
                 exit: .refused)
         case .developmentOnly:
             CommandError("node.development_only", error.description, exit: .refused)
@@ -124,7 +124,7 @@ enum StartCommandError {
                     + "lost and no other host uses the key, start with --i-lost-state to sit out "
                     + "an epoch, or run this to vote immediately (URL is another validator's API, "
                     + "or a follower's if yours is the only validator): " + resume(home.path)
-                    + ". After a chain restart, repeat `snapshot restore` and follow its warning",
+                    + "\nAfter a chain restart, repeat `snapshot restore` and follow its warning",
                 exit: .refused)
         case .signerClientInUse:
             CommandError(
