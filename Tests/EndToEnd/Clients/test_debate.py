@@ -1,5 +1,6 @@
 import hashlib
 import json
+import re
 import struct
 import unittest
 
@@ -112,6 +113,18 @@ class VerificationTests(ProxyTestCase):
         data = encode(last, "proposal", "number", "previous", "author", "height", "timeMs")
         data += encode(last, "contentHash") + b"\1" + encode(last, "replyTo", "textHash")
         self.assertEqual(digest("alt.comment.v1", data), record["comments"]["hash"])
+
+
+class DiffTests(unittest.TestCase):
+    def test_a_longer_document_name_changes_no_other_line(self):
+        short, longer = net.directory / "a.txt", net.directory / "a-much-longer-name.txt"
+        for file in (short, longer):
+            file.write_text(file.name)
+        attach = ("text", "Minutes", "--attach", str(short))
+        draft = propose(*attach, "--discuss", "5d")
+        propose(*attach, "--attach", str(longer), "--revises", draft)
+        (changed,) = re.findall(r"(?m)^ *[-+] .*", table("diff", draft))
+        self.assertRegex(changed, r"\+ document +a-much-longer-name\.txt")
 
 
 class ThreadTests(unittest.TestCase):

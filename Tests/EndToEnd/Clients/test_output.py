@@ -18,6 +18,12 @@ class OutputTests(unittest.TestCase):
         self.assertIn("  > Article 3\n  > Article 4\n  (6 more lines)\n", result.stderr)
         self.assertNotIn("succeeded", result.stdout + result.stderr)
 
+    def test_a_list_marks_the_fields_of_its_items(self) -> None:
+        for kind in ("stream", "grant"):
+            fields = run(f"gov kinds {kind} -o table").stdout
+            self.assertRegex(fields, r"\nfield +- amount +amount")
+            self.assertNotIn("␣", fields)
+
     def test_a_transaction_ends_with_its_outcome(self) -> None:
         result = run("send bob 1alt --from heidi -o table")
         self.assertRegex(result.stdout, r"^hash +\w{64}\nsucceeded in block .*\n$")

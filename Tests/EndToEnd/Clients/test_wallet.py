@@ -1,3 +1,4 @@
+import re
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -83,3 +84,17 @@ class WalletTests(unittest.TestCase):
         sdk.write_text(sdk.read_text().replace("guard condition else", "guard !condition else"))
         code = quiet("contract", "build", "vault")
         self.assertIn("SDK differs", run("contract", "verify", code, "vault").stderr)
+
+    # Remedy for ALT-41.
+    @long
+    def test_verifying_an_older_contract_reports_a_padded_key(self):
+        quiet("contract", "new", "padded")
+        (file,) = Path("padded").glob("*.swift")
+        key = "struct Key: Stored { var flag: Bool, id: UInt64 }\n"
+        source = file.read_text().replace("Table<UInt64, Lock>", "Table<Key, Lock>")
+        file.write_text(key + source.replace("locks[id]", "locks[Key(flag: true, id: id)]"))
+        # This release builds no such code, so take its digest from a failed comparison.
+        other = run("contract", "verify", "0" * 64, "padded", code=1).stderr
+        (code,) = re.findall(r"padded is (\w{64})", other)
+        verified = run("contract", "verify", code, "padded").stderr
+        self.assertIn("warning: the table key `Key` has padding", verified)

@@ -342,7 +342,7 @@ def interruptions(cluster):
                 time.sleep(0.0005)
             process.kill()
         saved = secrets(cluster) if (cluster.directory / LINKS).exists() else None
-        assert "invitations 300 open" in cluster.output(CREATE)
+        assert re.search("invitations +300 open", cluster.output(CREATE))
         assert saved in (None, secrets(cluster))
         equal(len(secrets(cluster)), 300)
         equal(read(cluster, LINKS).count("https://dao.example.org"), 300)

@@ -7,7 +7,9 @@ import socket
 import time
 import tomllib
 from contextlib import ExitStack
+from urllib.error import URLError
 
+from harness.api import get
 from harness.expect import DEADLINE_SECONDS, equal, wait_for
 from relays_harness import OWN_PRIVATE, OWN_PUBLIC, PEER_PORT, Host, Relay, from_guide, isolate
 from signer_harness import Signer
@@ -137,7 +139,7 @@ class Layout:
         return {name for name, data in sources.items() if any(form in data for form in forms)}
 
 
-# Remedy for ALT-31, ALT-34, ALT-35.
+# Remedy for ALT-31.
 @trial
 def hidden(cluster):
     layout = Layout(cluster)
@@ -225,6 +227,28 @@ def direct_connection(cluster):
             equal(peer.recv(1), b"")
         node.stop()
         equal("the handshake timed out" in node.log(), not relays)
+
+
+# Remedy for ALT-34, ALT-35.
+@trial
+def private_api(cluster):
+    """Outsiders can query a validator's history only if its API listens on every address."""
+    isolate(cluster, RECORDS)
+    outsider = Host("outsider", "192.0.3.1")
+    (node,) = cluster.found((100_000,), kind="dev")
+    query = f"accounts/{cluster.accounts['alice']}?at=1&proof=1"
+    for listen, own in (("0.0.0.0", OWN_PUBLIC), (OWN_PRIVATE,) * 2, ("127.0.0.1",) * 2):
+        node.api = f"http://{own}:7070"
+        node.configure({"api.listen": f"{listen}:7070"})
+        node.start().wait_height(2)
+        expected = node.get(query)
+        with outsider.entered():
+            try:
+                answer = get(f"http://{OWN_PUBLIC}:7070", query)
+            except URLError as error:
+                answer = type(error.reason)
+        equal(answer, expected if own == OWN_PUBLIC else ConnectionRefusedError)
+        node.stop()
 
 
 @trial
