@@ -17,7 +17,7 @@ HOUR = 3600
 LONG_EPOCH = {"consensus.epochLength": 100_000}
 # Cause -> severity and alert.
 CAUSES = {
-    "genesis": ("critical", None),
+    "genesis": ("info", None),
     "behind": ("critical", "AlthingBehind"),
     "peers": ("critical", "AlthingFewPeers"),
     "finality": ("critical", "AlthingNoBlocks"),
@@ -94,7 +94,13 @@ def wait_reported(prometheus, node, cause):
     def shown(text):
         return words(node.wait_problem(cause)["message"]) in words(text)
 
-    node.wait(f"{cause} in the status", lambda: shown(node.attempt("node status -o table").stdout))
+    def is_in_status():
+        text = node.attempt("node status -o table").stdout
+        if cause == "genesis":
+            return re.search(r"waiting for the launch at .*\nvoting +from the launch\n", text)
+        return shown(text)
+
+    node.wait(f"{cause} in the status", is_in_status)
     node.wait(f"{cause} in the monitor", lambda: shown(monitor(node)))
     doctor = node.attempt("doctor")
     findings = [json.loads(line) for line in doctor.stdout.splitlines()]

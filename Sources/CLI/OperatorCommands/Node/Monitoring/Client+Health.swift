@@ -40,7 +40,11 @@ extension Client {
 extension HealthJSON {
     var votingText: String {
         if voting { return "yes" }
-        if shouldVote { return "NO, although the validator has a seat" }
+        if shouldVote {
+            let isWaiting =
+                healthy && problems.contains { $0.cause == HealthCause.genesis.rawValue }
+            return isWaiting ? "from the launch" : "NO, although the validator has a seat"
+        }
         return role == "validator" ? "no: no seat in this epoch" : "no: a \(printable(role))"
     }
 }
