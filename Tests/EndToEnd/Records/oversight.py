@@ -185,7 +185,8 @@ def pay_a_held_payroll_once(net: DAO) -> None:
 def renew_a_lapsed_wait(net: DAO) -> None:
     number = approve(net, "erin 8alt")["id"]
     net.skip(6.1)
-    assert "lapsed" in notes(net, "committee execute-due board --from bob")
+    warning = notes(net, "committee execute-due board --from bob")
+    assert f"motion {number} is in need of a new wait" in warning, warning
     net.expect_error(f"committee execute {number} --from bob", "motion.needs_wait")
     assert "waiting until" in notes(net, f"committee approve {number} --from bob")
     net.skip(3.01)
