@@ -11,7 +11,7 @@ import signal
 import procedures_duplicates  # noqa: F401 (registers trials)
 from harness.expect import equal, wait_for
 from health_harness import Machine
-from procedures_operator import Operator, error_code
+from procedures_operator import Operator, SoleOperator, error_code, lacks_finalized_block
 from trials import trial
 
 NOBODY = 65534
@@ -68,7 +68,7 @@ def sole_validator(cluster):
     cluster.start(sole, follower)
     seat = sole.validator()["seat"]
     equal(seat["power"], seat["totalPower"])
-    return Operator(sole, trusted=follower)
+    return SoleOperator(sole, trusted=follower)
 
 
 def wait_pruned(cluster):
@@ -159,6 +159,39 @@ def sole_validator_from_follower(cluster):
     wait_pruned(cluster)
     operator.lose_data()
     equal(operator.recover(), [])
+
+
+@trial
+def sole_validator_loses_last_block(cluster):
+    """The follower knows that a block is final, but the only copy was on the lost disk."""
+    operator = sole_validator(cluster)
+    node, follower = operator.node, operator.trusted
+    operator.back_up()
+    follower.wait_blocks(20)
+    cluster.assert_safe()
+    follower.process.send_signal(signal.SIGSTOP)
+    node.wait_blocks(3)
+    node.process.send_signal(signal.SIGSTOP)
+    follower.process.send_signal(signal.SIGCONT)
+    follower.wait("a finalization", lambda: lacks_finalized_block(follower))
+    node.kill()
+    operator.restore()
+    resume = f"validator resume --node-home {node.home} --node {follower.api} --yes"
+    refusal = cluster.attempt(resume).stderr
+    equal(error_code(refusal), "validator.node_behind")
+    assert "althing genesis continue" in refusal, refusal
+
+    last = follower.height()
+    follower.stop()
+    follower.output("snapshot create follower.snapshot")
+    cluster.output("genesis continue follower.snapshot --write-to next.json")
+    switch = "snapshot restore follower.snapshot --genesis next.json"
+    follower.output(switch)
+    assert "--never-voted-on-new-chain" in node.attempt(switch, check=True).stderr
+    node.output(f"{switch} --never-voted-on-new-chain")
+    cluster.start(node, follower)
+    follower.wait_height(last + 5)
+    cluster.assert_safe()
 
 
 # Remedy for ALT-32.

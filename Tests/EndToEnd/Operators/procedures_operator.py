@@ -2,6 +2,8 @@
 
 import re
 import shutil
+import signal
+import time
 
 from harness.expect import equal, wait_for
 from latency import has_recorded_vote, set_distance
@@ -13,6 +15,13 @@ def error_code(text):
     codes = re.findall(r"error\[([\w.]+)\]", text)
     assert codes, f"no error code in: {text[-2000:]}"
     return codes[-1]
+
+
+def lacks_finalized_block(node):
+    """A follower learns of a finalization before it fetches the block."""
+    status = node.status()
+    head = node.get(f"blocks/{status['height']}")
+    return status["finalizedView"] > (head["view"] if head["epoch"] == status["epoch"] else 0)
 
 
 class Operator:
@@ -44,6 +53,9 @@ class Operator:
     def wait_switched(self):
         self.node.wait("the new key's seat", self.has_switched)
 
+    def crash(self):
+        self.node.kill()
+
     # Procedures. Each needs a running node; call `recover` afterwards.
 
     def rotate(self):
@@ -63,7 +75,7 @@ class Operator:
 
     def restore(self):
         """Loses the whole disk and restores the latest backup."""
-        self.node.kill()
+        self.crash()
         shutil.rmtree(self.node.home)
         self.has_lost_record = True
         self.node.output(f"backup restore {self.backups[-1]}")
@@ -99,7 +111,7 @@ class Operator:
         self.node.output("db check")
 
     def lose_data(self):
-        self.node.kill()
+        self.crash()
         shutil.rmtree(self.node.home / "data")
 
     def resume_copy(self):
@@ -209,3 +221,16 @@ class Operator:
     def follow(self, advice, name, flags="", check=True):
         command = f"{self.command(advice, name)} {flags}"
         return self.cluster.attempt(command, node=self.trusted, check=check)
+
+
+class SoleOperator(Operator):
+    def crash(self):
+        """Crashes between blocks. `sole_validator_loses_last_block` covers the other moments."""
+        while self.node.running and self.trusted.running:
+            self.trusted.wait_blocks(1)
+            self.node.process.send_signal(signal.SIGSTOP)
+            time.sleep(0.5)  # For messages in flight.
+            if not lacks_finalized_block(self.trusted):
+                break
+            self.node.process.send_signal(signal.SIGCONT)
+        self.node.kill()
