@@ -464,7 +464,8 @@ def signer_resumes_on_restart(cluster):
     (signer.home / "signed-votes").unlink()
     export(node)
     switch = derive(cluster, "new.json")
-    assert "signer resume --genesis" in warnings(node, f"{switch} {NEVER_VOTED}")
+    advice = f"signer resume --home HOME --genesis FILE {NEVER_VOTED}"
+    assert advice in warnings(node, f"{switch} {NEVER_VOTED}")
 
     assert_refused(signer.attempt("resume --genesis new.json"), 64, NEVER_VOTED)
     refused = signer.attempt(f"resume --genesis genesis.json {NEVER_VOTED} --yes")
