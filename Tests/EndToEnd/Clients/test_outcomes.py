@@ -251,6 +251,22 @@ class ProvenOutcomes(ProxyTestCase):
         run("account revoke --all --from granter --verify --node", node)
         self.assertEqual(value("account show granter")["sessions"], [])
 
+    def test_revoking_all_session_keys_ignores_an_outdated_list(self):
+        account("lender")
+        for name in ("bob", "carol"):
+            run(f"account grant {name} --may vote --until 1d --from lender")
+        path = f"accounts/{net.address('lender')}"
+        outdated = changing(sessions=net.get(path)["sessions"])
+        run("account revoke bob --from lender")
+
+        def respond(request):
+            relay(request, edit=outdated if request.path == f"/v1/{path}" else bytes)
+
+        node = self.serve(respond)
+        self.assertEqual(len(value("account show lender --no-verify --node", node)["sessions"]), 2)
+        run("account revoke --all --from lender --no-verify --node", node)
+        self.assertEqual(value("account show lender")["sessions"], [])
+
     def test_a_guardian_is_warned_of_a_former_key(self):
         account("ward")
         for name in ("second", "third", "fresh"):

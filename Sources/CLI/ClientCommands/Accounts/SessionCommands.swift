@@ -149,8 +149,9 @@ extension AccountCommand {
                 throw CommandError(
                     "account.no_session", "the account has no session key", exit: .notFound)
             }
+            // Naming a key beside the sweep would fail both if the node's list is out of date.
             try await desk.builder.send(
-                rights: Set(ended).sorted().map { .revoke($0) } + (canSweep ? [.revokeAll] : []))
+                rights: canSweep ? [.revokeAll] : Set(ended).sorted().map { .revoke($0) })
         }
     }
 }
