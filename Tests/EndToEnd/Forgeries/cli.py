@@ -172,8 +172,11 @@ class CLI:
             return True
         if self.command == "tx status" and "status unknown" in forged.shown:
             return True
-        if change.route == "/v1/labels" and change.kind in ("error", "omission", "type"):
-            return True  # Without labels, it shows addresses and its own names.
+        if change.kind in ("error", "omission", "type"):
+            if change.route == "/v1/labels":
+                return True  # Without labels, it shows addresses and its own names.
+            if change.route == "/v1/validators" and "/v1/blocks" in marks:
+                return True  # Without monikers, it shows the seat number of the unverified block.
         if change.route.endswith("/comments") and change.kind == "gap":
             return any("comments available; try another" in each for each in forged.shown)
         if change.route.endswith("/dryrun") and "no current dry run" in forged.notes:
