@@ -113,7 +113,7 @@ const MOTION_ACTIONS = {
   createAccount: [[13, 3], { signers, guardians: optional(guardians) }, { since: 2, createsAddress: 1, managesKeys: 1, namesSigners: 1 }],
   grantSession: [[13, 4], { key, may: flags('vote', 'claim', 'pay', 'stake'), untilMs: u64, lane: u16, daily: list(struct({ asset: u64, amount: u64 })) }, { since: 2, managesKeys: 1, changesRights: 1 }],
   revokeSession: [[13, 5], { key }, { since: 2, isRepeatable: 1, managesKeys: 1, isUrgent: 1 }],
-  revokeAllSessions: [[13, 6], {}, { since: 6, isRepeatable: 1, managesKeys: 1, isUrgent: 1 }],
+  revokeAllSessions: [[13, 6], {}, { since: 6, isRepeatable: 1, hasVaryingGas: 1, managesKeys: 1, isUrgent: 1 }],
   proposeWithDocuments: [[14], { title: text, body: text, actions: list(oneOf(PROPOSAL_ACTIONS)), conditions: list(condition), deposit: u64, documents }, { since: 2 }],
   payFromStream: [[15, 0], { stream: u64, to: address, asset: u64, amount: u64, paidBefore: optional(u64) }, { since: 3, isPayment: 1 }],
   closeStream: [[15, 1], { stream: u64 }, { since: 3, isRepeatable: 1 }],

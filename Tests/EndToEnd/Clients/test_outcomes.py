@@ -267,6 +267,37 @@ class ProvenOutcomes(ProxyTestCase):
         run("account revoke --all --from lender --no-verify --node", node)
         self.assertEqual(value("account show lender")["sessions"], [])
 
+    def test_revoking_all_session_keys_survives_an_outdated_dry_run(self):
+        account("lessor")
+        dry_runs = []
+
+        def first_dry_run(body):
+            dry_runs.append(body)
+            return dry_runs[0]
+
+        def respond(request):
+            relay(request, edit=first_dry_run if route(request) == "/v1/txs/simulate" else bytes)
+
+        revoke = f"account revoke --all --from lessor --node {self.serve(respond)}"
+        self.assertIn("pass --verify", run(revoke, "--no-verify", code=3).stderr)
+        run(revoke, "--verify")
+        for name in "alice bob carol dave erin frank grace heidi".split():
+            run(f"account grant {name} --may vote --until 1d --from lessor")
+        run(revoke, "--verify")
+        self.assertEqual(value("account show lessor")["sessions"], [])
+
+    def test_a_false_epoch_does_not_move_an_upgrade_window(self):
+        # A devnet's epochs are so short that the window starts as late as the ledger allows.
+        start = net.get("status")["epoch"] + 10_000
+
+        def respond(request):
+            relay(request, edit=changing(epoch=5000) if route(request) == "/v1/status" else bytes)
+
+        propose = f"gov propose upgrade future {'ab' * 32} --until-epoch {start + 500} --from alice"
+        review = run(f"{propose} --dry-run --verify --node", self.serve(respond)).stderr
+        first = int(re.search(r"epochs (\d+) to", review)[1])
+        self.assertIn(first, range(start, net.get("status")["epoch"] + 10_001))
+
     def test_a_guardian_is_warned_of_a_former_key(self):
         account("ward")
         for name in ("second", "third", "fresh"):

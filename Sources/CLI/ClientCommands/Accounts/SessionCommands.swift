@@ -147,7 +147,9 @@ extension AccountCommand {
             }
             guard !ended.isEmpty || mayBeHidden && canSweep else {
                 throw CommandError(
-                    "account.no_session", "the account has no session key", exit: .notFound)
+                    "account.no_session", "the account has no session key",
+                    hint: canSweep ? "pass --verify to revoke keys that the node omits" : nil,
+                    exit: .notFound)
             }
             // Naming a key beside the sweep would fail both if the node's list is out of date.
             try await desk.builder.send(

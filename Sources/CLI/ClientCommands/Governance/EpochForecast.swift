@@ -34,7 +34,8 @@ struct EpochForecast {
     }
 
     /// Measures the block rate over the last epoch's worth of blocks. A younger chain, or a node
-    /// without those blocks, is taken to be quiet.
+    /// without those blocks, is taken to be quiet. The result is signed, so the node's clock can
+    /// only choose among the rates that the parameters allow.
     init(_ client: Client, _ parameters: Parameters) async throws {
         let status = try await client.unverified(Routes.status).marked.value
         let count = max(1, parameters.epochLength)
@@ -44,6 +45,7 @@ struct EpochForecast {
         {
             blockTime = status.timeMs.lowered(by: old.timeMs.value).value / count
         }
-        self.init(current: status.epoch, blockTime: blockTime, parameters)
+        let current = try await client.get(Routes.epoch, "latest").epoch
+        self.init(current: current, blockTime: max(blockTime, parameters.blockInterval), parameters)
     }
 }

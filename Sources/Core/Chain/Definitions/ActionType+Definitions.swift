@@ -202,7 +202,7 @@ extension ActionType {
         case .revokeAllSessions:
             Row(
                 [13, 6], since: .six, in: .transaction, session: nil, isRepeatable: true,
-                [.managesKeys, .isUrgent],
+                [.managesKeys, .isUrgent, .hasVaryingGas],
                 fields: [:])
         case .proposeWithDocuments:
             Row(
