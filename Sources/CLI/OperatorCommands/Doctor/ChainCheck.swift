@@ -232,7 +232,7 @@ struct ChainCheck {
             return checkup.wrong(
                 "genesis", "\(node) has a different genesis: \(hash)",
                 cure: "use the same genesis file as the other nodes: "
-                    + Shell.move(home.genesis, to: home.genesis + ".old") + ", then "
+                    + Shell.move(home.genesis, to: home.genesis + ".old") + " && "
                     + Shell.command(["init", "--home", home.path, "--genesis", "FILE"]))
         }
         let restore = [
