@@ -175,7 +175,8 @@ class CLI:
         if change.kind in ("error", "omission", "type"):
             if change.route == "/v1/labels":
                 return True  # Without labels, it shows addresses and its own names.
-            if change.route == "/v1/validators" and "/v1/blocks" in marks:
+            shows_blocks = self.command.startswith("block ") and "/v1/blocks" in marks
+            if change.route == "/v1/validators" and shows_blocks:
                 return True  # Without monikers, it shows the seat number of the unverified block.
         if change.route.endswith("/comments") and change.kind == "gap":
             return any("comments available; try another" in each for each in forged.shown)
