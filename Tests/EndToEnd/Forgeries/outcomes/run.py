@@ -62,11 +62,16 @@ class Run:
         self.liar.release(Delivery.BEFORE_THE_REPEAT)
         self.account.settle()
 
-    def finish(self) -> None:
-        """Releases the kept signatures. The user's next payment unlocks any later sequence."""
+    def finish(self) -> bool:
+        """Releases the kept signatures. The user's next payment unlocks any later sequence.
+
+        Returns whether there was such a sequence gap.
+        """
         self.liar.release(Delivery.BEFORE_THE_REPEAT, Delivery.LAST)
         sequence = self.account.settle()
-        if any(slot(signed)[1] > sequence for signed in self.liar.signed.values()):
+        has_gap = any(slot(signed)[1] > sequence for signed in self.liar.signed.values())
+        if has_gap:
             self.account.pay_someone_else()
             self.account.settle()
         self.transcript.append(f"payments: {self.account.payments()}")
+        return has_gap
