@@ -40,7 +40,9 @@ def accept_the_invitations(net: Community) -> None:
         return member
 
     net.web_member = web.accept_invitation(net, in_browser["link"])
-    assert int(net.get(f"accounts/{net.web_member}")["bonded"]) // ALT == 375  # A quarter is kept.
+    bonded = int(net.get(f"accounts/{net.web_member}")["bonded"])
+    # A quarter is kept. The conversion to pool shares can round the rest down.
+    assert bonded in (375 * ALT - 1, 375 * ALT), bonded
     net.members += in_parallel(accept, range(len(rows)), rows)
     equal(len(set(net.member_addresses())), MEMBERS)
     equal(net.run("gov delegates")["profile"]["name"], "Grace")
