@@ -34,8 +34,8 @@ struct EpochForecast {
     }
 
     /// Measures the block rate over the last epoch's worth of blocks. A younger chain, or a node
-    /// without those blocks, is taken to be quiet. The result is signed, so the node's clock can
-    /// only choose among the rates that the parameters allow.
+    /// without those blocks, is taken to be quiet. The result is signed, so the node cannot
+    /// postpone it by claiming a later epoch or an impossibly fast rate.
     init(_ client: Client, _ parameters: Parameters) async throws {
         let status = try await client.unverified(Routes.status).marked.value
         let count = max(1, parameters.epochLength)
