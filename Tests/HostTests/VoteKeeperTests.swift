@@ -118,6 +118,17 @@ import Testing
         #expect(next.missing(in: [], above: .zero).isEmpty)
     }
 
+    @Test func `a start restores the copy of a certificate that only the log has`() throws {
+        let instance = genesis.instance(of: 0).id
+        let logs = genesis.logs(segmentBytesMax: 1 << 20)
+        let logged = [SafetyRecord.certificate(StoredGenesis.certificate(.nullify, view: 1))]
+        let shelf = CertificateShelf(blocks: genesis.blocks, instance: instance, records: logged)
+        #expect(shelf.missing(in: [], above: .zero).isEmpty)
+        _ = Keeper(
+            logs: logs, signer: nil, instance: instance, log: try logs.open(instance), shelf: shelf)
+        #expect(shelf.missing(in: [], above: .zero) == logged)
+    }
+
     @Test func `what a floor makes unneeded leaves the shelf with the next certificate`() throws {
         var keeper = try keeper()
         let instance = keeper.instance

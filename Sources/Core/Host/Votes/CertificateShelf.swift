@@ -16,12 +16,20 @@ public struct CertificateShelf<Disk: Tables> {
     private let instance: Digest
     /// What goes as soon as the floor has passed it.
     private var passing: [(view: View, kind: VoteKind)] = []
+    /// The records of the log when it was opened, until `restoreCopies`.
+    private var replayed: [SafetyRecord]
 
     /// - Parameter records: what the log of the instance holds.
     public init(blocks: BlockStore<Disk>, instance: Digest, records: [SafetyRecord] = []) {
         self.blocks = blocks
         self.instance = instance
-        note(records)
+        replayed = records
+    }
+
+    /// Copies the log's certificates again, because a crash can lose the unsynced copies.
+    mutating func restoreCopies() {
+        append(replayed)
+        replayed = []
     }
 
     /// The shelf of the next instance.

@@ -71,6 +71,7 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
         self.log = log
         self.shelf = shelf
         self.views = views
+        self.shelf.restoreCopies()
     }
 
     /// Takes the next jobs.
@@ -224,6 +225,7 @@ public struct VoteKeeper<Disk: Files, Rows: Tables>: ~Copyable {
         let found = try SafetyRecord.read(log.takeReplayed(), log.folder)
         views = found.views
         shelf = shelf.begun(instance.id, records: found.records)
+        shelf.restoreCopies()
         let recovery = Recovery(
             records: shelf.missing(in: found.records, above: .zero) + found.records,
             lastSequence: log.nextSequence - 1)
