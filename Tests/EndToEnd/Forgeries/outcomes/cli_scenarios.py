@@ -36,9 +36,7 @@ def pay_list(run: Run) -> None:
         elif node == run.proxy:
             judge_error(run, result)
         run.release_early()
-    if run.finish():
-        # The mempool drops a transaction that waits too long behind a gap.
-        send_list(run, run.honest)
+    run.finish()
     run.judge.finished_list()
 
 

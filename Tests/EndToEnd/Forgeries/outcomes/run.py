@@ -62,16 +62,13 @@ class Run:
         self.liar.release(Delivery.BEFORE_THE_REPEAT)
         self.account.settle()
 
-    def finish(self) -> bool:
-        """Releases the kept signatures. The user's next payment unlocks any later sequence.
-
-        Returns whether there was such a sequence gap.
-        """
+    def finish(self) -> None:
+        """Releases the kept signatures. The user's next payment unlocks any later sequence."""
         self.liar.release(Delivery.BEFORE_THE_REPEAT, Delivery.LAST)
         sequence = self.account.settle()
-        has_gap = any(slot(signed)[1] > sequence for signed in self.liar.signed.values())
-        if has_gap:
+        if later := [each for each in self.liar.signed.values() if slot(each)[1] > sequence]:
             self.account.pay_someone_else()
+            # The mempool drops a transaction that waits too long behind a gap.
+            self.account.chain.submit(later[-1])
             self.account.settle()
         self.transcript.append(f"payments: {self.account.payments()}")
-        return has_gap
