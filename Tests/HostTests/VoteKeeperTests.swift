@@ -129,6 +129,22 @@ import Testing
         #expect(shelf.missing(in: [], above: .zero) == logged)
     }
 
+    @Test func `an opened epoch restores its copies, and prunes them at its end`() throws {
+        let second = start(1)
+        let block = Candidate(parentView: .zero, blockHash: genesis.cast.genesisHash)
+        let logged = [
+            SafetyRecord.certificate(StoredGenesis.certificate(.notarize(block), view: 1))
+        ]
+        var log = try genesis.logs().open(second.instance.id)
+        Self.append(logged, to: &log)
+        let shelf = CertificateShelf(blocks: genesis.blocks, instance: second.instance.id)
+        var keeper = try keeper()
+        _ = run([.open(second, ended: [])], by: &keeper)
+        #expect(shelf.missing(in: [], above: .zero) == logged)
+        _ = run([.open(start(2), ended: [])], by: &keeper)
+        #expect(shelf.missing(in: [], above: .zero).isEmpty)
+    }
+
     @Test func `what a floor makes unneeded leaves the shelf with the next certificate`() throws {
         var keeper = try keeper()
         let instance = keeper.instance
