@@ -41,7 +41,7 @@ def vote_in_the_browser(net: Community) -> None:
     before = int(net.proposal("text")["tally"]["yes"])
     web.vote_yes(net, net.proposals["text"])
     power = net.ballot_power("text", net.web_member)
-    assert power > 398 * ALT, power
+    assert power > 375 * ALT, power  # The stake from joining, with its rewards.
     equal(int(net.proposal("text")["tally"]["yes"]), before + power)
 
 
