@@ -64,13 +64,20 @@ import Testing
     func `random histories keep the books balanced across an upgrade`(from old: Revision) throws {
         var prepared = try RandomHistory.prepared(old, kind: .main)
         try prepared.scheduleUpgrade()
-        for seed in 1...scaled(1, full: 8) as ClosedRange<UInt64> {
+        var missing = scaled(1, full: 8)
+        for seed in 1...32 as ClosedRange<UInt64> where missing > 0 {
             var history = prepared
             #expect(throws: Never.self, "seed \(seed)") {
                 try history.runCrowded(RandomHistory.program(seed: seed, steps: 32), focus: seed)
             }
-            #expect(history.chain.parameters.revision == .newest, "seed \(seed)")
+            if history.chain.parameters.revision == .newest {
+                missing -= 1
+            } else {
+                // A history that cancels the upgrade by vote does not count.
+                #expect(history.executedDecisions.contains(.cancelUpgrade), "seed \(seed)")
+            }
         }
+        #expect(missing == 0)
     }
 
     @Test(arguments: Revision.allCases)
