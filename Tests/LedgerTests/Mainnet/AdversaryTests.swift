@@ -136,7 +136,10 @@ private final class Adversary {
         if receipt.status.isOK { succeeded.insert(ActionKind(action)) }
         // Locked stake pays for its owner's records, and a vote may have changed the prices.
         guard bytes > 0, !hadStake, floor == Parameters.standard.priceFloor else { return }
-        let cost = max(receipt.fee.value, before - min(before, cash))
+        var cost = max(receipt.fee.value, before - min(before, cash))
+        if receipt.status.isOK, case .community(.delegateFromStream(_, _, let stake)) = action {
+            cost += stake.value
+        }
         #expect(cost * 1_000 / UInt64(bytes) >= statePrice, "\(action.name) stores \(bytes) bytes")
     }
 
