@@ -102,7 +102,8 @@ final class CommitteeAdversary {
         case .execute: return .committee(.execute(id, contentHash: hash))
         case .withdraw: return .committee(.withdraw(id))
         case .resign:
-            return dice.oneIn(10) && !board.isCaptured
+            // Without a seat, it could never execute a motion.
+            return dice.oneIn(10) && board.members.count(where: Self.hostile.contains) == 2
                 ? .committee(.resign(committee: ContestedBoard.address)) : nil
         case .rotateKey:
             let custody = Custody(SignerSet(dice.pick(Community.newcomerKeys)))
