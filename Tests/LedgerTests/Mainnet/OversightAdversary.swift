@@ -137,9 +137,11 @@ private final class OversightAdversary {
         let members = board.members.filter(Community.operators.contains)
         for id in openMotions where !isTheft(id) {
             guard let (content, opened) = motions[id] else { continue }
-            longestPayment = max(longestPayment, (net.now.value - opened.value) / Milliseconds.day)
-            _ = try net.attempt(
+            let code = try net.attempt(
                 .committee(.execute(id, contentHash: content.hash)), from: members[0])
+            // A board whose term has ended cannot pay, with or without an objection.
+            guard code != "committee.term_ended" else { return }
+            longestPayment = max(longestPayment, (net.now.value - opened.value) / Milliseconds.day)
         }
         if openMotions.count < 3, dice.oneIn(6) { try pay(Self.staff, by: members) }
     }
