@@ -38,8 +38,8 @@ private struct StakeChain {
     /// One account has stake in so many records at most.
     private static let perAccount = 16
     private static let epochLength: UInt64 = 128
-    private static let gasLimit: UInt64 = 1_200_000
-    private static let perBlock = 48
+    private static let gasLimit: UInt64 = 1_600_000
+    private static let perBlock = 36
     private static let blockMilliseconds: UInt64 = 100
 
     private let delegations: Int
