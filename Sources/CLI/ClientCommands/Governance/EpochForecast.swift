@@ -1,6 +1,7 @@
 import API
 import Chain
 import CommandSupport
+import Texts
 
 /// In which epoch an upgrade that is proposed now will be executed. That depends on traffic.
 struct EpochForecast {
@@ -33,19 +34,23 @@ struct EpochForecast {
         latest = current.advanced(by: epochs(in: longest, blockTime: parameters.blockInterval))
     }
 
-    /// Measures the block rate over the last epoch's worth of blocks. A younger chain, or a node
-    /// without those blocks, is taken to be quiet. The result is signed, so the node cannot
-    /// postpone it by claiming a later epoch or an impossibly fast rate.
+    /// Measures the block rate over the last complete epoch. A younger chain is taken to be quiet.
+    /// The result is signed, so it uses only proven records.
     init(_ client: Client, _ parameters: Parameters) async throws {
-        let status = try await client.unverified(Routes.status).marked.value
-        let count = max(1, parameters.epochLength)
-        var blockTime = max(parameters.blockInterval, parameters.idleInterval)
-        if status.height.value > count,
-            let old = try? await client.unverified(Routes.block, status.height.value - count).marked
-        {
-            blockTime = status.timeMs.lowered(by: old.timeMs.value).value / count
+        func end(of epoch: Epoch) async throws -> (height: Height, time: Timestamp)? {
+            let record = try await client.get(Routes.epoch, epoch.value).value
+            return record.endTime.flatMap { TimeText.parse($0.text) }.map {
+                (record.lastHeight, $0)
+            }
         }
         let current = try await client.get(Routes.epoch, "latest").epoch
+        var blockTime = parameters.idleInterval
+        if current.value >= 2, let old = try await end(of: current.lowered(by: 2)),
+            let new = try await end(of: current.lowered(by: 1)), new.height > old.height
+        {
+            let blocks = new.height.value - old.height.value
+            blockTime = new.time.lowered(by: old.time.value).value / blocks
+        }
         self.init(current: current, blockTime: max(blockTime, parameters.blockInterval), parameters)
     }
 }
