@@ -286,12 +286,26 @@ class ProvenOutcomes(ProxyTestCase):
         run(revoke, "--verify")
         self.assertEqual(value("account show lessor")["sessions"], [])
 
-    def test_a_false_epoch_does_not_move_an_upgrade_window(self):
+    def test_a_nearly_empty_account_revokes_all_session_keys(self):
+        account("pauper")
+        run("account grant bob --may vote --until 1d --from pauper")
+        # Only the refund of unused gas remains, which cannot pay for 128,000 spare gas.
+        run("send alice all --fee 0.0004alt --from pauper")
+        (left,) = net.get(f"accounts/{net.address('pauper')}")["balances"]
+        self.assertLess(int(left["amount"]), 128)
+        run("account revoke --all --from pauper --verify")
+        self.assertEqual(value("account show pauper")["sessions"], [])
+
+    def test_a_false_epoch_or_block_rate_does_not_move_an_upgrade_window(self):
+        net.wait_for_block(33)
         # A devnet's epochs are so short that the window starts as late as the ledger allows.
         start = net.get("status")["epoch"] + 10_000
 
         def respond(request):
-            relay(request, edit=changing(epoch=5000) if route(request) == "/v1/status" else bytes)
+            if re.fullmatch(r"/v1/blocks/\d+", route(request)):
+                return relay(request, edit=changing(timeMs=1))
+            lie = changing(epoch=5000) if route(request) == "/v1/status" else bytes
+            return relay(request, edit=lie)
 
         propose = f"gov propose upgrade future {'ab' * 32} --until-epoch {start + 500} --from alice"
         review = run(f"{propose} --dry-run --verify --node", self.serve(respond)).stderr

@@ -185,11 +185,17 @@ package struct TransactionPlanner {
             balance: standing.balance, actions: actions, parties: standing.parties,
             keys: standing.keys, reservation: standing.reservation,
             provenSequence: standing.provenSequence)
-        plan.transaction.gasLimit = trial.finalLimit(
-            simulated: simulation.gasUsed.value, of: transaction.actions)
         let offer = try await offer(
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
-        try plan.offer(try offer.fee(forGas: plan.transaction.gasLimit, chain.text))
+        var gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
+        // Spare gas must not cost more than the sender has.
+        if known == nil, standing.payer == nil,
+            try offer.fee(forGas: gas, chain.text) > standing.balance
+        {
+            gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
+        }
+        plan.transaction.gasLimit = gas
+        try plan.offer(try offer.fee(forGas: gas, chain.text))
         if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
         if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
