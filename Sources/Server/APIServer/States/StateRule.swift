@@ -14,7 +14,7 @@ import Synchronization
 struct StateRule: Sendable {
     /// The newest protocol version of each released CLI that names one, by its user agent.
     private static let releasedVersions: [String: Revision] = [
-        "althing": .three, "althing/5": .five,
+        "althing": .three, "althing/4": .four, "althing/5": .five,
     ]
 
     let node: NodeAccess
