@@ -289,10 +289,9 @@ class ProvenOutcomes(ProxyTestCase):
     def test_a_nearly_empty_account_revokes_all_session_keys(self):
         account("pauper")
         run("account grant bob --may vote --until 1d --from pauper")
-        # Only the refund of unused gas remains, which cannot pay for 128,000 spare gas.
-        run("send alice all --fee 0.0004alt --from pauper")
-        (left,) = net.get(f"accounts/{net.address('pauper')}")["balances"]
-        self.assertLess(int(left["amount"]), 128)
+        # Only fees can leave less than the minimum balance. Spare gas would cost 128 base units.
+        while (left := int(value("account show pauper")["balances"][0]["amount"])) > 150:
+            run(f"send pauper 0.000001alt --fee {(left - 100) / 10**6:.6f}alt --from pauper")
         run("account revoke --all --from pauper --verify")
         self.assertEqual(value("account show pauper")["sessions"], [])
 
