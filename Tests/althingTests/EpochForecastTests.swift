@@ -1,3 +1,4 @@
+import API
 import Chain
 import Testing
 
@@ -18,5 +19,19 @@ import Testing
             7 + days * Milliseconds.day / (3_600 * blockTime)
         }
         #expect(executions.allSatisfy((first..<first + UpgradePlan.windowMax - 1).contains))
+    }
+
+    @Test(arguments: [(3_600, 700), (1, 5_000)] as [(UInt64, UInt64)])
+    func `an epoch that a restart cut short does not set the block rate`(
+        blocks: UInt64, expected: UInt64
+    ) {
+        let old = EpochRecord(after: .genesis, length: 3_600)
+        let new = EpochRecord(after: old.last, length: blocks)
+        let epochs = [
+            EpochJSON(.zero, old, endTime: Timestamp(1_000)),
+            EpochJSON(Epoch(1), new, endTime: Timestamp(1_000 + 700 * blocks)),
+        ]
+        #expect(EpochForecast.blockTime(over: epochs, .standard) == expected)
+        #expect(EpochForecast.blockTime(over: [epochs[0]], .standard) == 5_000)
     }
 }

@@ -34,23 +34,26 @@ struct EpochForecast {
         latest = current.advanced(by: epochs(in: longest, blockTime: parameters.blockInterval))
     }
 
-    /// Measures the block rate over the last complete epoch. A younger chain is taken to be quiet.
     /// The result is signed, so it uses only proven records.
     init(_ client: Client, _ parameters: Parameters) async throws {
-        func end(of epoch: Epoch) async throws -> (height: Height, time: Timestamp)? {
-            let record = try await client.get(Routes.epoch, epoch.value).value
-            return record.endTime.flatMap { TimeText.parse($0.text) }.map {
-                (record.lastHeight, $0)
-            }
-        }
         let current = try await client.get(Routes.epoch, "latest").epoch
-        var blockTime = parameters.idleInterval
-        if current.value >= 2, let old = try await end(of: current.lowered(by: 2)),
-            let new = try await end(of: current.lowered(by: 1)), new.height > old.height
-        {
-            let blocks = new.height.value - old.height.value
-            blockTime = new.time.lowered(by: old.time.value).value / blocks
+        var ended: [EpochJSON] = []
+        for epoch in current.lowered(by: 2).value..<current.value {
+            ended.append(try await client.get(Routes.epoch, epoch).value)
         }
-        self.init(current: current, blockTime: max(blockTime, parameters.blockInterval), parameters)
+        self.init(current: current, blockTime: Self.blockTime(over: ended, parameters), parameters)
+    }
+
+    /// The average between the ends of these epochs. Without an epoch's worth of blocks between
+    /// them, as on a new or restarted chain, the chain is taken to be quiet.
+    static func blockTime(over epochs: [EpochJSON], _ parameters: Parameters) -> UInt64 {
+        let quiet = max(parameters.blockInterval, parameters.idleInterval)
+        guard let old = epochs.first, let new = epochs.last,
+            let start = old.endTime.flatMap({ TimeText.parse($0.text) }),
+            let end = new.endTime.flatMap({ TimeText.parse($0.text) })
+        else { return quiet }
+        let blocks = new.lastHeight.lowered(by: old.lastHeight.value).value
+        guard blocks >= max(1, parameters.epochLength) else { return quiet }
+        return max(parameters.blockInterval, end.lowered(by: start.value).value / blocks)
     }
 }
