@@ -188,10 +188,9 @@ package struct TransactionPlanner {
         let offer = try await offer(
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         var gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
-        // Spare gas must not cost more than the sender has.
-        if known == nil, standing.payer == nil,
-            try offer.fee(forGas: gas, chain.text) > standing.balance
-        {
+        // Spare gas must fit both `--fee` and the sender's balance.
+        let budget = known == nil && standing.payer == nil ? standing.balance : Amount(.max)
+        if (try? offer.fee(forGas: gas, chain.text) <= budget) != true {
             gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
         }
         plan.transaction.gasLimit = gas
