@@ -121,13 +121,16 @@ import Testing
         let running = try network.node(0)
         let path = home.path + "/" + folder
         try FileManager.default.moveItem(atPath: path, toPath: path + "-moved")
+        // A compaction writes to the old database path, so the record moves to another home.
+        let other = try TestNetwork(validators: 1)
+        defer { other.remove() }
         if folder == "signer" {
-            // The record may stand in another home by now. Deleting would race with a compaction.
-            try FileManager.default.moveItem(atPath: home.data, toPath: home.data + "-moved")
+            let link = other.members[0].home.path + "/signer"
+            try? FileManager.default.removeItem(atPath: link)
             try FileManager.default.createSymbolicLink(
-                atPath: path, withDestinationPath: path + "-moved")
+                atPath: link, withDestinationPath: path + "-moved")
         }
-        let text = try #require(Self.startError(network))
+        let text = try #require(Self.startError(folder == "signer" ? other : network))
         #expect(text.contains("is in use by another process"))
         withExtendedLifetime(running) {}
     }
