@@ -292,9 +292,17 @@ class ProvenOutcomes(ProxyTestCase):
         # Only fees can leave less than the minimum balance. Spare gas would cost 128 base units.
         while (left := int(value("account show pauper")["balances"][0]["amount"])) > 150:
             run(f"send pauper 0.000001alt --fee {(left - 100) / 10**6:.6f}alt --from pauper")
-        run("account revoke --all --from pauper --fee 0.00008alt --dry-run")
         run("account revoke --all --from pauper --verify")
         self.assertEqual(value("account show pauper")["sessions"], [])
+
+    def test_a_low_fee_or_fee_limit_omits_spare_gas_with_a_warning(self):
+        account("thrifty")
+        run("account grant bob --may vote --until 1d --from thrifty")
+        revoke = "account revoke --all --from thrifty"
+        self.assertNotIn("spare gas", run(revoke, "--dry-run").stderr)
+        for options in ("--fee 0.00008alt --dry-run", "--fee-limit 0.00008alt"):
+            self.assertIn("no spare gas", run(f"{revoke} {options}").stderr)
+        self.assertEqual(value("account show thrifty")["sessions"], [])
 
     def test_a_false_epoch_or_block_rate_does_not_move_an_upgrade_window(self):
         net.wait_for_block(33)

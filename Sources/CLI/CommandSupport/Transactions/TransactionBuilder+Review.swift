@@ -21,6 +21,9 @@ extension TransactionBuilder {
         for simulation in plans.flatMap({ [$0.outcome, $0.simulation] }) {
             warn((simulation.warnings ?? []).map(printable))
         }
+        if plans.contains(where: \.lacksSpareGas) {
+            warn(["the fee covers no spare gas, so the transaction may fail if the state changes"])
+        }
         return lookAlikes.recipients
     }
 

@@ -26,6 +26,8 @@ package struct TransactionPlan {
     let keys: [KeyEntry]
     /// Whether it takes the place of a transaction that waits.
     var replaces = false
+    /// Whether the fee was too low for the spare gas that its actions usually get.
+    var lacksSpareGas = false
     var reservation: Reservation?
     /// The lane's next sequence in a verified block.
     var provenSequence: UInt64?
@@ -188,10 +190,14 @@ package struct TransactionPlanner {
         let offer = try await offer(
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         var gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
-        // Spare gas must fit both `--fee` and the sender's balance.
-        let budget = known == nil && standing.payer == nil ? standing.balance : Amount(.max)
+        // Spare gas must fit `--fee`, `--fee-limit` and the sender's balance.
+        var budget = Amount(.max)
+        if let limit = options.feeLimit { budget = try chain.amount(limit, "--fee-limit") }
+        if known == nil, standing.payer == nil { budget = min(budget, standing.balance) }
         if (try? offer.fee(forGas: gas, chain.text) <= budget) != true {
-            gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
+            let needed = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
+            plan.lacksSpareGas = needed < gas
+            gas = needed
         }
         plan.transaction.gasLimit = gas
         try plan.offer(try offer.fee(forGas: gas, chain.text))
