@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
+import GenesisTool
 import Ledger
 import Node
 import Terminal
@@ -14,14 +15,17 @@ extension Devnet {
     /// Advances all clocks. Under mainnet rules it does so in steps and completes an epoch after
     /// each, as a quiet mainnet would.
     func warp(by milliseconds: UInt64) async throws {
-        let genesis = try genesis()
-        guard genesis.parameters.isRehearsal else { return try await advanceClocks(milliseconds) }
+        guard try genesis().parameters.isRehearsal else {
+            return try await advanceClocks(milliseconds)
+        }
         let quorum = try await DevnetWatch(self).outlook.quorum
         guard !quorum.isEmpty else {
             throw CommandError(
                 "devnet.no_quorum", "cannot warp under mainnet rules while the chain is stalled",
                 hint: "start or reconnect the validators first", exit: .refused)
         }
+        // A restart from a snapshot replaces only the validators' genesis.
+        let genesis = try GenesisFile.read(nodes[quorum[0] - 1].home.genesis)
         let clients = try quorum.map { try Client(base: nodes[$0 - 1].api) }
         // Dates that clients have shown assume that the current epoch ends about now.
         let start = try await completeEpoch(of: genesis, through: clients)
