@@ -5,8 +5,9 @@ import re
 from pathlib import Path
 
 from addresses import address
-from cli import ProxyTestCase, net, quiet, relay, run, value
+from cli import ProxyTestCase, long, net, quiet, relay, run, value
 from harness.devnet import Devnet
+from harness.expect import wait_for
 from test_dishonest import balance, claim, reply, route
 
 
@@ -299,10 +300,25 @@ class ProvenOutcomes(ProxyTestCase):
         account("thrifty")
         run("account grant bob --may vote --until 1d --from thrifty")
         revoke = "account revoke --all --from thrifty"
-        self.assertNotIn("spare gas", run(revoke, "--dry-run").stderr)
+        for options in ("", "--fee 1000alt"):
+            self.assertNotIn("spare gas", run(f"{revoke} --dry-run {options}").stderr)
         for options in ("--fee 0.00008alt --dry-run", "--fee-limit 0.00008alt"):
             self.assertIn("no spare gas", run(f"{revoke} {options}").stderr)
         self.assertEqual(value("account show thrifty")["sessions"], [])
+
+    @long
+    def test_a_replacement_omits_spare_gas_that_exceeds_the_fee_limit(self):
+        chain = self.enterContext(Devnet("stalled"))
+        chain.up(rules="mainnet")
+        chain.output("account grant bob --may vote --until 1d --from alice --yes")
+        chain.output("devnet kill 3 4")
+        pending = "--from alice --yes --wait pool"
+        chain.output(f"send bob 1alt --fee 0.0001alt {pending}")
+        # The limit covers spare gas at the minimum price, but not at a replacement's.
+        revoked = chain.attempt(f"account revoke --all --fee-limit 0.0002alt {pending}", check=True)
+        self.assertIn("no spare gas", revoked.stderr)
+        chain.output("devnet start 3 4")
+        wait_for("the revocation", lambda: not chain.run("account show alice")["sessions"])
 
     def test_a_false_epoch_or_block_rate_does_not_move_an_upgrade_window(self):
         net.wait_for_block(33)

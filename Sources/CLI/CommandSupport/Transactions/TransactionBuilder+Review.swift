@@ -22,7 +22,10 @@ extension TransactionBuilder {
             warn((simulation.warnings ?? []).map(printable))
         }
         if plans.contains(where: \.lacksSpareGas) {
-            warn(["the fee covers no spare gas, so the transaction may fail if the state changes"])
+            warn([
+                "the fee covers no spare gas, so the transaction may fail if the state changes; "
+                    + "to add some, raise --fee or --fee-limit, or fund the account"
+            ])
         }
         return lookAlikes.recipients
     }

@@ -189,21 +189,39 @@ package struct TransactionPlanner {
             provenSequence: standing.provenSequence)
         let offer = try await offer(
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
-        var gas = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
-        // Spare gas must fit `--fee`, `--fee-limit` and the sender's balance.
-        var budget = Amount(.max)
-        if let limit = options.feeLimit { budget = try chain.amount(limit, "--fee-limit") }
-        if known == nil, standing.payer == nil { budget = min(budget, standing.balance) }
-        if (try? offer.fee(forGas: gas, chain.text) <= budget) != true {
-            let needed = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
-            plan.lacksSpareGas = needed < gas
-            gas = needed
+        let needed = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
+        let wanted = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
+        let balance = known == nil && standing.payer == nil ? standing.balance : nil
+        if needed < wanted, let full = try await fitted(plan, gas: wanted, offer, within: balance) {
+            plan = full
+        } else {
+            plan = try await priced(plan, gas: needed, offer)
+            plan.lacksSpareGas = needed < wanted
         }
+        if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
+        return plan
+    }
+
+    private func priced(_ plan: TransactionPlan, gas: UInt64, _ offer: FeeOffer) async throws
+        -> TransactionPlan
+    {
+        var plan = plan
         plan.transaction.gasLimit = gas
         try plan.offer(try offer.fee(forGas: gas, chain.text))
         if isUrgent, plan.isUnwelcome { try await outbid(&plan) }
-        if options.dryRun, plan.isUnwelcome { try await checkPool(for: plan.transaction) }
         return plan
+    }
+
+    /// The priced plan, if `--fee` covers the gas, or else both `--fee-limit` and the balance do.
+    private func fitted(
+        _ plan: TransactionPlan, gas: UInt64, _ offer: FeeOffer, within balance: Amount?
+    ) async throws -> TransactionPlan? {
+        let limit = try options.feeLimit.map { try chain.amount($0, "--fee-limit") }
+        let budget = offer.named ?? min(limit ?? Amount(.max), balance ?? Amount(.max))
+        guard let fee = try? offer.fee(forGas: gas, chain.text), fee <= budget else { return nil }
+        // Replacing a pending transaction raises the fee.
+        let plan = try await priced(plan, gas: gas, offer)
+        return plan.transaction.maxFee <= budget ? plan : nil
     }
 
     private func check(_ simulation: SimulationJSON, of actions: [Action], hint: String?)
