@@ -307,16 +307,17 @@ class ProvenOutcomes(ProxyTestCase):
         self.assertEqual(value("account show thrifty")["sessions"], [])
 
     @long
-    def test_a_replacement_omits_spare_gas_that_exceeds_the_fee_limit(self):
+    def test_a_replacement_omits_spare_gas_that_its_fee_does_not_cover(self):
         chain = self.enterContext(Devnet("stalled"))
         chain.up(rules="mainnet")
         chain.output("account grant bob --may vote --until 1d --from alice --yes")
         chain.output("devnet kill 3 4")
         pending = "--from alice --yes --wait pool"
         chain.output(f"send bob 1alt --fee 0.0001alt {pending}")
-        # The limit covers spare gas at the minimum price, but not at a replacement's.
-        revoked = chain.attempt(f"account revoke --all --fee-limit 0.0002alt {pending}", check=True)
-        self.assertIn("no spare gas", revoked.stderr)
+        # The amount covers spare gas at the minimum price, but not at a replacement's.
+        for options in ("--fee 0.0002alt --dry-run", "--fee-limit 0.0002alt"):
+            revoked = chain.attempt(f"account revoke --all {options} {pending}", check=True)
+            self.assertIn("no spare gas", revoked.stderr)
         chain.output("devnet start 3 4")
         wait_for("the revocation", lambda: not chain.run("account show alice")["sessions"])
 

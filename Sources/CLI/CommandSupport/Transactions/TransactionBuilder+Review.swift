@@ -24,7 +24,7 @@ extension TransactionBuilder {
         if plans.contains(where: \.lacksSpareGas) {
             warn([
                 "the fee covers no spare gas, so the transaction may fail if the state changes; "
-                    + "to add some, raise --fee or --fee-limit, or fund the account"
+                    + "to add some, raise --fee or --fee-limit, or use --fee-payer"
             ])
         }
         return lookAlikes.recipients

@@ -219,9 +219,10 @@ package struct TransactionPlanner {
         let limit = try options.feeLimit.map { try chain.amount($0, "--fee-limit") }
         let budget = offer.named ?? min(limit ?? Amount(.max), balance ?? Amount(.max))
         guard let fee = try? offer.fee(forGas: gas, chain.text), fee <= budget else { return nil }
-        // Replacing a pending transaction raises the fee.
         let plan = try await priced(plan, gas: gas, offer)
-        return plan.transaction.maxFee <= budget ? plan : nil
+        // `outbid` found the offer too low. It has raised the fee, unless `--fee` fixes it.
+        if plan.replaces, offer.named != nil || plan.transaction.maxFee > budget { return nil }
+        return plan
     }
 
     private func check(_ simulation: SimulationJSON, of actions: [Action], hint: String?)
