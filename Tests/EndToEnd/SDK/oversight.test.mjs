@@ -192,6 +192,26 @@ test('a suspension that passes voids the waiting motion', async () => {
   );
 });
 
+test('a veto counts as no in the recall of a suspended budget, unless it is ranked', async () => {
+  const tranches = [{ timeMs: Date.now() + 9000 * HOUR, amount: 1e6 }];
+  const stream = { type: 'stream', recipient: committee, schedule: { kind: 'tranches', tranches } };
+  const budget = await alice.propose({ title: 'Budget', actions: [stream] });
+  await until(async () => (await statusOf(budget)) === 'voting');
+  await validator.vote(budget, 'yes');
+  await skipTo(VOTE_MINUTES + 10, budget, 'queued');
+  await skipTo(1, budget, 'executed');
+
+  async function vetoCountsAsNo(draft) {
+    const actions = [{ type: 'recallStream', stream: 1 }];
+    const id = await alice.propose({ title: 'Recall', actions, ...draft });
+    await until(async () => (await statusOf(id)) === 'voting');
+    return (await client.proposal(id)).vetoCountsAsNo;
+  }
+  const options = ['Keep', 'Recall'].map((label, actionCount) => ({ label, actionCount }));
+  assert.equal(await vetoCountsAsNo({}), true);
+  assert.equal(await vetoCountsAsNo({ options }), undefined);
+});
+
 test('only a chain without oversight may lack the list of waiting motions', async () => {
   assert.deepEqual(await (await open(dev)).waitingMotions(), []);
   const older = await mockNode(dev);

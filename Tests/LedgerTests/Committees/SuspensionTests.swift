@@ -171,6 +171,19 @@ import Testing
         #expect(try decide(.recallStream(StreamID(1))) == .executed)
     }
 
+    @Test func `a veto in a ranked recall stays a veto, and can be replaced`() throws {
+        let net = try CommitteeWorld.overseen().net
+        try net.enactQuickly(.budgeting(900))
+        try net.enactQuickly(.suspending())
+        let id = try net.submit(.of([[.recallStream(StreamID(1))], []]))
+        #expect(Oversight.role(of: id, in: net.state) == .recall)
+        try net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
+        try #require(try net.proposal(id).vote?.tally.veto ?? 0 > 0)
+        try net.rank([1, 2, 3], on: id, by: [Mainnet.alice])
+        let tally = try #require(try net.proposal(id).vote?.tally)
+        #expect(tally.yes > 0 && tally.no == 0 && tally.veto == 0)
+    }
+
     @Test func `a restart that cancels a suspension releases its hold`() throws {
         let world = try CommitteeWorld.overseen()
         let (motion, id) = (try world.approved(), try world.object())

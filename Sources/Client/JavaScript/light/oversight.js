@@ -141,7 +141,7 @@ export async function proposalOversight(stored, state) {
       return { suspension: { committee, needed, holding }, vetoCountsAsNo: true };
     }
     case 'recall':
-      return { vetoCountsAsNo: true };
+      return { vetoCountsAsNo: !stored.vote.ranked || undefined };
     default:
       return {};
   }

@@ -35,7 +35,9 @@ public enum OversightRole: CanonicalCodable, Hashable, Sendable {
     /// A third of the votes must not keep a captured committee or its budget, or turn an objection
     /// to a regular election into a veto.
     public func countsVetoAsNo(in proposal: Proposal) -> Bool {
-        switch self {
+        // A ranked vote derives its No total from the rankings, so it cannot record a plain No.
+        guard proposal.vote?.ranked == nil else { return false }
+        return switch self {
         case .suspension, .recall: true
         case .ratification: proposal.vote?.row.quorum.numerator == 0
         case .appointment, .election: false
