@@ -293,6 +293,7 @@ class ProvenOutcomes(ProxyTestCase):
         # Only fees can leave less than the minimum balance. Spare gas would cost 128 base units.
         while (left := int(value("account show pauper")["balances"][0]["amount"])) > 150:
             run(f"send pauper 0.000001alt --fee {(left - 100) / 10**6:.6f}alt --from pauper")
+        run("account revoke --all --from pauper --fee 0.00008alt --dry-run")
         run("account revoke --all --from pauper --verify")
         self.assertEqual(value("account show pauper")["sessions"], [])
 
