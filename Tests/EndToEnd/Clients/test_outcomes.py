@@ -313,6 +313,8 @@ class ProvenOutcomes(ProxyTestCase):
         chain.up(rules="mainnet")
         chain.output("account grant bob --may vote --until 1d --from alice --yes")
         chain.output("devnet kill 3 4")
+        # Until the view times out, its leader could propose the transfer before it is replaced.
+        wait_for("the stall", lambda: chain.get("status")["standstill"])
         pending = "--from alice --yes --wait pool"
         chain.output(f"send bob 1alt --fee 0.0001alt {pending}")
         # The amount covers spare gas at the minimum price, but not at a replacement's.
