@@ -162,6 +162,17 @@ def sole_validator_from_follower(cluster):
 
 
 @trial
+def sole_validator_moves_without_follower(cluster):
+    """Only the old home has the last blocks."""
+    operator = sole_validator(cluster)
+    operator.trusted.stop()
+    operator.node.wait_blocks(3)
+    operator.move()
+    operator.trusted.start()
+    equal(operator.recover(), [])
+
+
+@trial
 def sole_validator_loses_last_block(cluster):
     """The follower knows that a block is final, but the only copy was on the lost disk."""
     operator = sole_validator(cluster)

@@ -224,6 +224,13 @@ class Operator:
 
 
 class SoleOperator(Operator):
+    def move(self):
+        """Also copies the data, because the follower may lack the last blocks."""
+        super().move()
+        if (self.node.home / "data").exists():
+            shutil.rmtree(self.node.home / "data")
+        shutil.copytree(self.previous.home / "data", self.node.home / "data")
+
     def crash(self):
         """Crashes between blocks. `sole_validator_loses_last_block` covers the other moments."""
         while self.node.running and self.trusted.running:
