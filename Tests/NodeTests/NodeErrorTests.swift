@@ -121,16 +121,16 @@ import Testing
         let running = try network.node(0)
         let path = home.path + "/" + folder
         try FileManager.default.moveItem(atPath: path, toPath: path + "-moved")
-        // The running node's compactions write to the old database path, which can change a second
-        // node's error. Only the data lock is checked before that, so the rest use another home.
+        // A compaction writes to the old database path, so the record moves to another home.
         let other = try TestNetwork(validators: 1)
         defer { other.remove() }
-        let link = other.members[0].home.path + "/signer"
-        try? FileManager.default.removeItem(atPath: link)
-        try FileManager.default.createSymbolicLink(
-            atPath: link,
-            withDestinationPath: folder == "signer" ? path + "-moved" : home.path + "/signer")
-        let text = try #require(Self.startError(folder == "data/db" ? network : other))
+        if folder == "signer" {
+            let link = other.members[0].home.path + "/signer"
+            try? FileManager.default.removeItem(atPath: link)
+            try FileManager.default.createSymbolicLink(
+                atPath: link, withDestinationPath: path + "-moved")
+        }
+        let text = try #require(Self.startError(folder == "signer" ? other : network))
         #expect(text.contains("is in use by another process"))
         withExtendedLifetime(running) {}
     }
