@@ -14,8 +14,8 @@ import Testing
         ["readme.txt", "stake.txt", "contracts.txt", "dao.txt", "accounts.txt", "elections.txt"],
     ]
     private static let files = queues.flatMap(\.self)
-    /// Only detects hangs: `devnet up --demo` can take minutes on a busy machine.
-    private static let secondsMax = 300
+    /// A step takes less than a second; a busy machine must not look like a program that hangs.
+    private static let secondsMax = 90
     /// These examples need root and would change the host. `Tests/EndToEnd/Package/check` covers
     /// the package and its service, and other steps run `node join` without `sudo`.
     private static let exempt: [String] = [
