@@ -73,3 +73,13 @@ schemathesis.openapi.media_type("application/octet-stream", signed.map(bytes.fro
 def map_body(context, body):
     """A batch is a list, whose length stands in front."""
     return b"\x01" + body if context.operation.path == "/v1/txs/batch" else body
+
+
+@schemathesis.hook
+def before_call(context, case, kwargs):
+    """Gives an invalid request a recent `at`, because `state.pruned` would hide its own error."""
+    at = str((case.query or {}).get("at", ""))
+    if case.meta.generation.mode.is_negative and at.isascii() and at.isdigit():
+        latest = items("blocks?limit=1")[0]["height"]
+        if int(at) < latest - 500:  # A node keeps 1,000 states.
+            case.query["at"] = latest
