@@ -68,8 +68,7 @@ public enum GenesisFile {
 
     private static let otherRules =
         "an existing chain needs a binary that supports its protocol version; editing the version "
-        + "creates a different chain. To reset a local chain: Tools/localnet clean, or "
-        + "althing devnet up --new"
+        + "creates a different chain. To reset a local chain: althing devnet up --new"
 
     public static func readEntry(_ path: String) throws -> GenesisEntry {
         let text = try GivenText.read(file: path)

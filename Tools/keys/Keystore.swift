@@ -9,12 +9,14 @@ public struct Keystore: Sendable {
     /// A key file is far smaller; a larger file is not ours.
     private static let fileBytesMax = 64 << 10
 
+    private let home: String
     /// `<home>/keys`.
     public let folder: String
     /// Keys and contacts share their names, since a person types either for an account.
     public let contacts: Contacts
 
     public init(home: String) {
+        self.home = home
         contacts = Contacts(home: home)
         folder = HomeEntry.keys.path(in: home)
     }
@@ -130,6 +132,11 @@ public struct Keystore: Sendable {
         } catch {
             throw CommandError("keys.write", "cannot write \(path(name)): \(error)")
         }
+        if let devnet = DevnetDirectory.containing(home: home) {
+            Console.note(
+                "warning: the key \(name) is saved in the test network \(devnet). If it is for a "
+                    + "real chain, move \(path(name)) to ~/.althing/default/keys/.")
+        }
         return entry
     }
 
@@ -230,7 +237,7 @@ public struct Keystore: Sendable {
     private var listCommand: String {
         let isDefault = folder == Keystore(home: Home.path(nil)).folder
         return Shell.command(
-            ["keys", "list"] + (isDefault ? [] : ["--home", String(folder.dropLast(5))]))
+            ["keys", "list"] + (isDefault ? [] : ["--home", home]))
     }
 
     private func exists(_ name: String) -> CommandError {

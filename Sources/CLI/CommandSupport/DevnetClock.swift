@@ -7,7 +7,9 @@ import Terminal
 package struct DevnetClock: Decodable {
     private let clockOffsetMilliseconds: Int64
 
-    package static func file(in directory: String) -> String { directory + "/conditions.json" }
+    package static func file(in directory: String) -> String {
+        "\(directory)/\(DevnetDirectory.conditions)"
+    }
 
     /// Makes this process use the devnet's time, if the home directory is a devnet.
     static func adopt(home: String?) {

@@ -6,8 +6,17 @@ package enum LocalPort {
 
     package static func isFreeForDatagrams(_ port: Int) -> Bool { isFree(port, for: SOCK_DGRAM) }
 
-    private static func isFree(_ port: Int, for kind: __socket_type) -> Bool {
-        guard let port = UInt16(exactly: port) else { return false }
+    /// Whether the text is 0.0.0.0 or one of this machine's IPv4 addresses.
+    package static func canListen(on host: String) -> Bool {
+        isFree(0, for: SOCK_STREAM, on: host)
+    }
+
+    private static func isFree(
+        _ port: Int, for kind: __socket_type, on host: String = "0.0.0.0"
+    ) -> Bool {
+        var address = sockaddr_in()
+        guard let port = UInt16(exactly: port), inet_pton(AF_INET, host, &address.sin_addr) == 1
+        else { return false }
         let descriptor = socket(AF_INET, Int32(kind.rawValue), 0)
         defer { close(descriptor) }
         // As nodes do: what is left of ended connections takes no port from them. For datagrams
@@ -15,7 +24,6 @@ package enum LocalPort {
         var isReused: Int32 = kind == SOCK_STREAM ? 1 : 0
         setsockopt(
             descriptor, SOL_SOCKET, SO_REUSEADDR, &isReused, socklen_t(MemoryLayout<Int32>.size))
-        var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = port.bigEndian
         return withUnsafePointer(to: &address) { pointer in

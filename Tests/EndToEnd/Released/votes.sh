@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154
 # The network's clock and votes, for `store` and `check`. Source it after `sandbox`.
 
-# The CLI follows this clock too, because the file is in its home directory.
-export ALTHING_DEVELOPMENT_CONDITIONS=$work/net/conditions.json
+# The nodes and the CLI follow this file.
+conditions=$work/net/conditions.json
 
 gives() { [ "$("${@:2}" 2>/dev/null)" = "$1" ]; }
 await() { wait_for "${*:2} to give $1" gives "$@"; }
@@ -13,9 +13,9 @@ has_mainnet_rules() { [ "$(field rules <"$work/net/genesis.json")" = mainnet ]; 
 set_offset() {
     printf '{"since": %d, "clockOffsetMilliseconds": %d, "places": []}' \
         $((EPOCHSECONDS * 1000)) $(($1 * 1000)) >"$work/conditions.new"
-    mv "$work/conditions.new" "$ALTHING_DEVELOPMENT_CONDITIONS"
+    mv "$work/conditions.new" "$conditions"
 }
-offset() { echo $(($(field clockOffsetMilliseconds <"$ALTHING_DEVELOPMENT_CONDITIONS") / 1000)); }
+offset() { echo $(($(field clockOffsetMilliseconds <"$conditions") / 1000)); }
 warp() { set_offset $(($(offset) + $1)); }
 # hurry SECONDS COMMAND...: first warps and produces a block, which shortens a wait.
 hurry() { warp "$1" && "$ALTHING" send bob 0.1alt --from heidi -q >/dev/null && "${@:2}"; }

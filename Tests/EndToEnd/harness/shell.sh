@@ -42,7 +42,7 @@ sandbox() {
 
 clean_up() {
     local code=$? pid node
-    [ $code = 0 ] || tail -n 15 "$work"/net/validator*/log "$work"/*.log >&2 2>/dev/null || true
+    [ $code = 0 ] || tail -n 15 "$work"/net/logs/* "$work"/*.log >&2 2>/dev/null || true
     for pid in $(jobs -p); do { kill "$pid" && wait "$pid"; } 2>/dev/null || true; done
     for node in "$work"/*/validator1; do
         [ ! -d "$node" ] || net down --home "${node%/*}" || true
@@ -51,9 +51,9 @@ clean_up() {
 }
 
 # Tools/localnet, and its validators by number. Polling uses curl, which is cheaper than the CLI.
-net() { "$repository/Tools/localnet" "$@" 2>>"$log"; }
+net() { "$repository/Tools/localnet" "$@" >>"$log" 2>&1; }
 home() { echo "$work/net/validator$1"; }
-api() { cat "$(home "$1")/api"; }
+api() { sed -n '/^\[api\]/,/^listen/s|^listen = "\(.*\)"|http://\1|p' "$(home "$1")/althing.toml"; }
 get() { curl -s --noproxy '*' --max-time 120 "$(api "$1")/v1/$2"; }
 status() { get "$1" status | field "$2"; }
 is_above() { [[ $(status "$1" "$2") -gt $3 ]]; }

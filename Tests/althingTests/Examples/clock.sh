@@ -1,20 +1,14 @@
 # shellcheck shell=bash
 # Lets the examples advance a chain's clock instead of waiting. `PastingShell` sources this file.
 
+devnet_api() { althing devnet env | sed -n 's/.*ALTHING_NODE=//p'; }
+
 # jump FILE SECONDS: the nodes that follow these conditions all jump at the same moment.
 jump() {
     local offset since=$((${EPOCHREALTIME//[.,]/} / 1000 + 250))
     offset=$(grep -oE '"clockOffsetMilliseconds" *: *[0-9]+' "$1" | grep -oE '[0-9]+') || return
     sed -i -E -e "s/(\"since\" *: *)[0-9]+/\1$since/" \
         -e "s/(\"clockOffsetMilliseconds\" *: *)[0-9]+/\1$((offset + $2 * 1000))/" "$1" && sleep 0.3
-}
-
-# skip SECONDS: for `Tools/localnet`. Call it once before `up`, so that the nodes follow the clock.
-skip() {
-    export ALTHING_DEVELOPMENT_CONDITIONS=~/conditions.json
-    [ -e "$ALTHING_DEVELOPMENT_CONDITIONS" ] ||
-        echo '{"since": 0, "clockOffsetMilliseconds": 0, "places": []}' >~/conditions.json
-    jump "$ALTHING_DEVELOPMENT_CONDITIONS" "$1"
 }
 
 # skip_days COUNT: for a devnet. It produces one block a day, where `devnet warp` produces 64.

@@ -32,11 +32,8 @@ extension Devnet {
         case .kill(let numbers):
             NodeProcess.end(try find(numbers, in: processes))
         case .start(let numbers):
-            if let running = numbers.first(where: { processes[$0] != nil }) {
-                throw CommandError(
-                    "devnet.running", "validator \(running) is already running", exit: .refused)
-            }
-            try start(nodes.filter { numbers.contains($0.number) })
+            try start(numbers)
+            try await reach(.genesis, on: numbers, within: Devnet.patience)
         case .pause(let numbers): try await setPaused(true, numbers)
         case .resume(let numbers): try await setPaused(false, numbers)
         case .warp(let milliseconds):

@@ -7,35 +7,62 @@ import Terminal
 
 extension Devnet {
     /// How long the first block may take on a machine with much to do.
-    private static let patience: UInt64 = 60_000
+    static let patience: UInt64 = 60_000
 
-    /// Starts the devnet that is in the founder's folder, or founds it there, and waits until every
-    /// validator makes blocks. If that fails, or if this process ends before, none is left running.
-    static func begin(_ founder: DevnetFounder) async throws -> (Devnet, Lifeline) {
-        let isNew = !exists(founder.path)
-        let turn = DevnetLinks().folder
-        try DurableFile.createDirectory(turn, access: .shared)
-        let lifeline = try Lifeline(devnet: founder.path, erases: isNew)
+    /// Founds the devnet unless it exists, and waits until every validator runs.
+    ///
+    /// - Returns: a lifeline, if no validator ran before. None is then left running if this fails,
+    ///   or if this process ends before it releases the lifeline.
+    static func begin(
+        _ founder: DevnetFounder, listen: String? = nil
+    ) async throws -> (Devnet, Lifeline?) {
+        var lifeline: Lifeline?
         do {
-            // Who founds one at the same moment would find the same ports free.
-            let devnet = try await holding(turn, for: 60) {
-                if isNew { try founder.found() }
-                let devnet = try Devnet(founder.path)
-                try await devnet.alone {
-                    try devnet.start()
-                    try await devnet.reach(
-                        isNew ? Height(1) : .genesis, on: devnet.nodes.map(\.number),
-                        within: patience)
-                    try devnet.noteChange()
+            let (devnet, isNew) = try await inTurn {
+                let isNew = !DevnetDirectory.exists(founder.path)
+                if try isNew || Devnet(founder.path).processes().isEmpty {
+                    lifeline = try Lifeline(devnet: founder.path, erases: isNew)
                 }
-                return devnet
+                if isNew { try founder.found() }
+                let devnet = try await Devnet(founder.path).runAll(
+                    listen: listen, through: isNew ? Height(1) : .genesis)
+                return (devnet, isNew)
             }
-            if !isNew { try await devnet.awaitBlock(on: devnet.nodes.map(\.number)) }
+            guard !isNew else { return (devnet, lifeline) }
+            let outlook = try await devnet.alone { try await DevnetWatch(devnet).outlook }
+            if outlook.quorum.count < devnet.nodes.count { Console.note(outlook.text) }
+            try await devnet.awaitBlock(on: outlook.quorum)
             return (devnet, lifeline)
         } catch {
-            lifeline.cut()
+            lifeline?.cut()
             throw error
         }
+    }
+
+    /// Starts or resumes each validator. One that runs another build or address is restarted.
+    private func runAll(listen: String?, through height: Height) async throws -> Devnet {
+        try await alone {
+            try change { $0.listen = listen }
+            let devnet = try Devnet(path)
+            let running = processes()
+            let outdated = devnet.nodes.compactMap { node in
+                running[node.number].flatMap { $0.isCurrent(for: node) ? nil : $0 }
+            }
+            NodeProcess.end(outdated, within: 20_000)
+            for process in processes().values { kill(process.id, SIGCONT) }
+            let numbers = nodes.map(\.number)
+            try devnet.start(numbers)
+            try await devnet.reach(height, on: numbers, within: Devnet.patience)
+            try noteChange()
+            return devnet
+        }
+    }
+
+    /// Two devnets that are founded at the same moment would choose the same ports.
+    static func inTurn<Result>(_ body: () async throws -> Result) async throws -> Result {
+        let turn = DevnetLinks().folder
+        try DurableFile.createDirectory(turn, access: .shared)
+        return try await holding(turn, for: 60, body)
     }
 
     /// Does something that no other command does to this devnet at the same time.
@@ -62,50 +89,5 @@ extension Devnet {
             _ = consume lock
             return result
         }
-    }
-
-    // MARK: Its end
-
-    /// Stops it and deletes its files; the folder stays if there are others.
-    ///
-    /// - Throws: if it has keys that the user made: they may have been used elsewhere.
-    func erase() async throws {
-        let own = DevnetFounder.accounts + nodes.map(\.name)
-        if let key = try Keystore(home: path).names().first(where: { !own.contains($0) }) {
-            throw CommandError(
-                "devnet.keys", "the devnet in \(path) contains your key `\(key)`",
-                hint: "export the keys that you need, then "
-                    + Shell.command(["keys", "delete", key, "--home", path]), exit: .refused)
-        }
-        try await alone { try stop(within: 0) }
-        Devnet.eraseFiles(path)
-        DevnetLinks().remove(path)
-    }
-
-    private static let entries: [HomeEntry] = [
-        .keys, .genesis, .profile, .contacts, .lastTransaction, .lightClients, .lanes, .payments,
-        .notify, .unconfirmed,
-    ]
-    private static let files: [String] =
-        entries.map(\.name) + [
-            "logs", "saved", DevnetFounder.faucet, "conditions.json", recordName,
-        ]
-
-    private static func isOwn(_ name: String) -> Bool {
-        files.contains(name) || name.hasPrefix("validator")
-    }
-
-    /// A file that erasing would leave, and that would prevent a new devnet in the same directory.
-    static func foreignFile(in path: String) -> String? {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        return names.sorted().first { !exists(path) || !isOwn($0) }
-    }
-
-    static func eraseFiles(_ path: String) {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        for name in names where isOwn(name) {
-            try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
-        }
-        rmdir(path)
     }
 }

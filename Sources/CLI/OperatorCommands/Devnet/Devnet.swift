@@ -24,38 +24,64 @@ struct Devnet: Sendable {
         var stopped: Timestamp?
         /// What was found to be wrong, ever.
         var violations: [String] = []
+        /// The address of `up --listen`, until the next `up` or `down`.
+        var listen: String?
     }
 
     let path: String
-    let nodes: [DevnetNode]
+    private(set) var nodes: [DevnetNode] = []
 
-    /// - Throws: if there is none in the folder.
-    init(_ path: String) throws {
-        self.path = path
-        guard Devnet.exists(path) else {
+    /// - Parameter readsNodes: false leaves `nodes` empty, so that a devnet with a damaged home can
+    ///   still be stopped.
+    /// - Throws: if there is none in the directory.
+    init(_ path: String, readsNodes: Bool = true) throws {
+        guard DevnetDirectory.exists(path) else {
+            let home = path == DevnetOptions.usual ? [] : ["--home", path]
             throw CommandError(
                 "devnet.missing", "there is no devnet in \(path)",
-                hint: "create one: " + Shell.command(["devnet", "up"]), exit: .notFound)
+                hint: "create one: " + Shell.command(["devnet", "up"] + home), exit: .notFound)
         }
-        var nodes: [DevnetNode] = []
-        while FileManager.default.fileExists(atPath: "\(path)/validator\(nodes.count + 1)") {
-            nodes.append(try DevnetNode(number: nodes.count + 1, in: path))
-        }
-        self.nodes = nodes
+        self.path = Devnet.resolved(path)
+        try StoredLocalnet.convert(self)
+        guard readsNodes else { return }
+        nodes = try Devnet.nodes(in: self.path, listen: (try? record())?.listen)
     }
 
-    /// The last file that is made says that the others are there.
-    static func exists(_ path: String) -> Bool {
-        FileManager.default.fileExists(atPath: path + "/" + recordName)
+    static func nodes(in path: String, listen: String?) throws -> [DevnetNode] {
+        let numbers = names(in: path).compactMap(DevnetNode.number(named:))
+        return try (1...).prefix { $0 == 1 || numbers.contains($0) }.map {
+            try DevnetNode(number: $0, in: path, listen: listen)
+        }
     }
 
-    static let recordName = "devnet.json"
+    /// A command line that reaches this devnet, whichever is the default.
+    func command(_ words: String...) -> String {
+        let isUsual = path == Devnet.resolved(DevnetOptions.usual)
+        return Shell.command(["devnet"] + words + (isUsual ? [] : ["--home", path]))
+    }
 
-    var conditionsFile: String { DevnetClock.file(in: path) }
+    /// Makes it the home of commands that name none, while it runs.
+    func becomeDefault() throws {
+        try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
+    }
 
     // MARK: Files
 
-    func record() throws -> Record { try Devnet.read(path + "/" + Devnet.recordName) }
+    var recordFile: String { "\(path)/\(DevnetDirectory.record)" }
+    var conditionsFile: String { DevnetClock.file(in: path) }
+
+    /// Processes are found by their homes' paths, so each directory must have one spelling.
+    static func resolved(_ path: String) -> String {
+        guard let resolved = realpath(path, nil) else { return path }
+        defer { free(resolved) }
+        return String(cString: resolved)
+    }
+
+    static func names(in directory: String) -> [String] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []).sorted()
+    }
+
+    func record() throws -> Record { try Devnet.read(recordFile) }
 
     func genesis() throws -> Genesis { try GenesisFile.read(HomeEntry.genesis.path(in: path)) }
 
@@ -64,7 +90,7 @@ struct Devnet: Sendable {
     func change(_ body: (inout Record) -> Void) throws {
         var record = try record()
         body(&record)
-        try Devnet.write(record, to: path + "/" + Devnet.recordName)
+        try Devnet.write(record, to: recordFile)
     }
 
     /// Changes what the nodes are told, all at one moment, and returns when it is in force.
@@ -105,11 +131,12 @@ struct Devnet: Sendable {
 
     /// The processes of the validators, by number.
     func processes() -> [Int: NodeProcess] {
-        let all = NodeProcess.all()
-        return Dictionary(
-            uniqueKeysWithValues: nodes.compactMap { node in
-                all.first { $0.home == node.home.path }.map { (node.number, $0) }
-            })
+        var processes: [Int: NodeProcess] = [:]
+        for process in NodeProcess.all() where process.home.hasPrefix(path + "/") {
+            let name = String(process.home.dropFirst(path.count + 1))
+            if let number = DevnetNode.number(named: name) { processes[number] = process }
+        }
+        return processes
     }
 
     /// Notes who runs after something was done to the validators, and that theory may expect
@@ -123,14 +150,12 @@ struct Devnet: Sendable {
         }
     }
 
-    func start(_ nodes: [DevnetNode]) throws {
+    /// Starts those of the validators that are stopped. A frozen clock resumes where it stopped.
+    func start(_ numbers: [Int]) throws {
+        let running = processes()
+        let stopped = nodes.filter { numbers.contains($0.number) && running[$0.number] == nil }
         try DurableFile.createDirectory(path + "/logs", access: .shared)
-        for node in nodes { try node.checkPorts() }
-        for node in nodes { try node.start(following: conditionsFile) }
-    }
-
-    /// Starts all, and lets the time go on from where it was when they were stopped.
-    func start() throws {
+        for node in stopped { try node.checkPorts() }
         if let stopped = try record().stopped {
             var conditions = try conditions()
             conditions.clockOffsetMilliseconds -=
@@ -138,14 +163,29 @@ struct Devnet: Sendable {
             try Devnet.write(conditions, to: conditionsFile)
             try change { $0.stopped = nil }
         }
-        try start(nodes)
+        try updateProfile()
+        for node in stopped { try node.start() }
+        guard let host = stopped.first?.listen.host, !host.hasPrefix("127.") else { return }
+        Console.note(
+            "warning: the API and web app listen on \(host), without authentication or TLS. Treat "
+                + "the test keys as public. The wallet signs only on localhost or over HTTPS.")
+    }
+
+    /// An API address changes with `--listen` and with the node settings.
+    private func updateProfile() throws {
+        var profile = try Profile.read(home: path)
+        guard !nodes.contains(where: { $0.api == profile.node }) else { return }
+        profile.node = nodes[0].api
+        let file = Profile.file(home: path)
+        try profile.written(into: (try? GivenText.read(file: file)) ?? "").save(as: file)
     }
 
     /// Ends all, and their time with them.
     func stop(within milliseconds: UInt32 = 20_000) throws {
         let processes = processes()
-        guard !processes.isEmpty else { return }
         NodeProcess.end(Array(processes.values), within: milliseconds)
+        try change { $0.listen = nil }
+        guard !processes.isEmpty else { return }
         try noteChange()
         try change { $0.stopped = .machine }
     }

@@ -43,9 +43,12 @@ struct DevnetOptions: ParsableArguments {
 
     @OptionGroup var output: OutputOptions
 
-    func devnet() throws -> Devnet {
-        try Devnet(DevnetOptions.path(home) ?? DevnetLinks().all.first ?? DevnetOptions.usual)
+    var path: String {
+        DevnetOptions.path(home) ?? DevnetLinks().all.first(where: DevnetDirectory.exists)
+            ?? DevnetOptions.usual
     }
+
+    func devnet() throws -> Devnet { try Devnet(path) }
 
     /// Where a devnet is that nobody gave a place.
     static var usual: String { Home.expanded("~/.althing/devnet") }
@@ -56,6 +59,6 @@ struct DevnetOptions: ParsableArguments {
             return URL(fileURLWithPath: Home.expanded(home)).standardizedFileURL.path
         }
         let named = ProcessInfo.processInfo.environment["ALTHING_HOME"].map { Home.expanded($0) }
-        return named.flatMap { Devnet.exists($0) ? $0 : nil }
+        return named.flatMap { DevnetDirectory.exists($0) ? $0 : nil }
     }
 }

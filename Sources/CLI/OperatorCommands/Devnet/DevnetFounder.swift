@@ -8,8 +8,7 @@ import KeyTool
 import Node
 import Terminal
 
-/// Makes the folder of a new devnet: keys, a genesis and homes, as founders of a real chain make
-/// them together (`Tools/localnet` does it command by command).
+/// Makes the directory of a new devnet: keys, a genesis file and the validators' homes.
 struct DevnetFounder {
     var path: String
     var validators = 4
@@ -58,12 +57,18 @@ struct DevnetFounder {
     /// - Throws: with nothing left of it, if it cannot be finished.
     func found() throws {
         let manager = FileManager.default
+        // Another command may have been quicker, and a failure below deletes everything.
+        guard Devnet.names(in: path).isEmpty else {
+            throw CommandError(
+                "devnet.folder", "\(path) is not empty", hint: "choose another --home",
+                exit: .refused)
+        }
         let isThere = manager.fileExists(atPath: path)
         do {
             try DurableFile.createDirectory(path)
             try make()
         } catch {
-            for name in (try? manager.contentsOfDirectory(atPath: path)) ?? [] {
+            for name in Devnet.names(in: path) {
                 try? manager.removeItem(atPath: path + "/" + name)
             }
             if !isThere { rmdir(path) }
@@ -104,9 +109,9 @@ struct DevnetFounder {
             genesis.accounts.append(try account(name, 1_000_000, in: keystore))
         }
         genesis.accounts.append(
-            try account(
-                DevnetFounder.faucet, faucetTokens,
-                in: Keystore(home: "\(path)/\(DevnetFounder.faucet)")))
+            GenesisAccount(
+                address: try Self.saveFaucetKey(in: path), balances: [balance(faucetTokens)],
+                name: Self.faucet))
         var ports = FreePorts(first: firstPort)
         // The demo's votes need the same total stake with any number of validators.
         let selfBond = isDemo ? 400_000 / UInt64(validators) : 100_000
@@ -139,9 +144,17 @@ struct DevnetFounder {
         try Devnet.write(
             DevelopmentConditions(
                 since: now, clockOffsetMilliseconds: -Int64(age), places: places),
-            to: path + "/conditions.json")
-        try Devnet.write(
-            Devnet.Record(changed: now), to: path + "/" + Devnet.recordName)
+            to: DevnetClock.file(in: path))
+        try Devnet.write(Devnet.Record(changed: now), to: "\(path)/\(DevnetDirectory.record)")
+    }
+
+    @discardableResult
+    static func saveFaucetKey(in devnet: String) throws -> Address {
+        let keystore = Keystore(home: "\(devnet)/\(faucet)")
+        if try keystore.names().isEmpty {
+            try keystore.create(faucet, key: SigningKey(seed: faucetSeed), password: nil)
+        }
+        return try keystore.address(named: faucet)
     }
 
     /// Stake has to be liable for as long as a vote about staking lasts, however long the user
@@ -165,8 +178,7 @@ struct DevnetFounder {
     private func account(
         _ name: String, _ tokens: UInt64, in keystore: Keystore
     ) throws -> GenesisAccount {
-        let isFaucet = name == Self.faucet
-        let key = SigningKey(seed: isFaucet ? Self.faucetSeed : SecureRandom.bytes(count: 32))
+        let key = SigningKey(seed: SecureRandom.bytes(count: 32))
         try keystore.create(name, key: key, password: nil)
         return GenesisAccount(
             address: Address(key.publicKey), balances: [balance(tokens)], name: name)

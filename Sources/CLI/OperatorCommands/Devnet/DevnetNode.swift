@@ -17,17 +17,33 @@ struct DevnetNode: Sendable {
     /// Its network key.
     let key: PublicKey
     let settings: NodeConfiguration
+    /// The API's address, which `up --listen` may override.
+    let listen: NodeConfiguration.Endpoint
+    /// The node's command line, without the binary.
+    let arguments: [String]
 
-    init(number: Int, in devnet: String) throws {
+    init(number: Int, in devnet: String, listen host: String? = nil) throws {
         self.number = number
         home = NodeHome("\(devnet)/validator\(number)")
         log = "\(devnet)/logs/validator\(number)"
         key = try home.readKey(.network).publicKey
         settings = try NodeSettings.load(home.configuration, environment: [:])
+        listen = .init(host: host ?? settings.api.host, port: settings.api.port)
+        arguments =
+            NodeProcess.words + [
+                home.path, "--log-format", "text", "--set",
+                "development.conditions=\(DevnetClock.file(in: devnet))",
+            ] + (host == nil ? [] : ["--set", "api.listen=\(listen)"])
+    }
+
+    static func number(named name: String) -> Int? {
+        name.wholeMatch(of: /validator([1-9][0-9]?)/).flatMap { Int($0.1) }
     }
 
     var name: String { "validator\(number)" }
-    var api: String { "http://\(settings.api)" }
+    var api: String {
+        listen.host == "0.0.0.0" ? "http://127.0.0.1:\(listen.port)" : "http://\(listen)"
+    }
 
     /// - Throws: if another program has one of its ports.
     func checkPorts() throws {
@@ -40,16 +56,11 @@ struct DevnetNode: Sendable {
     }
 
     /// Begins a process that outlives this one.
-    ///
-    /// - Parameter conditions: the file that it is to follow.
-    func start(following conditions: String) throws {
+    func start() throws {
         let file = open(log, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw CommandError("file.write", "cannot write \(log)") }
         let output = FileHandle(fileDescriptor: file, closeOnDealloc: true)
-        let process = Process.ofThisProgram(
-            NodeProcess.words + [
-                home.path, "--log-format", "text", "--set", "development.conditions=\(conditions)",
-            ])
+        let process = Process.ofThisProgram(arguments)
         // Settings for a node of the user's own are none for these.
         process.environment = ProcessInfo.processInfo.environment.filter {
             !$0.key.hasPrefix("ALTHING_")

@@ -46,6 +46,7 @@ extension DevnetCommand {
         func run() throws {
             for number in [SIGINT, SIGTERM, SIGHUP] { signal(number, SIG_IGN) }
             guard FileHandle.standardInput.availableData.isEmpty else { return }
+            let home = Devnet.resolved(home)
             while true {
                 let processes = NodeProcess.all().filter { $0.home.hasPrefix(home + "/validator") }
                 NodeProcess.end(processes)

@@ -8,6 +8,7 @@ struct NodeProcess {
     let home: String
     /// Whether a signal has stopped it until another one lets it go on.
     let isPaused: Bool
+    private let arguments: [String]
 
     /// All processes that `DevnetNode.start` began and that have not ended.
     static func all() -> [NodeProcess] {
@@ -21,8 +22,15 @@ struct NodeProcess {
         let words = command.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
         guard words.count > 4, words[1...3].elementsEqual(NodeProcess.words) else { return nil }
         self.id = id
-        home = words[4]
+        home = Devnet.resolved(words[4].hasPrefix("/") ? words[4] : "/proc/\(id)/cwd/\(words[4])")
+        arguments = Array(words.dropFirst())
         isPaused = NodeProcess.state(of: id) == "T"
+    }
+
+    /// Whether this binary runs in it, as `node.start()` would run it now.
+    func isCurrent(for node: DevnetNode) -> Bool {
+        arguments == node.arguments
+            && Devnet.resolved("/proc/\(id)/exe") == Devnet.resolved("/proc/self/exe")
     }
 
     /// What comes before the home.

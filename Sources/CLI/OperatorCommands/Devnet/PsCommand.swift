@@ -69,7 +69,7 @@ extension DevnetCommand {
                 }
                 facts.append(.field("delayed", delays.joined(separator: ", ")))
             }
-            for node in watch.record.lost {
+            for node in watch.record.lost where node <= devnet.nodes.count {
                 facts.append(
                     .field("lost", "\(node): " + printable(devnet.nodes[node - 1].lastWords)))
             }

@@ -51,7 +51,7 @@ extension DevnetCommand {
 extension Devnet {
     /// What belongs to the chain and its time. Keys and logs are never taken back.
     private var chainFiles: [String] {
-        ["conditions.json", Devnet.recordName] + nodes.map(\.name)
+        [DevnetDirectory.conditions, DevnetDirectory.record] + nodes.map(\.name)
     }
 
     private func folder(ofSaved name: String) throws -> String {
@@ -74,7 +74,7 @@ extension Devnet {
         try Devnet.copy(chainFiles, from: path, to: folder + ".new")
         var record = try record()
         record.stopped = record.stopped ?? now
-        try Devnet.write(record, to: "\(folder).new/\(Devnet.recordName)")
+        try Devnet.write(record, to: "\(folder).new/\(DevnetDirectory.record)")
         try? FileManager.default.removeItem(atPath: folder)
         try DurableFile.move(folder + ".new", to: folder)
     }
@@ -93,17 +93,27 @@ extension Devnet {
         }
         // Without room for the copy the present network goes on.
         try Devnet.copy(chainFiles, from: folder, to: path + "/restored")
+        let listen = try record().listen
         try stop(within: 0)
-        for file in chainFiles {
-            try? manager.removeItem(atPath: "\(path)/\(file)")
+        // A validator's home may also hold keys that the user added.
+        func entries(in root: String) -> [String] {
+            nodes.flatMap { node in
+                Devnet.names(in: "\(root)/\(node.name)").filter { $0 != HomeEntry.keys.name }
+                    .map { "\(node.name)/\($0)" }
+            }
+        }
+        for file in entries(in: path) { try? manager.removeItem(atPath: "\(path)/\(file)") }
+        let records = [DevnetDirectory.conditions, DevnetDirectory.record]
+        for file in entries(in: path + "/restored") + records {
             try DurableFile.move("\(path)/restored/\(file)", to: "\(path)/\(file)")
         }
-        rmdir(path + "/restored")
+        try? manager.removeItem(atPath: path + "/restored")
+        try change { $0.listen = listen }
         // These know transactions that the chain has forgotten.
         for entry in [HomeEntry.lastTransaction, .payments, .notify, .unconfirmed] {
             try? manager.removeItem(atPath: entry.path(in: path))
         }
-        try start()
+        try start(nodes.map(\.number))
         try noteChange()
     }
 

@@ -14,7 +14,8 @@ extension DevnetCommand {
             commandName: "up",
             abstract: "Start a network with four validators and ten funded accounts.",
             discussion: """
-                A stopped devnet resumes with its previous state and clock.
+                A stopped devnet resumes with its previous state and clock. In a running one, \
+                this starts each validator that is stopped, paused or on another build.
 
                 Examples:
                   althing devnet up
@@ -48,6 +49,15 @@ extension DevnetCommand {
         @Flag(help: "Delete the existing devnet and create a new one.")
         var new = false
 
+        @Flag(help: "Create the devnet and leave it stopped.")
+        var noStart = false
+
+        @Option(
+            help: ArgumentHelp(
+                "Serve the API and web app on this IPv4 address, or 0.0.0.0 for all, until the "
+                    + "next `up` or `down`.", valueName: "address"))
+        var listen: String?
+
         @Option(
             help: """
                 The devnet's directory (default: $ALTHING_HOME if it is a devnet, otherwise \
@@ -73,36 +83,59 @@ extension DevnetCommand {
                 throw ValidationError("--demo has its own value, so omit --set \(clash)")
             }
             try DevnetFounder.check(firstPort: ports)
+            guard let listen else { return }
+            guard !noStart else { throw ValidationError("pass --listen or --no-start, not both") }
+            guard LocalPort.canListen(on: listen) else {
+                throw ValidationError(
+                    "cannot listen on `\(printable(listen))`; --listen takes 0.0.0.0 or one of "
+                        + "this machine's IPv4 addresses, without a port")
+            }
         }
 
         func run() async throws {
             let start = ContinuousClock.now
             let path = DevnetOptions.path(home) ?? DevnetOptions.usual
             let founder = try founder(at: path)
-            if new || !Devnet.exists(path), let file = Devnet.foreignFile(in: path) {
+            if new || !DevnetDirectory.exists(path), let file = Devnet.foreignFile(in: path) {
                 throw CommandError(
                     "devnet.folder",
                     "\(path) contains files that do not belong to a devnet, such as \(file)",
                     hint: "move them away, or choose another --home", exit: .refused)
             }
-            if new, Devnet.exists(path) {
+            if new, DevnetDirectory.exists(path) {
                 // Invalid options must not cost the existing devnet and its saves.
                 try founder.dryRun()
-                try await Devnet(path).erase()
+                try await Devnet.erase(path)
             }
-            let isNew = !Devnet.exists(path)
+            let isNew = !DevnetDirectory.exists(path)
             if !isNew { try check(Devnet(path)) }
-            let (devnet, lifeline) = try await Devnet.begin(founder)
+            guard !noStart else { return try await create(founder) }
+            let (devnet, lifeline) = try await Devnet.begin(founder, listen: listen)
             do {
                 if demo, isNew { try await devnet.playDemo() }
             } catch {
-                lifeline.cut()
+                lifeline?.cut()
                 throw error
             }
-            try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)
-            lifeline.release()
+            try devnet.becomeDefault()
+            lifeline?.release()
             let seconds = (ContinuousClock.now - start).components.seconds
             try await show(devnet, after: "\(max(1, seconds)) s")
+        }
+
+        private func create(_ founder: DevnetFounder) async throws {
+            if demo {
+                // Only a running chain can make the sample community's history.
+                let (devnet, lifeline) = try await Devnet.begin(founder)
+                defer { lifeline?.cut() }
+                try await devnet.playDemo()
+                try await devnet.alone { try devnet.stop() }
+                lifeline?.release()
+            } else {
+                try await Devnet.inTurn { try founder.found() }
+            }
+            let devnet = try Devnet(founder.path)
+            Console.note("created a devnet in \(devnet.path); to start it: " + devnet.command("up"))
         }
 
         private func founder(at path: String) throws -> DevnetFounder {
@@ -122,30 +155,19 @@ extension DevnetCommand {
             return founder
         }
 
-        /// - Throws: if it runs, or is another one than the flags say.
+        /// - Throws: if the existing devnet is not what the options ask for.
         private func check(_ devnet: Devnet) throws {
-            let running = devnet.processes().keys.sorted()
-            let again = Shell.command(
-                ["devnet", "up", "--new"] + (home.map { ["--home", $0] } ?? []))
-            guard running.isEmpty else {
-                let stopped = devnet.nodes.map(\.number).filter { !running.contains($0) }
-                throw CommandError(
-                    "devnet.running",
-                    "the devnet in \(devnet.path) is already running with \(devnet.nodes.count) "
-                        + "validators"
-                        + (stopped.isEmpty ? "" : ", \(stopped.count) of them stopped"),
-                    hint: "`\(Shell.command(["devnet", "ps"]))` shows its status; `\(again)` "
-                        + "recreates it",
-                    exit: .refused)
-            }
-            let current: RulesOption = try devnet.genesis().parameters.isRehearsal ? .mainnet : .dev
-            guard set.isEmpty, ports == nil, parametersFrom == nil, rules ?? current == current,
+            let genesis = try devnet.genesis()
+            var wanted = genesis
+            for setting in set { try wanted.set(setting) }
+            let current: RulesOption = genesis.parameters.isRehearsal ? .mainnet : .dev
+            guard !noStart, wanted.hash == genesis.hash, parametersFrom == nil,
+                rules ?? current == current,
                 validators ?? devnet.nodes.count == devnet.nodes.count, try !demo || devnet.isDemo
             else {
                 throw CommandError(
-                    "devnet.exists", "the devnet in \(devnet.path) already exists",
-                    hint:
-                        "omit the options to resume it, or pass them to `\(again)` to replace it",
+                    "devnet.exists", "a different devnet already exists in \(devnet.path)",
+                    hint: "`\(devnet.command("up"))` resumes it; add --new to replace it",
                     exit: .refused)
             }
         }
@@ -169,14 +191,16 @@ extension DevnetCommand {
                 // A partition needs somebody on its other side.
                 let faults =
                     count > 2 ? [["partition", "1,2"], ["ps"], ["heal"]] : [["ps"]]
+                // Browsers refuse passkeys on an IP address.
+                let page = first.replacing("127.0.0.1:", with: "localhost:")
                 let started =
                     "# \(count) validator\(count == 1 ? "" : "s") started in \(time); web app and "
-                    + "API: " + first
+                    + "API: " + page
                 let commands =
                     [["send", "bob", "12.5alt", "--from", "alice"]] + decision
                     + (faults + [["down"]]).map { ["devnet"] + $0 }
                 let lines =
-                    [started, "# Funded test wallet: \(first)/#/try"]
+                    [started, "# Funded test wallet: \(page)/#/try"]
                     + (isNamed ? ["unset ALTHING_HOME ALTHING_NODE"] : [])
                     + commands.map(Shell.command)
                 return lines.map(Line.verbatim)
@@ -212,21 +236,24 @@ extension DevnetCommand {
             commandName: "down", abstract: "Stop the network; `up` resumes it.",
             discussion: "Example:\n  althing devnet down")
 
-        @Flag(help: "Also delete its data and keys.")
+        @Flag(help: "Also delete its data and test keys.")
         var erase = false
 
         @OptionGroup var options: DevnetOptions
 
         func run() async throws {
-            let devnet = try options.devnet()
+            let devnet = try Devnet(options.path, readsNodes: false)
             let count = devnet.processes().count
             if erase {
-                try await devnet.erase()
+                try await Devnet.erase(devnet.path)
             } else {
                 try await devnet.alone { try devnet.stop() }
                 DevnetLinks().remove(devnet.path)
             }
-            let end = erase ? "stopped, and the devnet in \(devnet.path) is deleted" : "stopped"
+            let end =
+                erase
+                ? "stopped, and the devnet in \(devnet.path) is deleted"
+                : "stopped; to resume: " + devnet.command("up")
             Console.note(
                 count == 0
                     ? "no validator was running in \(devnet.path)"

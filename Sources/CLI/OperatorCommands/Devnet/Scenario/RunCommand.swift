@@ -110,7 +110,7 @@ extension DevnetCommand {
             let path = NSTemporaryDirectory() + "althing-scenario-\(getpid())"
             let (devnet, lifeline) = try await Devnet.begin(
                 DevnetFounder(path: path, validators: steps.validators, firstPort: ports))
-            defer { lifeline.cut() }
+            defer { lifeline?.cut() }
             do {
                 return try await play(steps, ProcessStage(devnet: devnet))
             } catch let error as CommandError {
