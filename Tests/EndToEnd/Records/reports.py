@@ -10,13 +10,14 @@ from harness.proxy import Request, serve
 
 def compare_a_budget_with_its_spending(net: DAO) -> None:
     (budget,) = report.check(net, net.node)["budgets"]
-    equal([int(budget[key]) / ALT for key in report.BUDGET], [0, 320, -123, -197, 0, 0])
+    equal([int(budget[key]) / ALT for key in report.BUDGET], [0, 300, -123, -197, 0, 0])
     equal(int(budget["otherReceipts"]), 20 * ALT)
     rows = [line.split() for line in net.output("query report -o table").splitlines()]
     assert ["0", "300", "20", "-123", "-197", "0", "Budget", "1:", "Payroll"] in rows, rows
     wage = books.statement(net, budget["account"])["items"][1]
     (carried,) = report.check(net, net.node, since=wage["time"])["budgets"]
-    equal((int(carried["opening"]), carried["funding"]), (300 * ALT, budget["otherReceipts"]))
+    equal((int(carried["opening"]), carried["funding"]), (300 * ALT, "0"))
+    equal(carried["otherReceipts"], budget["otherReceipts"])
     equal(net.run("query report --since 2999-01-01")["budgets"], [])
 
 

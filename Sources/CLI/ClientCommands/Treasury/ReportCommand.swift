@@ -63,9 +63,12 @@ extension TreasuryReportJSON {
         let monthly = [months.sum(\.income), months.sum(\.spending), months.sum(\.unrecorded)]
         let end: Int128 = totals.reduce(opening?.balance.value ?? 0, +)
         guard totals == monthly, end == closing?.balance.value ?? 0 else { return false }
-        return budgets.allSatisfy {
-            [$0.opening, $0.funding, $0.spending, $0.returned, $0.unrecorded].sum(\.self)
-                == $0.closing.value
+        return budgets.allSatisfy { line in
+            let amounts = [
+                line.opening, line.funding, line.spending, line.returned, line.unrecorded,
+            ]
+            let receipts: Int128 = line.otherReceipts?.value ?? 0
+            return amounts.sum(\.self) + receipts == line.closing.value
         }
     }
 }

@@ -46,9 +46,8 @@ struct ReportText {
         let hasGaps = report.budgets.contains { $0.unrecorded.value != 0 }
         let hasReceipts = report.budgets.contains { $0.otherReceipts != nil }
         let rows = report.budgets.map { line -> Row in
-            let receipts: Int128 = line.otherReceipts?.value ?? 0
-            var amounts: [Int128] = [line.opening.value, line.funding.value - receipts]
-            if hasReceipts { amounts.append(receipts) }
+            var amounts: [Int128] = [line.opening.value, line.funding.value]
+            if hasReceipts { amounts.append(line.otherReceipts?.value ?? 0) }
             amounts += [line.spending.value, line.returned.value]
             if hasGaps { amounts.append(line.unrecorded.value) }
             amounts.append(line.closing.value)

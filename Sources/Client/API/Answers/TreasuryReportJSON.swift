@@ -58,7 +58,7 @@ public struct ReportMonthJSON: Codable, Sendable {
     }
 }
 
-/// A budget, grant or stream. `opening` plus the four signed changes equals `closing`.
+/// A budget, grant or stream. `opening` plus the signed changes equals `closing`.
 public struct ReportBudgetJSON: Codable, Sendable {
     public let stream: StreamID
     public let account: AddressJSON
@@ -66,10 +66,10 @@ public struct ReportBudgetJSON: Codable, Sendable {
     public let name: String
     public let opening: SignedAmountJSON
     public let closing: SignedAmountJSON
-    /// Everything that the account received, including `otherReceipts`.
+    /// What the treasury paid in.
     public var funding = SignedAmountJSON(0)
-    /// The part of `funding` that did not come from the treasury, such as refunds. It does not
-    /// raise the allowance. Absent if there is none.
+    /// What anyone else paid in, such as refunds. It does not raise the allowance. Absent if there
+    /// is none.
     public var otherReceipts: SignedAmountJSON?
     public var spending = SignedAmountJSON(0)
     /// To the treasury or to another of its streams.

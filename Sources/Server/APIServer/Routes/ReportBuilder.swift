@@ -94,9 +94,12 @@ struct ReportBuilder {
             if entry.kind == .unrecorded {
                 line.unrecorded.add(entry.amount)
             } else if entry.amount > 0 {
-                line.funding.add(entry.amount)
                 // Anyone can send to the account, but only the treasury's funding can be spent.
-                if entry.counterparty != ModuleAccounts.treasury { line.addReceipt(entry.amount) }
+                if entry.counterparty == ModuleAccounts.treasury {
+                    line.funding.add(entry.amount)
+                } else {
+                    line.addReceipt(entry.amount)
+                }
             } else if let payee = entry.counterparty, isInternal(payee) {
                 line.returned.add(entry.amount)
             } else {

@@ -79,7 +79,7 @@ test('pages add up, and missing blocks are neither income nor spending', async (
 /** A budget of 100 paid 80, got them back and then paid its last 20. */
 function refunded(changes) {
   const amounts = { opening: '0', closing: '80', returned: '0', otherReceipts: '80' };
-  const own = { ...budget, ...amounts, name: 'Budget 1: Wages', funding: '180', spending: '-100' };
+  const own = { ...budget, ...amounts, name: 'Budget 1: Wages', funding: '100', spending: '-100' };
   return read((first, second) => {
     first.categories[0] = line('income.receipt.1', 'Refunds', '9', '2026-12-20');
     [first.budgets, second.budgets] = [[{ ...own, ...changes }], []];
@@ -96,6 +96,9 @@ test('a refund does not raise a budget', async () => {
   );
   assert.doesNotMatch(figures(await read()), /receipts/);
 });
+
+test('a report that counts a refund as funding too is refused', () =>
+  assert.rejects(refunded({ funding: '180' }), /does not add up/));
 
 test('a refund does not raise a budget in the next period either', async () => {
   const carried = { opening: '100', funding: '0', otherReceipts: undefined, spending: '-20' };

@@ -44,13 +44,11 @@ def recompute(net: DAO, since: str, until: str, asset: int) -> Counter:
             if time < since:
                 keys += ["opening", (stream, "opening")]
             elif other in group:
-                keys += [(stream, "funding" if change > 0 else "returned")]
-                if change > 0 and other != TREASURY:
-                    keys += [(stream, "otherReceipts")]
+                inflow = "funding" if other == TREASURY else "otherReceipts"
+                keys += [(stream, inflow if change > 0 else "returned")]
             elif change > 0:
                 source = f"receipt.{stream}" if stream else movement["kind"]
-                keys += [f"income.{source}", (time[:7], "income")]
-                keys += [(stream, "funding"), (stream, "otherReceipts")]
+                keys += [f"income.{source}", (time[:7], "income"), (stream, "otherReceipts")]
             else:
                 purpose = f"stream.{stream}" if stream else f"proposal.{movement['proposal']}"
                 keys += [f"spending.{purpose}", (time[:7], "spending"), (stream, "spending")]

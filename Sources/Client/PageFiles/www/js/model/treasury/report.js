@@ -8,7 +8,7 @@ import { Statement, isInCategory, utcDay } from './statements.js';
 /** @typedef {Record<string, any>} Fields */
 
 const SIDES = ['income', 'spending', 'unrecorded'];
-const BUDGET_CHANGES = ['funding', 'spending', 'returned', 'unrecorded'];
+const BUDGET_CHANGES = ['funding', 'otherReceipts', 'spending', 'returned', 'unrecorded'];
 const CHART_MONTHS_MAX = 600;
 /** Of one budget's earlier entries, to stay within the node's rate limit. */
 const PAGES_MAX = 20;
@@ -76,7 +76,7 @@ export async function loadReport(asset, period, isWanted) {
     ...pages[0],
     categories: merge(pages, 'categories', 'category', ['amount']),
     months: merge(pages, 'months', 'month', SIDES),
-    budgets: merge(pages, 'budgets', 'stream', [...BUDGET_CHANGES, 'otherReceipts']),
+    budgets: merge(pages, 'budgets', 'stream', BUDGET_CHANGES),
   };
   if (!cursor && isBalanced(report)) return report;
   throw pageProblem(
@@ -120,8 +120,8 @@ export async function addCarriedReceipts({ budgets }, asset, sinceMs) {
  * @returns {{allowed: bigint, receipts: bigint}}
  */
 export function budgetSources({ opening, funding, otherReceipts, carriedReceipts }) {
-  const receipts = BigInt(otherReceipts) + BigInt(carriedReceipts ?? 0);
-  return { allowed: BigInt(opening) + funding - receipts, receipts };
+  const carried = BigInt(carriedReceipts ?? 0);
+  return { allowed: BigInt(opening) + funding - carried, receipts: otherReceipts + carried };
 }
 
 /**
