@@ -74,20 +74,6 @@ struct ElectionRoutesTests {
         }
     }
 
-    @Test func `release 0.3 gets no proof that it cannot decode`() async throws {
-        chain.keepState()
-        try await withServer(chain) { client throws in
-            for (target, agent, isProven) in [
-                (path, "althing", false), ("/v1/gov/proposals", "althing", false),
-                (path, "althing/4", true), ("/v1/treasury", "althing", true),
-            ] {
-                let answer = try await client.get(
-                    target + "?proof=1", headers: ["User-Agent": agent])
-                #expect(answer.status == 200 && answer.text.contains("\"proof\":") == isProven)
-            }
-        }
-    }
-
     @Test func `ballots name candidates, a tie is disclosed, and winners are seated`() async throws
     {
         try await chain.run([

@@ -80,12 +80,8 @@ struct OversightRoutesTests {
             #expect(wait.heldBy == id && wait.suspension == id && wait.lapse == nil)
             #expect(wait.suspensions == [id])
             #expect(answer.proves(.committees(.oversight(Self.board))))
-            // Releases 0.4 and 0.5 cannot decode the action.
-            let agents = [("althing/4", false), ("althing/5", false), ("althing/6", true)]
-            for (agent, isProven) in agents {
-                let answer = try await client.get(path + "?proof=1", headers: ["User-Agent": agent])
-                #expect(answer.status == 200 && answer.text.contains("\"proof\":") == isProven)
-            }
+            let proposal = try await client.get(path + "?proof=1")
+            #expect(proposal.proves(.proposalContent(id)))
         }
     }
 }

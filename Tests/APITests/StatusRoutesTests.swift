@@ -10,7 +10,7 @@ import Testing
 
 @Suite(.live, .timeLimit(.minutes(10)))
 struct StatusRoutesTests {
-    @Test func `a proof has the version history that an older CLI reads`() async throws {
+    @Test func `a proof has the version history`() async throws {
         let chain = FakeChain()
         chain.makeBlock()
         chain.keepState()

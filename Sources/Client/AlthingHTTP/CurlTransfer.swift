@@ -114,7 +114,7 @@ final class CurlTransfer {
             handle, for: request.url,
             [
                 // The number is the newest protocol version whose records this client can verify.
-                (CURLOPT_USERAGENT, "althing/6"), (CURLOPT_CUSTOMREQUEST, request.httpMethod),
+                (CURLOPT_USERAGENT, "althing-client"), (CURLOPT_CUSTOMREQUEST, request.httpMethod),
                 // Every encoding that libcurl can decode.
                 (CURLOPT_ACCEPT_ENCODING, ""),
             ])

@@ -12,11 +12,6 @@ import Synchronization
 /// Answers questions about a certain state, and those for a proof (<doc:Proofs>): the same handlers
 /// answer them, over a node that knows nothing but that state.
 struct StateRule: Sendable {
-    /// The newest protocol version of each released CLI that names one, by its user agent.
-    private static let releasedVersions: [String: Revision] = [
-        "althing": .three, "althing/4": .four, "althing/5": .five,
-    ]
-
     let node: NodeAccess
 
     /// Nil for a question about the newest state without a proof, which its route answers.
@@ -60,7 +55,7 @@ struct StateRule: Sendable {
         let routes = StateRoutes(source)
         let answer = try await routes.answer(route, path, query)
         if hasProof, Rules(over: state.reader).revision >= .four {
-            // A CLI that does not know the version in force reads the earlier ones instead.
+            // Clients read the version history to learn which records they can rely on.
             _ = State(over: recorder).read(.revisions, as: RevisionHistory.self)
         }
         if route.path == Routes.representatives.description.path,
@@ -70,11 +65,7 @@ struct StateRule: Sendable {
             _ = recorder.value(for: StateKey.representation(.representatives(account)).bytes)
         }
         let records = hasProof ? try await recorder.records() : []
-        // A released CLI crashes on a record that it cannot decode, but handles a missing proof.
-        let known = request.headers[.userAgent].flatMap { Self.releasedVersions[$0] }
-        let isUnreadable =
-            known.map { known in records.contains { $0.isNewer(than: known) } } == true
-        var proof = hasProof && !isUnreadable ? ProofJSON(records, state.block) : nil
+        var proof = hasProof ? ProofJSON(records, state.block) : nil
         let archived = recorder.archived.withLock { $0 }
         if !archived.isEmpty { proof?.archived = archived.map { HexJSON($0.encoded()) } }
         let motions = recorder.motions.withLock { $0 }.sorted { $0.key < $1.key }
@@ -89,21 +80,6 @@ struct StateRule: Sendable {
                     answer: problem.document, proof: problem.kind.status == 404 ? proof : nil),
                 status: problem.kind.status)
         }
-    }
-}
-
-extension StateRecord {
-    /// Whether this is a proposal or a proposal's content that needs a later version.
-    fileprivate func isNewer(than known: Revision) -> Bool {
-        guard let value else { return false }
-        let id = ProposalID(endOf: key)
-        if key == StateKey.proposal(id).bytes {
-            return !known.hasCommittees && State.decode(value, as: Proposal.self).isElection
-        }
-        return key == StateKey.proposalContent(id).bytes
-            && State.decode(value, as: ProposalContent.self).decisions.contains {
-                $0.revision > known
-            }
     }
 }
 
