@@ -76,7 +76,6 @@ extension SignerCommand {
                     ]))
         }
 
-        /// A signer of release 0.5 ignores linked keys, and would rotate to a software key.
         private func isServed(_ key: PublicKey) -> Bool {
             for _ in 0..<30 {
                 if home.snapshot?.keys.contains(key.hex) == true { return true }

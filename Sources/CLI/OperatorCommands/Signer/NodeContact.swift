@@ -5,7 +5,7 @@ import Host
 struct NodeContact {
     enum State: String, Codable {
         case unreachable, behind, isolated, ready
-        /// It sends no reports: it is starting, or runs release 0.3.
+        /// It sends no reports, because it is starting.
         case connected
 
         var explanation: String {

@@ -32,7 +32,7 @@ extension SignerCommand {
             let networkKey = sealed?.networkKey.hex ?? snapshot?.networkKey
             let (last, lastText) = lastVote()
             let silence = SignerMonitor.Cause.stuck.issue(
-                "The signer reports no status: it is starting, blocked or from release 0.3.")
+                "The signer reports no status: it is starting or blocked.")
             let problems = snapshot?.problems ?? (isRunning ? [silence] : [])
             let json = JSON.object([
                 "address": .string(settings.address), "chainID": .string(settings.chainID.text),

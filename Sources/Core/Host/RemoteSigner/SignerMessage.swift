@@ -11,7 +11,7 @@ public enum SignerRequest: CanonicalCodable, Hashable, Sendable {
     case sign(session: Digest, VoteRequest)
     /// Proves possession of the newest key, which is generated first for a rotation.
     case prove(operator: Address, rotates: Bool)
-    /// The heartbeat. Release 0.3 denies it, and uses `status` instead.
+    /// The heartbeat.
     case report(session: Digest?, NodeReport)
 
     public init(from reader: inout ByteReader) throws(DecodeError) {

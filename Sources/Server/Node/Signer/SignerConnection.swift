@@ -13,7 +13,6 @@ public final class SignerConnection: Sendable {
     public struct Failure: Error, Sendable {
         public let message: String
         public var advice = HealthCause.signerDown.advice
-        var isDenied = false
     }
 
     /// What the signer last said.
@@ -24,8 +23,6 @@ public final class SignerConnection: Sendable {
         var failsOver = false
         /// When the signer found every reported vote in its record, without interruption.
         var checked: ClosedRange<Instant>?
-        /// A signer of release 0.3 gets no reports until then.
-        var legacyUntil = Instant.zero
     }
 
     /// A longer pause interrupts the duplicate-key check. It leaves time for a reload.
@@ -71,19 +68,7 @@ public final class SignerConnection: Sendable {
         -> SignerReply
     {
         let now = MonotonicClock.now()
-        guard now >= last.withLock({ $0.legacyUntil }) else {
-            return try send(.status(session: session))
-        }
-        let reply: SignerReply
-        do {
-            reply = try send(.report(session: session, report))
-        } catch {
-            guard error.isDenied else { throw error }
-            client.disconnect()
-            let status = try send(.status(session: session))
-            last.withLock { $0.legacyUntil = now.advanced(byMilliseconds: 10_000) }
-            return status
-        }
+        let reply = try send(.report(session: session, report))
         guard case .reported(let status, let isKeyInUse, let failsOver) = reply else {
             return reply
         }
@@ -107,8 +92,6 @@ public final class SignerConnection: Sendable {
             }
             return reply
         } catch {
-            // `heartbeat` finds out whether only the report was denied.
-            if case .report = request, error.isDenied { throw error }
             last.withLock { $0.failure = error }
             throw error
         }
@@ -136,8 +119,8 @@ public final class SignerConnection: Sendable {
         guard reply != .denied else {
             throw Failure(
                 message: "does not allow this node",
-                advice: "On the signer, run: althing signer allow NAME \(clientID.hex) --home HOME",
-                isDenied: true)
+                advice: "On the signer, run: althing signer allow NAME \(clientID.hex) --home HOME"
+            )
         }
         return reply
     }
