@@ -2,7 +2,7 @@
 /// metrics and the operator's commands all show this one model.
 public struct HealthJSON: Codable, Hashable, Sendable {
     public struct Issue: Codable, Hashable, Sendable {
-        /// Often the raw value of a `HealthCause`, but nodes and signers also report others.
+        /// The raw value of a `HealthCause`. Signers and newer nodes also report others.
         public let cause: String
         /// `critical`, `warning` or `info`.
         public let severity: String

@@ -17,14 +17,19 @@ public enum HealthCause: String, CaseIterable, Sendable {
     case haltHeight = "halt_height"
     case upgradePending = "upgrade_pending"
     case upgradeUnsupported = "upgrade_unsupported"
+    case jailRisk = "jail_risk"
+    case keyInUse = "key_in_use"
+    case endpointStale = "endpoint_stale"
+    case treeUnwritable = "tree_unwritable"
 
     var severity: String {
         switch self {
         case .genesis, .watching, .upgradePending: "info"
-        case .notElected, .historyUnverified, .haltHeight, .upgradeUnsupported: "warning"
+        case .notElected, .historyUnverified, .haltHeight, .upgradeUnsupported, .endpointStale:
+            "warning"
         case .started, .behind, .peers, .finality, .version, .disk, .halt, .jailed,
             .clock, .keyMissing, .keyUnreadable, .networkKey, .recordLost, .validatorsUnreachable,
-            .missingVotes, .checkpointMissing, .signerDown:
+            .missingVotes, .checkpointMissing, .signerDown, .jailRisk, .keyInUse, .treeUnwritable:
             "critical"
         }
     }
@@ -72,6 +77,18 @@ public enum HealthCause: String, CaseIterable, Sendable {
             "To continue past it, run `althing node config set node.haltHeight 0 --home HOME` "
                 + "and restart the node."
         case .upgradePending: "Review the proposal; `althing gov list` shows the open ones."
+        case .jailRisk:
+            "Check the signer's latency and the node's peers, clock, disk and CPU load. This "
+                + "clears once the validator can no longer be jailed for this epoch."
+        case .keyInUse:
+            "Stop every other signer or node with this key. Then stop the signer and run: althing "
+                + "signer resume --home HOME --node URL"
+        case .endpointStale:
+            "Register a host name that resolves to all your nodes, or this node's address: althing "
+                + "validator edit --endpoint HOST:PORT --from NAME"
+        case .treeUnwritable:
+            "Free some disk space, and make the node's user the directory's owner. This clears "
+                + "with the next successful write, or after a restart."
         }
     }
 }

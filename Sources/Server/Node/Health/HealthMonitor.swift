@@ -72,7 +72,8 @@ final class HealthMonitor: Sendable {
         }
         if parts.signing.remote?.connection.isKeyInUse == true {
             problems.append(
-                SafeguardCause.keyInUse.issue(
+                .init(
+                    .keyInUse,
                     "The chain has a vote that is not in the signer's record: another host uses "
                         + "the key, or the signer runs on an old copy of its directory."))
         }
@@ -110,7 +111,8 @@ final class HealthMonitor: Sendable {
         }
         if let failure = parts.blocks.tables.database.treeStatus.failure {
             problems.append(
-                SafeguardCause.treeUnwritable.issue(
+                .init(
+                    .treeUnwritable,
                     "Memory use grows, because the tree files cannot be written to \(failure)."))
         }
         let lead = parts.network.clockLead
@@ -183,7 +185,7 @@ final class HealthMonitor: Sendable {
 
     var metrics: [MetricFamily] {
         let health = current
-        let causes = HealthCause.allCases.map(\.rawValue) + SafeguardCause.allCases.map(\.rawValue)
+        let causes = HealthCause.allCases.map(\.rawValue)
         let upgrades = survey.withLock { $0.upgrades }.map {
             MetricSample(
                 .init(1),

@@ -101,7 +101,8 @@ struct ValidatorHealth {
             blocksLeft: UInt32(
                 clamping: instance.boundary.lowered(by: current.head.height.value).value))
         guard forecast.isAtRisk else { return nil }
-        return SafeguardCause.jailRisk.issue(
+        return HealthJSON.Issue(
+            .jailRisk,
             "The validator risks jail at block \(instance.boundary): in this epoch it missed "
                 + "\(forecast.missedVotes) of \(counts.blocks) votes and \(forecast.missedTurns) "
                 + "of \(counts.seats[Int(seat.index)].slots) leader turns.")
@@ -187,7 +188,8 @@ struct ValidatorHealth {
             case .told(let own) = parts.network.ownAddress,
             !own.contains("\(PeerAddress(host: address.text, port: endpoint.port))")
         else { return nil }
-        return SafeguardCause.endpointStale.issue(
+        return HealthJSON.Issue(
+            .endpointStale,
             "The validator is registered at \(endpoint), but this node is at "
                 + "\(own.joined(separator: ", ")).")
     }
