@@ -76,10 +76,6 @@ struct FormEncoder: Encoder {
 /// The key of `unknown`: no form has this name.
 private let unknownForm = "*"
 
-/// This form's `fields` are stored in its `data`: a fourth associated value would break programs
-/// that match the case.
-private let emittedForm = "contractEmitted"
-
 /// Shows an object as if it were the value of the one key that its form has the name of.
 private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     let decoder: any Decoder
@@ -95,18 +91,13 @@ private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
     func decodeNil(forKey key: Key) throws -> Bool { false }
 
     func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
-        guard name == emittedForm, key.stringValue != "_0" else { return try Value(from: decoder) }
-        let object = try decoder.container(keyedBy: FieldName.self)
-        let value = try object.decode(type, forKey: FieldName(key.stringValue))
-        guard var data = value as? BytesJSON else { return value }
-        data.fields = try object.decodeIfPresent([EventFieldJSON].self, forKey: FieldName("fields"))
-        return data as? Value ?? value
+        try Value(from: decoder)
     }
 
     func nestedContainer<Field: CodingKey>(
         keyedBy type: Field.Type, forKey key: Key
     ) throws -> KeyedDecodingContainer<Field> {
-        guard key.stringValue == unknownForm || key.stringValue == emittedForm else {
+        guard key.stringValue == unknownForm else {
             return try decoder.container(keyedBy: type)
         }
         return KeyedDecodingContainer(FormDecoding<Field>(decoder: decoder, name: name))
@@ -124,17 +115,13 @@ private struct FormDecoding<Key: CodingKey>: KeyedDecodingContainerProtocol {
 private struct FormEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
     let encoder: any Encoder
     let tag: String
-    var isEmitted = false
 
     var codingPath: [any CodingKey] { encoder.codingPath }
 
     func encodeNil(forKey key: Key) throws {}
 
     func encode(_ value: some Encodable, forKey key: Key) throws {
-        guard isEmitted else { return try value.encode(to: encoder) }
-        var object = encoder.container(keyedBy: FieldName.self)
-        try object.encode(value, forKey: FieldName(key.stringValue))
-        try object.encodeIfPresent((value as? BytesJSON)?.fields, forKey: FieldName("fields"))
+        try value.encode(to: encoder)
     }
 
     func nestedContainer<Field: CodingKey>(
@@ -149,9 +136,7 @@ private struct FormEncoding<Key: CodingKey>: KeyedEncodingContainerProtocol {
         } catch {
             preconditionFailure("JSON can say every text: \(error)")
         }
-        guard key.stringValue == emittedForm else { return encoder.container(keyedBy: type) }
-        return KeyedEncodingContainer(
-            FormEncoding<Field>(encoder: encoder, tag: tag, isEmitted: true))
+        return encoder.container(keyedBy: type)
     }
 
     func nestedUnkeyedContainer(forKey key: Key) -> any UnkeyedEncodingContainer {

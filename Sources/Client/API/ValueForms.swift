@@ -165,8 +165,6 @@ public struct BytesJSON: TextForm, Hashable {
     public static var schema: AnyJSON { ["type": "string", "pattern": "^([0-9a-f]{2})*$"] }
     public static var example: String { "00" }
     public let bytes: [UInt8]
-    /// The decoded data of a typed contract event.
-    public var fields: [EventFieldJSON]?
 
     public init(_ bytes: [UInt8]) {
         self.bytes = bytes

@@ -21,11 +21,9 @@ extension TransactionBuilder {
             actions, summary: lines.first ?? "", effects: lines.dropFirst().map(Line.title),
             details: { trial in
                 var lines = try await Self.movements(trial.events, book, names, client)
-                for case .contractEmitted(_, let name, let data) in trial.events {
+                for case .contractEmitted(_, let name, let data, let decoded) in trial.events {
                     let fields =
-                        data.fields?.map { ActionText.eventField(JSON(sent: $0)) } ?? [
-                            data.formText
-                        ]
+                        decoded?.map { ActionText.eventField(JSON(sent: $0)) } ?? [data.formText]
                     lines.append(
                         .field("emits", "\(printable(name))(\(fields.joined(separator: ", ")))"))
                 }

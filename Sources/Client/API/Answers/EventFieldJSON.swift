@@ -12,14 +12,16 @@ public struct EventFieldJSON: Codable, Hashable, Sendable {
 extension EventJSON {
     init(emittedBy contract: AddressJSON, name: String, data: [UInt8], prefix: String) {
         let event = TypedEvent(name: name, data: data)
-        var data = BytesJSON(event?.value ?? data)
+        let data = BytesJSON(event?.value ?? data)
+        var decoded: [EventFieldJSON]?
         if let fields = event?.fields,
             let values = ContractText.decode(data.bytes, as: fields, prefix: prefix)
         {
-            data.fields = zip(fields, values).map {
+            decoded = zip(fields, values).map {
                 EventFieldJSON(label: $0.label, type: $0.type.rawValue, value: $1)
             }
         }
-        self = .contractEmitted(contract: contract, name: event?.name ?? name, data: data)
+        self = .contractEmitted(
+            contract: contract, name: event?.name ?? name, data: data, fields: decoded)
     }
 }

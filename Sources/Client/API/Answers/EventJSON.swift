@@ -142,7 +142,9 @@ public indirect enum EventJSON: Codable, Sendable {
     case contractCreated(contract: AddressJSON, code: Digest, creator: AddressJSON)
     case contractCalled(
         contract: AddressJSON, caller: AddressJSON, method: String, result: BytesJSON)
-    case contractEmitted(contract: AddressJSON, name: String, data: BytesJSON)
+    /// `fields` is the decoded data of a typed event.
+    case contractEmitted(
+        contract: AddressJSON, name: String, data: BytesJSON, fields: [EventFieldJSON]?)
     case contractMigrated(contract: AddressJSON, code: Digest)
     case keeperChanged(contract: AddressJSON, keeper: Nullable<AddressJSON>)
     case contractPaused(contract: AddressJSON, until: TimeJSON, untilMs: Timestamp)

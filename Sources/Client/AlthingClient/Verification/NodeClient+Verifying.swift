@@ -105,32 +105,6 @@ extension NodeClient {
     /// The validators as far as they were followed, for the next run.
     public var light: LightClient { followed.withLock { $0 } }
 
-    /// What an account has, as the validators have signed it.
-    @available(*, deprecated, message: "ignores the trusting period; use verified(_:)")
-    public func balance(
-        of account: Address, in asset: AssetID = .native
-    ) async throws -> (amount: Amount, after: Header) {
-        let (state, header) = try await proven(
-            Routes.account, account.text(prefix: genesis.prefix))
-        let key = StateKey.balance(account, asset)
-        guard let entry = state.entry(for: key.bytes) else { throw NodeClientError.unproven }
-        return (try entry.value.map { try Amount(decoding: $0) } ?? .zero, header)
-    }
-
-    /// The records of the state that a path's answer is made of, and the final block that they are
-    /// after. The node chooses the block: its time tells whether it is recent.
-    @available(*, deprecated, message: "ignores the trusting period; use verified(_:)")
-    public func proven<Answer>(
-        _ route: Route<Answer>, _ names: String...
-    ) async throws -> (state: ProvenState, after: Header) {
-        let given: Proven = try await answer(to: connection.request(route, names, [("proof", "1")]))
-        return try await state(given.proof, at: Self.now, allowsExpiry: true)
-    }
-
-    private struct Proven: Decodable {
-        let proof: ProofJSON
-    }
-
     /// A devnet's stake unbonds within minutes and its clock can be warped, so times say nothing.
     private var isDevnet: Bool { genesis.kind == .development }
 
@@ -144,20 +118,14 @@ extension NodeClient {
         guard light.genesisHash == genesisHash else {
             throw LightClientError.otherChain(light.genesisHash)
         }
-        let block = try proof.block()
+        let given = try proof.block()
         let now =
-            isDevnet ? max(Self.now, (block.descendants.last ?? block.header).timestamp) : Self.now
-        return try await state(proof, at: now, allowsExpiry: isDevnet)
-    }
-
-    private func state(_ proof: ProofJSON, at now: Timestamp, allowsExpiry: Bool) async throws -> (
-        state: ProvenState, after: Header
-    ) {
+            isDevnet ? max(Self.now, (given.descendants.last ?? given.header).timestamp) : Self.now
         var light = light
-        let block = try await light.check(try proof.block(), at: now) {
+        let block = try await light.check(given, at: now) {
             try await epochProofs(from: $0)
         }
-        guard allowsExpiry || !light.isForgeable else {
+        guard isDevnet || !light.isForgeable else {
             throw BlockTrustError.trustingPeriodExpired
         }
         let state = try light.state(of: try proof.stateRecords(), after: block)
