@@ -58,9 +58,7 @@ extension GovernanceCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Option(
-            name: [.long, .customLong("from")],
-            help: "Show this account's voting power (default: all keys in the keystore).")
+        @Option(help: "Show this account's voting power (default: all keys in the keystore).")
         var account: String?
 
         @OptionGroup var options: ClientOptions

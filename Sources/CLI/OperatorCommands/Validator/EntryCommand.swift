@@ -61,10 +61,7 @@ extension GenesisCommand {
         @Option(help: "The public peer address, host:port; an empty value hides it.")
         var endpoint = ""
 
-        @Option(
-            help: """
-                The commission rate on rewards, like 5%; without %, the value is in basis points.
-                """)
+        @Option(help: "The commission rate on rewards, like 5%.")
         var commission = "5%"
 
         @Option(help: "The output file (default: standard output).")
@@ -90,8 +87,7 @@ extension GenesisCommand {
         func run() throws {
             let genesis = try options.read()
             let bond = try genesis.amount(selfBond, "--self-bond")
-            let (commission, warning) = try Entry.commission(commission)
-            if let warning { Console.note("warning: " + warning) }
+            let commission = try PercentText.basisPoints(commission, "--commission")
             try EndpointText.check(endpoint, "--endpoint")
             try checkOutput()
             let (networkKey, prove) = try nodeKeys(genesis)
@@ -184,19 +180,6 @@ extension GenesisCommand {
                     hint: "pass --new-key to create it, or --keys for another keystore",
                     exit: error.exit)
             }
-        }
-
-        /// Basis points, and what to say of a number alone: it is in basis points here, as in
-        /// release 0.1, and nowhere else.
-        static func commission(_ text: String) throws -> (points: UInt16, warning: String?) {
-            guard let points = UInt16(text), points <= GenesisEntry.commissionMax else {
-                return (try PercentText.basisPoints(text, "--commission"), nil)
-            }
-            let share =
-                "--commission: \(points) is \(PercentText.print(basisPoints: UInt64(points)))"
-            guard (1...100).contains(points) else { return (points, share) }
-            let other = points == 10 ? "a tenth" : "\(points) hundredths"
-            return (points, "\(share); write \(points)% for \(other)")
         }
     }
 }

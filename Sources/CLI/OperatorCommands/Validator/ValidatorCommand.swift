@@ -140,8 +140,7 @@ package struct ValidatorCommand: ParsableCommand {
                 Examples:
                   althing validator status              # of the node that is asked
                   althing validator status validator2   # by moniker, operator, key or seat
-                """,
-            aliases: ["show"])
+                """)
 
         @Argument(help: "A moniker, operator address, consensus key or validator set index.")
         var validator: String?

@@ -75,7 +75,7 @@ class DAO(Devnet):
         return height
 
     def validator(self, node: int) -> Json:
-        return self.run(f"validator show validator{node}")
+        return self.run(f"validator status validator{node}")
 
     def proposal(self, name: str) -> Json:
         return self.run(f"gov show {self.proposals[name]}")
