@@ -59,39 +59,34 @@ function typeOf(schema, owner = '', field = '') {
 }
 
 /**
- * The members of a verified result: all of the response's, with the unproven ones deprecated, and
- * those of `unverified`.
+ * The members of a verified result, and those of its `unverified`.
  * @param {Schema} schemas
  * @param {string} owner
  * @param {import('./src/proven.js').Proven} proven
- * @returns {{all: string[], unverified: string[]}}
+ * @returns {{verified: string[], unverified: string[]}}
  */
-function partition(schemas, owner, proven, path = 'unverified') {
+function partition(schemas, owner, proven) {
   const { properties, required } = schemas[owner];
-  const [all, unverified] = /** @type {string[][]} */ ([[], []]);
+  const [verified, unverified] = /** @type {string[][]} */ ([[], []]);
   for (const [name, field] of Object.entries(properties)) {
     const [type, isRequired] = [typeOf(field, owner, name), required.includes(name)];
     const rule = proven[name];
     if (typeof rule === 'object') {
-      const parts = partition(schemas, referenced(field), rule, `${path}.${name}`);
-      all.push(member(name, block(parts.all), isRequired));
+      const parts = partition(schemas, referenced(field), rule);
+      verified.push(member(name, block(parts.verified), isRequired));
       unverified.push(member(name, block(parts.unverified), isRequired));
-    } else if (rule) {
-      all.push(member(name, type, isRequired, field.description));
     } else {
-      const note = `@deprecated Unverified. Read \`${path}.${name}\` to make that explicit.`;
-      all.push(member(name, type, isRequired, note));
-      unverified.push(member(name, type, isRequired, field.description));
+      (rule ? verified : unverified).push(member(name, type, isRequired, field.description));
     }
   }
-  return { all, unverified };
+  return { verified, unverified };
 }
 
 /** @type {(schemas: Schema, name: keyof typeof PROVEN) => string} */
 function verifiedType(schemas, name) {
-  const { all, unverified } = partition(schemas, name, PROVEN[name]);
+  const { verified, unverified } = partition(schemas, name, PROVEN[name]);
   const rest = member('unverified', block(unverified), true, 'The fields that no proof covers.');
-  return `export type Verified${name} = ${block([...all, rest])};`;
+  return `export type Verified${name} = ${block([...verified, rest])};`;
 }
 
 /** @param {Schema} parameter */

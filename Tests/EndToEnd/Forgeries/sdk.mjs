@@ -23,16 +23,12 @@ async function open() {
   return { client, wallet, voter };
 }
 
-/** @type {(result: any, unverified?: object) => unknown} */
-function verifiedPart(result, unverified = result?.unverified) {
+/** @type {(result: any) => unknown} */
+function verifiedPart(result) {
   // Of a receipt, only the created addresses are verified.
   if (result?.hash) return result.created;
-  if (!unverified) return result;
-  const kept = Object.entries(result).flatMap(([name, value]) => {
-    if (['tally', 'deposit'].includes(name)) return [[name, verifiedPart(value, unverified[name])]];
-    return name === 'unverified' || name in unverified ? [] : [[name, value]];
-  });
-  return Object.fromEntries(kept);
+  if (!result?.unverified) return result;
+  return Object.fromEntries(Object.entries(result).filter(([name]) => name !== 'unverified'));
 }
 
 const operations = {

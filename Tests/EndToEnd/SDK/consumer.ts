@@ -1,6 +1,6 @@
 // Compiled, never run. The expected errors show that the declarations have not degraded to `any`.
 
-import { AlthingError, type API, type Verified, connect, newRecoveryPhrase } from 'althing-sdk';
+import { AlthingError, type API, connect, newRecoveryPhrase } from 'althing-sdk';
 
 declare const text: string;
 declare function expect<T>(value: T): void;
@@ -33,9 +33,7 @@ await wallet.transfer(text, 1n).catch((error: unknown) => {
 });
 
 expect<bigint[]>(await Promise.all([text].map(client.balance)));
-// A verified result is also the API's response.
-expect<Verified<API.Proposal>>(proposal);
-expect<Verified<API.Account>>(await client.account(text, { at: 5n }));
+expect<string>((await client.account(text, { at: 5n })).sequence);
 expect<boolean>(proposal.unverified.tally.quorum.met);
 expect<number>((await client.get('/v1/status')).height + 1);
 expect<number | null>(height);
@@ -84,6 +82,8 @@ await wallet.elect(1, (await client.election(1)).count?.winners ?? { [text]: 10_
 
 // @ts-expect-error: an unverified field
 motion.duplicates;
+// @ts-expect-error: an unverified field
+proposal.track;
 // @ts-expect-error: a proven field
 proposal.unverified.title;
 // @ts-expect-error: only a proposal can spend

@@ -1,7 +1,6 @@
 // What a verified result contains, reads at a height, and a URL that changes chains.
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import {
   advanceUntil,
   client,
@@ -66,7 +65,10 @@ test('a verified result equals an honest response, and its actions can be submit
   ]) {
     for (const subject of subjects) {
       const { verifiedAt, unverified, ...fields } = await read(subject);
-      assert.deepEqual(fields, await main.get(`${path}/${subject}?at=${verifiedAt.height}`));
+      const whole = { ...unverified, ...fields };
+      for (const name of ['tally', 'deposit'].filter((each) => each in fields))
+        whole[name] = { ...unverified[name], ...fields[name] };
+      assert.deepEqual(whole, await main.get(`${path}/${subject}?at=${verifiedAt.height}`));
     }
   }
   const content = { type: 'submitProposal', title: 'Again', body: '', conditions, deposit: 1e9 };
@@ -110,7 +112,8 @@ test('forged texts and dates never reach the program; other fields are unverifie
   };
   const streams = await Promise.all([victim, client].map((each) => each.proposal(streamsId)));
   assert.deepEqual(streams[0].actions, streams[1].actions);
-  const { actions, unverified, verifiedAt } = await victim.proposal(id);
+  const { actions, unverified, verifiedAt, track, tally } = await victim.proposal(id);
+  assert.deepEqual([track, tally.quorum], [undefined, undefined]);
   assert.deepEqual(actions, honest.actions);
   assert.deepEqual([unverified.track, unverified.tally.quorum.met], ['text', true]);
   assert.ok(verifiedAt.height > 0 && !('title' in unverified) && !('yes' in unverified.tally));
@@ -131,11 +134,6 @@ test('forged texts and dates never reach the program; other fields are unverifie
     mock.edits[`accounts/${v4.address}`] = set(fields);
     await fails('proof.invalid', () => victim.account(v4.address));
   }
-
-  const declared = await readFile('node_modules/althing-sdk/src/api.d.ts', 'utf8');
-  const [type] = declared.split('export type VerifiedProposal')[1].split('"unverified"');
-  assert.match(type, /@deprecated Unverified.*\n\s*"track"/);
-  assert.doesNotMatch(type, /@deprecated.*\n\s*"(title|actions|yes)"/);
 });
 
 test('a node cannot repeat a proven balance or session key', async () => {

@@ -28,22 +28,22 @@ const unprovenFields = (response, proven) =>
     }),
   );
 
-/** @type {(result: Record<string, any>, rest: Record<string, any>, proven: Proven) => object} */
-function merged(result, rest, proven) {
-  const fields = Object.entries(proven)
-    .filter(([name]) => name in result)
-    .map(([name, rule]) => [
-      name,
-      rule === true ? result[name] : merged(result[name], rest[name], rule),
-    ]);
-  return { ...rest, ...Object.fromEntries(fields) };
-}
+/** @type {(result: Record<string, any>, proven: Proven) => object} */
+const provenFields = (result, proven) =>
+  Object.fromEntries(
+    Object.entries(proven)
+      .filter(([name]) => name in result)
+      .map(([name, rule]) => [
+        name,
+        rule === true ? result[name] : provenFields(result[name], rule),
+      ]),
+  );
 
 /**
- * Puts the response's other fields under `unverified`, and at the top level as in release 0.3.
+ * Puts the response's other fields under `unverified`.
  * @type {(proven: Proven) => (result: object, response: object) => object}
  */
-export const withUnverified = (proven) => (result, response) => {
-  const unverified = unprovenFields(response, proven);
-  return { ...merged(result, unverified, proven), unverified };
-};
+export const withUnverified = (proven) => (result, response) => ({
+  ...provenFields(result, proven),
+  unverified: unprovenFields(response, proven),
+});
