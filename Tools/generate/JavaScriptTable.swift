@@ -6,11 +6,9 @@ enum JavaScriptTable {
     private static var rules: KeyValuePairs<String, KeyPath<Revision, Bool>> {
         [
             "chargesBalanceDeposits": \.chargesBalanceDeposits,
-            "delaysEarlySpends": \.delaysEarlySpends,
             "chargesAccountRecords": \.chargesAccountRecords,
             "checksPreconditions": \.checksPreconditions,
             "countsFromExecution": \.countsFromExecution,
-            "delaysEarlyRuleChanges": \.delaysEarlyRuleChanges,
             "hasCommunityFeatures": \.hasCommunityFeatures,
             "paysFeesFromMaturedStake": \.paysFeesFromMaturedStake,
             "protectsValidatorSeats": \.protectsValidatorSeats,

@@ -43,7 +43,7 @@ export class Client {
     /** @param {string} name */
     const parameter = (name) => chain.parameters?.find((each) => each.name === name)?.value;
     /** @type {Description & Chain} */
-    const chain = { lineage: [], firstEpoch: 0, ...description, parameter };
+    const chain = { lineage: [], firstEpoch: 0, protocolVersion: 1, ...description, parameter };
     this.chain = chain;
     return chain;
   }

@@ -9,11 +9,9 @@ import { address, blob, bytes, choice, fixed, flags, list, oneOf, optional, para
 /** The first protocol version of each rule. */
 export const RULES = {
   chargesBalanceDeposits: 2,
-  delaysEarlySpends: 2,
   chargesAccountRecords: 3,
   checksPreconditions: 3,
   countsFromExecution: 3,
-  delaysEarlyRuleChanges: 3,
   hasCommunityFeatures: 3,
   paysFeesFromMaturedStake: 3,
   protectsValidatorSeats: 3,

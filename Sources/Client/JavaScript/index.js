@@ -111,7 +111,6 @@ export {
   hasRule,
   isExpired,
   pace,
-  protocolVersion,
   readParameters,
 } from './protocol.js';
 export {

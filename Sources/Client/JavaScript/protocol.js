@@ -3,7 +3,7 @@
 import { RULES } from './definitions.js';
 import { traitsOf } from './wire.js';
 
-/** @typedef {{parameter: (name: string) => unknown, protocolVersion?: number}} Chain */
+/** @typedef {{parameter: (name: string) => unknown, protocolVersion: number}} Chain */
 /** @import {Reader} from './bytes.js' */
 /** @import {Head} from './types.js' */
 
@@ -11,21 +11,11 @@ export const FILE_LIFETIME_MS = 7 * 86_400_000;
 /** The ledger's limit of 2,000,000, less a margin for nodes that lag. */
 export const FILE_BLOCKS_MAX = 1_999_000;
 
-/**
- * Nodes of release 0.3 and earlier do not report the version, but each of theirs added a parameter.
- * @param {Chain} chain
- */
-export function protocolVersion(chain) {
-  if (chain.protocolVersion) return chain.protocolVersion;
-  if (chain.parameter('gov.secondCall') != null) return 3;
-  return chain.parameter('contracts.byteDeposit') != null ? 2 : 1;
-}
-
 /** @type {(chain: Chain, rule: keyof RULES) => boolean} */
-export const hasRule = (chain, rule) => protocolVersion(chain) >= RULES[rule];
+export const hasRule = (chain, rule) => chain.protocolVersion >= RULES[rule];
 
 /** @type {(chain: Chain, type: string) => boolean} */
-export const hasAction = (chain, type) => protocolVersion(chain) >= (traitsOf({ type }).since ?? 1);
+export const hasAction = (chain, type) => chain.protocolVersion >= (traitsOf({ type }).since ?? 1);
 
 /**
  * Whether debate, ranked votes, budgets, grants, vesting, invitations and profiles exist.

@@ -37,12 +37,13 @@ export interface GenesisFacts extends ChainDescription {
   start: Trust;
 }
 
-/** Uncompressed sizes. Older nodes announce no total. */
+/** Uncompressed sizes. */
 export type Progress = { loadedBytes: number; totalBytes: number | undefined };
 
 export interface Chain extends ChainDescription {
   lineage: Ancestor[];
   firstEpoch: number;
+  protocolVersion: number;
   parameter(name: string): unknown;
 }
 

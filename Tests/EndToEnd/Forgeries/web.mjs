@@ -71,7 +71,7 @@ function verifiedPart(result) {
   return without(result, [...rules, /^(proof|next|items|isPowerProven)$/]);
 }
 
-/** A separate item, because a node that withholds every key link can make it unverified. */
+/** A separate item, because only a chain with key links proves it. */
 function provenPower({ proof, items, next, records, ...rest }) {
   return rest.isPowerProven ? [rest] : [];
 }

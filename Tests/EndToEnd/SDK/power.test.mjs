@@ -7,7 +7,7 @@ import { devnet, until } from './fixtures.mjs';
 const library = await import(`${process.env.REPOSITORY}/Sources/Client/JavaScript/index.js`);
 const { Lie, Refusal, addressBytes, resultOf, toHex, votingPower } = library;
 
-const [LINKS, VERSION] = ['000005', '050047'];
+const LINKS = '000005';
 const digits = (address) => toHex(addressBytes(address));
 /** A stake's positions have their own tests. */
 const figures = ({ items, ...rest }) => rest;
@@ -163,24 +163,20 @@ test('former representatives cannot pass for the current ones', async () => {
   await assert.rejects(now.derive({ edit, added, withheld }), Refusal);
 });
 
-test('withholding every link fails, or leaves the power unverified', async () => {
+test('withholding every link fails', async () => {
   const withheld = (key) => key.startsWith(LINKS);
-  const edit = (response) => Object.assign(response, { isPowerProven: true });
   for (const name of ['stake', 'weight', 'representatives']) {
     const { derive } = await chain.read[name](alice);
-    if (name !== 'representatives') await assert.rejects(derive({ withheld }), Refusal);
-    const result = await derive({ edit, withheld: (key) => withheld(key) || key === VERSION });
-    assert.equal(result.isPowerProven, undefined, name);
+    await assert.rejects(derive({ withheld }), Refusal, name);
   }
 });
 
-test('an older chain’s voting power stays unverified, also from a node of release 0.5', async () => {
+test('an older chain’s voting power stays unverified', async () => {
   const read = await reader(dev);
   const address = await dev.cli('keys show validator1');
   const id = await dev.cli('gov propose text Power --from validator1 -y');
   for (const name of ['stake', 'representatives', 'weight']) {
     const { honest, derive } = await read[name](address, id);
-    for (const withheld of [() => false, (key) => key.startsWith(LINKS)])
-      assert.deepEqual(figures(await derive({ withheld })), figures(honest));
+    assert.deepEqual(figures(await derive()), figures(honest));
   }
 });

@@ -23,7 +23,7 @@ export interface ConnectOptions {
   maxAgeMs?: number;
   /** A saved response of `/v1/genesis`, which replaces the download. Must match `genesisHash`. */
   genesis?: Uint8Array | undefined;
-  /** Reports the genesis download, in uncompressed bytes. Older nodes announce no total. */
+  /** Reports the genesis download, in uncompressed bytes. */
   onProgress?: (progress: { loadedBytes: number; totalBytes: number | undefined }) => void;
 }
 

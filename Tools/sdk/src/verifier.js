@@ -127,11 +127,12 @@ export class Verifier {
    */
   async refresh() {
     const { client } = this;
-    const { parameters, proven } = await this.read('chain', {}, async (response, state) => {
+    const { proven, reported } = await this.read('chain', {}, async (response, state) => {
       const proven = await state.read(PARAMETERS_KEY, readParameters);
-      return { proven: () => proven, parameters: () => response.parameters };
+      const { parameters, protocolVersion } = response;
+      return { proven: () => proven, reported: () => ({ parameters, protocolVersion }) };
     });
-    client.useChain({ ...this.chain, ...this.ancestry, parameters });
+    client.useChain({ ...this.chain, ...this.ancestry, ...reported });
     return proven;
   }
 

@@ -180,7 +180,7 @@ export const suspensionDraft = ({ id, committeeName: name }, reason = '') => ({
 });
 
 /**
- * Whether the node has a part of a proposal. Older nodes keep no archive.
+ * Whether the node has a part of a proposal.
  * @param {{isReceipt?: boolean, archive?: {missing: string[]}}} proposal
  * @param {'text' | 'timeline' | 'effects' | 'ballots'} part
  */

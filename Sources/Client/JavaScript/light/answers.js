@@ -212,7 +212,7 @@ export const representatives = async ({ address, topics }, state) => ({
   }),
 });
 
-/** The complete lists, for a form that replaces one. Release 0.4 does not prove them. */
+/** The complete lists, for a form that replaces one. */
 export async function representativeTable({ address }, state) {
   const topics = await state.read(`050010${digits(address)}`, (reader) => topicNames.map((topic) =>
     ({ topic, representatives: reader.list(() =>

@@ -40,7 +40,7 @@ export class GenesisLoader {
     this.#client = client;
   }
 
-  /** @param {unknown} genesisBytes from `/v1/status`; older nodes omit it */
+  /** @param {unknown} genesisBytes from `/v1/status` */
   announce(genesisBytes) {
     const isSize = Number.isSafeInteger(genesisBytes) && Number(genesisBytes) > 0;
     this.totalBytes = isSize ? Number(genesisBytes) : undefined;

@@ -3,13 +3,11 @@
 
 import { toHex } from '../bytes.js';
 import { refuseUnless } from './blocks.js';
-import { VERSION_KEY, predates } from './result.js';
 
 /** @import {State} from './result.js' */
 
 const LINKS = '000005';
 const [FRONTIER, END] = ['fe', 'ff'];
-const FIRST_LINKED_VERSION = 6;
 
 /** The chain has no link for a search yet, or nothing shows that it has one. */
 export class Unlinked extends Error {}
@@ -36,14 +34,8 @@ export class Links {
     const key = this.#keys.find((each) => each >= lower);
     const previous = key && key !== FRONTIER && (await this.#state.bytes(LINKS + key));
     if (previous && toHex(previous) < lower) return key.startsWith(prefix) ? key : null;
-    // A node that knows of links proves the last one absent. Release 0.5 does not know of them.
-    if (this.#keys.length > 0 || (await this.#hasLinkedVersion()))
-      refuseUnless(!(await this.#state.bytes(LINKS + END)), 'The proof omits a key link.');
+    // Until the chain has links, the node proves the last one absent.
+    refuseUnless(!(await this.#state.bytes(LINKS + END)), 'The proof omits a key link.');
     throw new Unlinked();
-  }
-
-  async #hasLinkedVersion() {
-    const isInProof = this.#state.keys(VERSION_KEY).length > 0;
-    return isInProof && !(await predates(this.#state, FIRST_LINKED_VERSION));
   }
 }

@@ -44,7 +44,7 @@ const quoted = (value) =>
 
 /** @type {(derived: unknown, said: unknown) => boolean} */
 function agrees(derived, said) {
-  // Older nodes omit flags and lists that later releases added.
+  // A response may omit a false flag or an empty list.
   if (Array.isArray(derived))
     return Array.isArray(said ?? []) && derived.length === Object(said ?? []).length;
   if (typeof derived === 'boolean') return derived === (said ?? false);
@@ -160,7 +160,7 @@ export const stalledMs = async (state) => Number(await state.amount('000003'));
 /** @param {number} name */
 export const versionHash = async (name) => toHex(await digest('alt.version.v1', utf8(`${name}`)));
 
-export const VERSION_KEY = '050047';
+const VERSION_KEY = '050047';
 const versionRecord = struct({ number: u16, hash, since: u64 });
 
 /**

@@ -92,10 +92,10 @@ def forge_power(node, net):
         response.update(votingPower="77000000", isPowerProven=True)
 
     node.show(alice, route, pose_as_older_chain)
-    node.accepted("77 ALT")
+    node.browser.wait("The proof is incomplete", "footer")
     node.marked("77 ALT")
     node.show(alice, f"{alice}/representatives", pose_as_older_chain)
-    node.accepted("This list is unverified")
+    node.browser.wait("This list is unverified")
 
 
 def forge_subjects(node, net):

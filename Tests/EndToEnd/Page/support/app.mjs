@@ -9,6 +9,7 @@ export const responses = {
     chainID: 'test',
     genesisHash: '00',
     asset: { symbol: 'alt', decimals: 6 },
+    protocolVersion: 1,
     parameters: [],
   },
   treasury: { address: 'alth1treasury' },

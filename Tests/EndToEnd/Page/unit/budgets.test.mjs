@@ -81,13 +81,10 @@ test('stake that returns to a vesting stream is not counted as paid', async () =
   assert.match(await screen({ extra }), /totalling 0.000002 ALT after returned stake.*−0.000009/);
 });
 
-test('a statement that omits payments is reported, and an older node shows the rest', async () => {
+test('a statement that omits payments is reported, and a failed one hides nothing else', async () => {
   assert.doesNotMatch(await screen({ claimed: '9' }), /does not list/);
   assert.match(await screen({ claimed: '10' }), /does not list payments of 0.000001 ALT/);
-  assert.match(
-    await screen({ claimed: '9', hasStatements: false }),
-    /Available now.*does not serve statements/,
-  );
+  assert.match(await screen({ claimed: '9', hasStatements: false }), /Available now.*not_found/);
 });
 
 const rows = (amounts, asset = 0) =>

@@ -24,10 +24,8 @@ const { eventText } = await module('components/say');
 const draft = recorded('draft');
 const bob = recorded('comments').items[0].author;
 const HASH = '11'.repeat(32);
-chain.parameters = [
-  { name: 'gov.secondCall', value: 1 },
-  { name: 'gov.depositBase', value: '100000001' },
-];
+chain.protocolVersion = 3;
+chain.parameters = [{ name: 'gov.depositBase', value: '100000001' }];
 
 /** Two entries a page, so that verification crosses pages. */
 function serve(kind, items = recorded(kind).items) {

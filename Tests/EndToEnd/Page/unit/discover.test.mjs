@@ -13,7 +13,7 @@ accounts.push({ address: 'known' });
 
 const page = (search) => view({ data: { accounts: [], more: [], isComplete: true, ...search } });
 
-test('an older node causes no notice, and no claim that there are no accounts', async () => {
+test('a failed search causes no notice, and no claim that there are no accounts', async () => {
   const search = await findAccounts(keyring);
   assert.equal(mainText(discoveryNotice(search)), '');
   assert.match(mainText(page(search)), /could not search/);

@@ -168,7 +168,7 @@ test('an appointment shows who joins, who leaves and both thresholds', async () 
 
 test('an appointment says that it fills a vacancy, from version 5', async (context) => {
   context.after(() => {
-    chain.protocolVersion = undefined;
+    chain.protocolVersion = 1;
   });
   const says = async (version, committee) => {
     chain.protocolVersion = version;
@@ -198,7 +198,7 @@ test('a result leads with the winners, and a failure offers an appointment', () 
   for (const status of ['voting', 'cancelled']) assert.equal(markup(result(status)), '');
 });
 
-test('a proposal links to its rivals, and an older node has no warnings', async () => {
+test('a proposal links to its rivals, and shows without its warnings', async () => {
   const proposal = { id: 4, status: 'voting', actions: [{ type: 'spend' }] };
   assert.equal(await proposalWarnings(proposal), null);
   responses['gov/proposals/4/warnings'] = { warnings: ['Also in the open proposal 3.'] };
@@ -378,7 +378,7 @@ test('Home warns 45 days before a term ends, unless a membership vote is under w
   chain.protocolVersion = 5;
   context.after(() => {
     accounts.pop();
-    chain.protocolVersion = undefined;
+    chain.protocolVersion = 1;
   });
   const warns = async (days, proposal) => {
     responses.committees = { items: [board({ termEndMs: Date.now() + days * DAY })] };

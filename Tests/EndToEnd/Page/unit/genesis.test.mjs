@@ -84,7 +84,7 @@ const REASONS = {
   'a root of trust': () => storage.set('chain', JSON.stringify({ genesisHash: 'bb' })),
   'a claimed devnet': () => Object.assign(responses.chain, { kind: 'dev' }),
   'a small genesis': () => Object.assign(responses.status, { genesisBytes: 100_000 }),
-  'an older node': () => delete responses.status.genesisBytes,
+  'no announced size': () => delete responses.status.genesisBytes,
   'a malformed size': () => Object.assign(responses.status, { genesisBytes: '5000000' }),
   'a failing status': () => delete responses.status,
 };

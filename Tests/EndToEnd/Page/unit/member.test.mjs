@@ -20,7 +20,8 @@ const review = await module('screens/confirm');
 const units = (tokens) => String(Math.round(tokens * 1e6));
 const holding = (tokens) => ({ balances: [{ asset: 0, amount: units(tokens) }] });
 
-function useParameters(changes) {
+function useParameters(changes, version = 2) {
+  session.chain.protocolVersion = version;
   session.chain.parameters = Object.entries({
     'contracts.byteDeposit': '100',
     'fees.priceFloor': { numerator: 1, denominator: 1_000 },
@@ -221,7 +222,7 @@ test('a form states its cost, and what its payer lacks', async () => {
   assert.match(await notice(holding(0), { payer: erin.address }), /You need.*Erin.* has 0 ALT/);
   assert.equal(await notice(holding(0.0001)), '');
   assert.equal(await notice(null, cost), 'Cost: 20 ALT, plus a fee.');
-  useParameters({ 'contracts.byteDeposit': undefined });
+  useParameters({ 'contracts.byteDeposit': undefined }, 1);
   assert.doesNotMatch(await notice(holding(20.001), cost), /You need/);
 });
 

@@ -166,12 +166,3 @@ test('a failed request leaves the address, allows signing and is retried on the 
   mock.restore();
   assert.match((await screen(who(address)))[0], /Late/);
 });
-
-test('an older node is asked only once', async (t) => {
-  responses.labels = null;
-  const { mock } = t.mock.method(globalThis, 'fetch');
-  for (const address of [account('One'), account('Two')]) {
-    assert.deepEqual(await screen(who(address)), [short(address)]);
-  }
-  assert.equal(mock.callCount(), 1);
-});

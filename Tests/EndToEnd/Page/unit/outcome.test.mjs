@@ -19,7 +19,6 @@ const file = {
   gasLimit: 1,
   actions: [transfer],
 };
-responses.status = { height: 50, timeMs: 10 };
 
 /** The outcome that a rejection carries, or the result that replaces it. */
 async function afterRejection(context, code, isFirst) {
@@ -56,29 +55,12 @@ test('only an unused file is open for signing', async (context) => {
   assert.equal((await claimedOutcome(file)).state, 'unknown');
 });
 
-for (const [name, expected, change, lane] of [
-  ['unsent', 'unsent', {}],
-  ['in the mempool', 'pending', {}, { sequence: '0', pendingSequence: '1' }],
-  ['used', 'unknown', {}, { sequence: '1', pendingSequence: '1' }],
-  ['past its expiry time', 'expired', { expiresAtMs: 5 }],
-  ['past its last block in lane 0', 'expired', { lane: 0, validUntil: 50 }],
-  ['in a lane that may have reset', 'unknown', { validUntil: 50 }],
-]) {
-  test(`on an older node, a file that is ${name}: ${expected}`, async () => {
-    delete responses['txs/status'];
-    responses[`accounts/${sender}`] = { sequence: '0', pendingSequence: '0' };
-    responses[`accounts/${sender}/lanes`] = { items: lane ? [{ lane: 7, ...lane }] : [] };
-    assert.equal((await claimedOutcome({ ...file, ...change })).state, expected);
-  });
-}
-
 test('a rejected retry does not prove that the first attempt was not executed', async (context) => {
   delete responses['txs/status'];
-  responses[`accounts/${sender}/lanes`] = { items: [{ lane: 7, sequence: '1' }] };
   assert.equal(await afterRejection(context, 'tx.sequence_too_low', true), undefined);
   for (const code of ['tx.sequence_too_low', 'tx.expired'])
     assert.equal((await afterRejection(context, code, false)).state, 'unknown');
-  responses[`accounts/${sender}/lanes`] = { items: [] };
+  responses['txs/status'] = { status: 'unknown', unused: true };
   assert.equal((await afterRejection(context, 'tx.dropped', true)).state, 'pending');
 });
 

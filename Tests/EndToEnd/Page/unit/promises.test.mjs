@@ -19,6 +19,7 @@ const NOW = Date.UTC(2027, 0, 1);
 const address = addressText(new Uint8Array(32).fill(1), 'alth');
 
 test.mock.method(Date, 'now', () => NOW);
+chain.protocolVersion = 3;
 chain.parameters = Object.entries({
   'consensus.blockInterval': 500,
   'gov.secondCall': 1,
@@ -36,25 +37,13 @@ test('stake votes only after the warm-up', () => {
   assert.equal(stakeVotes({ parameter: () => 0 }), 'votes');
 });
 
-test('on an older node, a new chain delays spends for two warm-ups, but not polls', async () => {
-  responses['epochs/0'] = { endTime: new Date(NOW - DAY).toISOString() };
-  const spend = { track: 'spend-S', actions: [{ type: 'spend' }] };
-  const call = { track: 'param', actions: [{ type: 'callContract' }] };
-  for (const proposal of [spend, call, { track: 'people', actions: [] }]) {
-    assert.ok((await openingNotices(proposal)).delay.includes(date(NOW + 13 * DAY)));
-  }
-  assert.deepEqual(await openingNotices({ track: 'text', actions: [] }), {});
-  responses['epochs/0'] = { endTime: new Date(NOW - 14 * DAY).toISOString() };
-  assert.deepEqual(await openingNotices(spend), {});
-});
-
 /** @type {<T>(version: number, read: () => T) => Promise<T>} */
 async function under(version, read) {
   chain.protocolVersion = version;
   try {
     return await read();
   } finally {
-    chain.protocolVersion = undefined;
+    chain.protocolVersion = 3;
   }
 }
 

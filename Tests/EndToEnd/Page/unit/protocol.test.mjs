@@ -23,12 +23,13 @@ const { ProvenState } = await module('client/light/blocks');
 const protocol = await module('client/protocol');
 const wire = await module('client/wire');
 
+chain.protocolVersion = 3;
 chain.parameters = [{ name: 'gov.secondCall', value: '0' }];
 
 const account = addressText(new Uint8Array(32).fill(0xaa), 'alth');
 const ratio = (numerator, denominator) => ({ numerator, denominator });
 const chainWith = (values) => ({ parameter: (name) => values[name] });
-const versionTwo = chainWith({ 'contracts.byteDeposit': '0' });
+const versionTwo = { ...chainWith({}), protocolVersion: 2 };
 
 function assertEncoding(type, value, suffix) {
   const hex = toHex(encoded(type, value));
@@ -83,8 +84,7 @@ test('a relative schedule has a prefix, and is described without rounding', () =
   );
 });
 
-test('an old node’s parameters tell its version and rules', () => {
-  assert.deepEqual([chainWith({}), versionTwo, chain].map(protocol.protocolVersion), [1, 2, 3]);
+test('the protocol version decides the rules and actions', () => {
   assert.ok(protocol.hasRule(chain, 'checksPreconditions'));
   assert.ok(!protocol.hasRule(versionTwo, 'checksPreconditions'));
   assert.ok(protocol.hasAction(versionTwo, 'createToken'));

@@ -65,9 +65,6 @@ const selection = { since: '2026-12-15', until: '2027-02-10', asset: 0 };
 const screen = (report) =>
   view({ data: { report, selection, unit: { symbol: 'alt', decimals: 0 } } });
 
-test('an older node has no report', () =>
-  assert.rejects(loadReport(0, {}), /does not serve reports/));
-
 test('pages add up, and missing blocks are neither income nor spending', async () => {
   const text = markup(screen(await read())).replace(/(<[^>]*>|\s)+/g, ' ');
   assert.match(text, /Unverified.*lacks blocks 3 to 7/);

@@ -131,17 +131,16 @@ test('a period includes its last day, and rejects impossible dates', () => {
     assert.throws(() => periodOf(day, '2028-01-01'), { code: 'page.date' });
 });
 
-test('claims do not change compounded rewards, which an older node cannot show', async () => {
+test('claims do not change compounded rewards, and a failed request is reported', async () => {
   serve();
   const text = async (owner) =>
     mainText(rewardHistory(owner, await loadRewards(owner, '2027-01-31')));
   assert.match(await text('a'), /At least 0.000005 ALT.*from 2027-01-02 to 2027-01-31/);
-  assert.match(await text('b'), /does not serve statements/);
+  assert.match(await text('b'), /Compounded rewards cannot be shown/);
 });
 
-test('a consolidated statement names each entry’s account, and needs a newer node', async () => {
+test('a consolidated statement names each entry’s account', async () => {
   const statement = new Statement(CONSOLIDATED, 0, {});
-  await assert.rejects(statement.read(9), /does not serve consolidated statements/);
   serve(({ pages }) => Object.assign(pages[0][0], { account: 'c', category: 'd' }));
   responses['treasury/statement'] = responses['accounts/a/statement'];
   await statement.read(9);

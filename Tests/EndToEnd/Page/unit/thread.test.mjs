@@ -13,7 +13,7 @@ const { loadRecords } = await module('model/storage');
 const { Thread, setMuted, threaded } = await module('model/governance/thread');
 const { discussion } = await module('components/comments');
 
-chain.parameters = [{ name: 'gov.secondCall', value: 1 }];
+chain.protocolVersion = 3;
 const account = (number) => addressText(new Uint8Array(32).fill(number), 'alth');
 const member = (number, text, replyTo) => ({ author: account(number), stake: '5', text, replyTo });
 const spam = (count, replyTo) =>

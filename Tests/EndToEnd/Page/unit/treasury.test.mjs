@@ -74,12 +74,12 @@ test('large spends reduce what remains for small ones, and nothing is negative',
   );
 });
 
-test('an older node still shows the treasury', async () => {
+test('the treasury shows although its history and limits fail to load', async () => {
   responses.treasury.balances = [{ asset: 0, amount: '5', symbol: 'alt', decimals: 0 }];
   Object.assign(responses, { streams: { items: [] }, 'gov/proposals': { items: [] } });
   const data = await load({ query: new URLSearchParams(), recall: (_, request) => request() });
-  assert.match(mainText(view({ data })), /5 ALT.*not report the treasury’s history/);
-  assert.match(fullText(view({ data })), /5 ALT.*not report the treasury’s history.*not report/);
+  assert.match(mainText(view({ data })), /5 ALT.*not_found/);
+  assert.match(fullText(view({ data })), /5 ALT.*not_found.*Commitments.*not_found/);
 });
 
 test('genesis vesting is not counted as the treasury’s', async () => {

@@ -25,7 +25,7 @@ test('an unknown version gets a warning', async () => {
   assert.match(await shown({ ...preview, known: false, changes: [] }), /does not know/);
 });
 
-test('an older node, an active version and a cancellation show no preview', async () => {
+test('a failed request, an active version and a cancellation show no preview', async () => {
   assert.equal(await shown(undefined), '');
   assert.equal(await shown({ ...preview, changes: [] }), '');
   assert.equal(await shown(preview, 'cancelUpgrade'), '');

@@ -82,15 +82,6 @@ const TREASURY_ACTIONS =
 const concernsTreasury = ({ type, name }) =>
   (type === 'setParameter' ? name.startsWith('treasury.') : TREASURY_ACTIONS.includes(type));
 
-/** Nodes of release 0.3 and earlier lack the route, and their versions never extend the delay. */
-async function computedDelay() {
-  if (!hasRule(chain, 'delaysEarlySpends')) return null;
-  const { endTime } = await get('epochs/0');
-  const startMs = endTime ? Date.parse(endTime) : chainNow();
-  return { end: { atMs: startMs + 2 * Number(chain.parameter('staking.warmUp')) },
-    tracks: hasRule(chain, 'delaysEarlyRuleChanges') ? ['people', 'constitution'] : [] };
-}
-
 /**
  * What a new chain's opening delay means for a proposal: its vote either waits, or is early and
  * leaves members out. Says neither if the node cannot tell.
@@ -99,8 +90,7 @@ async function computedDelay() {
  */
 export async function openingNotices({ id, track, actions }) {
   if (!Number(chain.parameter('staking.warmUp'))) return {};
-  const request = chain.protocolVersion ? get('gov/opening-delay', id ? { proposal: id } : {})
-    : computedDelay();
+  const request = get('gov/opening-delay', id ? { proposal: id } : {});
   const { end, tracks, pausedFor, earlyVote } = await request.catch(() => null) ?? {};
   // Only open invitations say that more members are coming.
   if (earlyVote) return { early: earlyVote.message.replace(' No invitations are still open.', '') };
@@ -175,7 +165,7 @@ export async function seatingNotices(proposal) {
 }
 
 /**
- * Never throws, because nodes before release 0.5 lack the route.
+ * Never throws, because the proposal is readable without them.
  * @param {Fields} proposal
  */
 export const proposalWarnings = async (proposal) => isLive(proposal) && proposal.actions.length > 0

@@ -67,7 +67,7 @@ export const gapNotice = ({ missing }) =>
   );
 
 /**
- * Never throws, so that an older node still shows the account.
+ * Never throws, so that the rest of the account still shows.
  * @param {string} address
  * @param {string | null} until the last day; today by default
  */

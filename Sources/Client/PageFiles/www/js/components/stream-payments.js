@@ -43,7 +43,7 @@ const outflows = ({ items }) =>
     .map((entry) => ({ ...entry, amount: -BigInt(entry.amount) }));
 
 /**
- * Never throws, so that an older node still shows the stream.
+ * Never throws, so that the rest of the stream still shows.
  * @param {string} address the stream's account
  * @param {number} [asset] unknown once the stream has ended
  */

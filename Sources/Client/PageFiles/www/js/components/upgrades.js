@@ -13,7 +13,7 @@ import { sure } from './verification.js';
  */
 
 /**
- * Omits the previews that the node fails to serve: release 0.2 lacks the route.
+ * Omits the previews that the node fails to serve.
  * @param {{type: string, version?: string}[]} actions
  * @returns {Promise<Preview[]>}
  */

@@ -98,12 +98,8 @@ async function loadQueue(id) {
  */
 async function loadHistory(id, cursor) {
   const query = { archived: 1, limit: HISTORY_PAGE_SIZE, cursor };
-  const reported = await get(`committees/${id}/motions`, query).catch((problem) => {
-    // Nodes before release 0.5 have no archive of motions, and reject the parameter.
-    if (problem.status !== 400) throw problem;
-  });
-  const page = await provenMotions(id, { ...query, archived: reported && 1 });
-  const { items, next } = reported ?? page;
+  const { items, next } = await get(`committees/${id}/motions`, query);
+  const page = await provenMotions(id, query);
   const verified = new Map([...page.items].map((each) => [each.id, each]));
   const motions = [...items].map((each) => verified.get(each.id) ?? each);
   return { items: motions.filter(({ status }) => status !== 'open'), next };

@@ -176,7 +176,7 @@ export const view = ({ data: { accounts, more, isComplete } }) =>
         you receive there.`,
       ),
     accounts.map(card),
-    !isComplete && soft('This node could not search by key. Try again later, or use a newer node.'),
+    !isComplete && soft('This node could not search by key. Try again later, or use another node.'),
     isComplete && accounts.length + more.length === 0 && soft('No other accounts were found.'),
     more.map(({ key, cursor }) =>
       paragraph(

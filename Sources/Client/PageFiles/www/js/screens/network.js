@@ -1,6 +1,6 @@
 // The node that answers, those that it is connected to, and what the page knows without it.
 
-import { Problem, Refusal, hasCrypto, protocolVersion } from '../client/index.js';
+import { Problem, Refusal, hasCrypto } from '../client/index.js';
 import { date, duration } from '../model/text/format.js';
 import { client, gather, get, list } from '../model/node.js';
 import { chain, refreshParameters } from '../model/session.js';
@@ -68,7 +68,7 @@ export function view(page) {
     ['Mempool', `${pool.size} transactions`],
     gas?.congestion && ['Congestion', 'Blocks are full, so the minimum fee is not enough.',
       'The wallet outbids the gas price of recent blocks by an eighth.'],
-    ['Protocol', `Version ${protocolVersion(chain)}`, mono(upgrade.version)],
+    ['Protocol', `Version ${chain.protocolVersion}`, mono(upgrade.version)],
     ['Scheduled upgrade', upgrade.scheduled ? scheduledUpgrade(upgrade.scheduled) : 'None'],
   ])}
     ${section('peers', 'Peers', peers?.length ? table([

@@ -55,7 +55,7 @@ const LIMIT_NAMES = {
 };
 
 /**
- * An older node lacks some routes, which must not hide the rest of the screen.
+ * A failed request must not hide the rest of the screen.
  * @type {(request: Promise<unknown>) => Promise<Fields>}
  */
 const settled = (request) =>
@@ -63,10 +63,6 @@ const settled = (request) =>
     (items) => ({ items }),
     (problem) => ({ problem }),
   );
-
-/** @type {(problem: Fields, what: string) => unknown} */
-const unavailable = (problem, what) =>
-  problem.status === 404 ? soft(`This node does not report ${what}.`) : trouble(problem);
 
 /** @param {Fields} page */
 export function load({ query, recall }) {
@@ -99,7 +95,7 @@ function filterLinks(filter, name, label, choices) {
 
 /** @param {Fields} data */
 function charts({ history: { items, problem }, filter, unit, treasury }) {
-  if (problem) return unavailable(problem, 'the treasury’s history');
+  if (problem) return trouble(problem);
   const flow = cashFlow(items, filter.days, chainNow());
   const assets = treasury.balances.map((/** @type {Fields} */ each) => [
     each.asset,
@@ -184,7 +180,7 @@ function commitments({ streams, queued }) {
 
 /** @param {Fields} data */
 function outflowLimits({ limits: { items, problem }, unit }) {
-  if (problem) return unavailable(problem, 'outflow limits');
+  if (problem) return trouble(problem);
   if (!items.length) return soft('This asset has no outflow limit.');
   /** @param {string | bigint} value */
   const amount = (value) =>

@@ -44,7 +44,6 @@ const INVITATION_MODULE = 9;
 const labels = new Map();
 /** @type {Map<Subject, {at: number, isLoaded: Promise<boolean>}>} */
 const requests = new Map();
-let hasRoute = true;
 
 /**
  * What the current screen has shown. The SDK has no screen, so it never loads a label.
@@ -58,7 +57,7 @@ export let labelsVersion = 0;
 export const labelOf = (subject) => labels.get(subject);
 
 /**
- * Never throws. An older node counts as having no labels.
+ * Never throws.
  * @param {Subject[]} subjects
  * @returns {Promise<boolean>} false if a request failed, so that labels may be missing
  */
@@ -77,7 +76,6 @@ export async function loadLabels(subjects) {
 
 /** @param {Subject[]} batch */
 async function loadBatch(batch) {
-  if (!hasRoute) return true;
   const query = {
     accounts: batch.filter((each) => typeof each === 'string').join() || null,
     streams: batch.filter((each) => typeof each === 'number').join() || null,
@@ -96,10 +94,9 @@ async function loadBatch(batch) {
     }
     labelsVersion += 1;
     return true;
-  } catch (error) {
+  } catch {
     for (const each of batch) requests.delete(each);
-    if (/** @type {{status?: number}} */ (error).status === 404) hasRoute = false;
-    return !hasRoute;
+    return false;
   }
 }
 

@@ -65,10 +65,7 @@ export async function loadReport(asset, period, isWanted) {
     limitPages(pages.length);
     cursors.add(cursor);
     /** @type {Fields} */
-    const page = await get('treasury/report', { ...period, asset, cursor }).catch((error) => {
-      if (error.status !== 404) throw error;
-      throw pageProblem('report', 'This node does not serve reports.', 'Use a newer node.');
-    });
+    const page = await get('treasury/report', { ...period, asset, cursor });
     pages.push(page);
     cursor = page.next;
   } while (cursor && !cursors.has(cursor) && isWanted());

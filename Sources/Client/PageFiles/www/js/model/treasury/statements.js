@@ -44,16 +44,8 @@ export function periodOf(since, until) {
 
 /** @type {(address: string, query: object) => Promise<Fields>} */
 function getPage(address, query) {
-  const [owner, what] =
-    address === CONSOLIDATED
-      ? ['treasury', 'consolidated statements']
-      : [`accounts/${address}`, 'statements'];
-  return get(`${owner}/statement`, query).catch((error) => {
-    if (error.status === 404) {
-      throw pageProblem('statement', `This node does not serve ${what}.`, 'Use a newer node.');
-    }
-    throw error;
-  });
+  const owner = address === CONSOLIDATED ? 'treasury' : `accounts/${address}`;
+  return get(`${owner}/statement`, query);
 }
 
 /** @type {(before: Position | null, after: Fields | null) => void} */
