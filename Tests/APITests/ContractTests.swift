@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `what release 0.1 does not send is nil`() throws {
+    @Test func `an absent nullable field is nil`() throws {
         let reason = try read(ReasonJSON.self, #"{"code":"gov.x","message":"m"}"#)
         #expect(reason.hint == nil)
         #expect(reason.facts == nil)

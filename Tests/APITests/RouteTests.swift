@@ -64,7 +64,6 @@ struct RouteTests {
         }
         #expect(Set(fields.keys).isSuperset(of: ["status", "height", "time", "timeMs", "reason"]))
         #expect(fields["height"] == ["$ref": "#/components/schemas/Number"])
-        // Null is sent, where release 0.1 sent nothing.
         #expect(fields["code"] == ["anyOf": [["type": "string"], ["type": "null"]]])
         // A field that some holdings have, and where it may be null.
         _ = book.schema(of: HoldingJSON.self)

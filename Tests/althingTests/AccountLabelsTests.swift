@@ -63,10 +63,4 @@ import Testing
             in: addresses + addresses, try Client(base: node.address), chain)
         #expect(node.requests == Array(repeating: "GET /v1/labels", count: 3))
     }
-
-    @Test func `an older node leaves the addresses`() async throws {
-        let node = try StubNode { _ in .answer(404, #"{"code": "request.unknown_route"}"#) }
-        let names = try await book().loading(in: addresses, try Client(base: node.address), chain)
-        #expect(names.short(addresses[0]) == addresses[0])
-    }
 }

@@ -13,10 +13,6 @@ import Testing
         let mempool: MempoolJSON = try Sample.value(#"{"size":3,"offerToExceed":null}"#)
         let offer = FeeOffer(named: nil, floor: floor, mempool: mempool)
         #expect(try offer.fee(forGas: 41_500, text) == Amount(42))
-        // A node of release 0.1.
-        let short = try Answered<MempoolJSON>(try JSON(parsing: #"{"size":3,"bytes":700}"#))
-        let old = FeeOffer(named: nil, floor: floor, mempool: short.value)
-        #expect(try old.fee(forGas: 41_500, text) == Amount(42))
     }
 
     @Test func `an eighth more than the cheapest is offered where the pool is full`() throws {

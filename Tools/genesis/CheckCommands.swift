@@ -17,7 +17,6 @@ extension GenesisCommand {
 
         @OptionGroup var options: GenesisOptions
 
-        // Also a pipe gets the table unless it asks: scripts of release 0.1 read that.
         @Option(name: .shortAndLong, help: "table or json.")
         var output = OutputFormat.table
 

@@ -4,8 +4,8 @@ import Foundation
 // sides share, the forms of values, cursors. It knows nothing of sockets, servers or disks. What an
 // answer tells is made out of the ledger's facts here, beside the answer, and only here.
 //
-// Answers only grow. So a reader passes over fields that it does not know, what release 0.1 did not
-// send is optional, and a kind of action or event that is newer than the reader is `unknown`.
+// Answers only grow. So a reader passes over fields that it does not know, added fields are
+// optional, and a kind of action or event that is newer than the reader is `unknown`.
 
 /// The value as JSON with its fields in alphabetical order.
 public func json(_ value: some Encodable) -> [UInt8] {
@@ -60,8 +60,8 @@ struct Sent<Value: Codable & Sendable>: Decodable {
 }
 
 extension KeyedDecodingContainer {
-    /// A node of an earlier release leaves out what it does not know yet. Synthesized decoders take
-    /// this function for fields of the type.
+    /// During a rolling upgrade, a node omits the fields that its release does not have yet.
+    /// Synthesized decoders take this function for fields of the type.
     public func decode<Value>(
         _ type: Nullable<Value>.Type, forKey key: Key
     ) throws -> Nullable<Value> {

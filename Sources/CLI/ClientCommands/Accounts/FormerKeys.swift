@@ -21,7 +21,7 @@ struct FormerKeys {
         (self.client, self.names) = (client, names)
     }
 
-    /// For all former keys that the node knows, as after a recovery. An older node knows none.
+    /// For all former keys that the node knows, as after a recovery.
     func lines() async -> [Line] {
         let found = try? await client.unverifiedList(
             Routes.formerKeys, account, limit: Self.shownMax

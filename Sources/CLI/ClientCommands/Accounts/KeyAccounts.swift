@@ -15,7 +15,6 @@ enum KeyAccounts {
     ) async {
         var isAnyUnnamed = false
         for key in keys {
-            // A node of release 0.2 has no key index.
             let found = try? await client.unverifiedList(
                 Routes.keyAccounts, key.accountKey.text, limit: shownMax
             ).marked

@@ -147,17 +147,10 @@ extension Client {
     func motions(of committee: CommitteeJSON, includingEnded: Bool = false) async throws
         -> [Answered<MotionJSON>]
     {
-        func motions(_ query: [(String, String)]) async throws -> [Answered<MotionJSON>] {
-            try await list(
-                Routes.committeeMotions, committee.address.text, query: query, limit: 10_000
-            ).reversed()
-        }
-        do {
-            return try await motions(includingEnded ? [("archived", "1")] : [("status", "open")])
-        } catch let error as CommandError where error.code == ProblemKind.unknownParameter.code {
-            // A node of release 0.4 has no archive of motions.
-            return try await motions([])
-        }
+        let query = includingEnded ? [("archived", "1")] : [("status", "open")]
+        return try await list(
+            Routes.committeeMotions, committee.address.text, query: query, limit: 10_000
+        ).reversed()
     }
 
     /// For display: a motion that left the state before version 5 has no proof.

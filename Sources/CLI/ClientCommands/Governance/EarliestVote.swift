@@ -61,38 +61,9 @@ struct EarliestVote {
             let block = try? await client.unverified(Routes.block, height).marked
             returns[escrow] = block?.timeMs.advanced(by: warmUp)
         }
-        if let delay = try await Self.reportedDelay(for: id, client) {
-            self.init(delay, returns: returns)
-        } else {
-            self.init(treasury: try await Self.computedEnd(client, chain), returns: returns)
-            delayedTracks = Track.allCases.filter {
-                chain.revision.delaysEarlyRuleChanges && $0.waitsForWarmUp(chain.revision)
-            }
-        }
-    }
-
-    /// Nil from a node of release 0.3 or earlier.
-    private static func reportedDelay(for id: ProposalID?, _ client: Client) async throws
-        -> OpeningDelayJSON?
-    {
-        do {
-            let query = id.map { [("proposal", "\($0)")] } ?? []
-            return try await client.unverified(Routes.openingDelay, query: query).marked.value
-        } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
-            return nil
-        }
-    }
-
-    /// For those older nodes, whose protocol versions never extend the delay.
-    private static func computedEnd(_ client: Client, _ chain: ChainInfo) async throws -> Timestamp?
-    {
-        guard chain.revision >= .two else { return nil }
-        var end = try await client.get(Routes.epoch, 0).endTime.flatMap { TimeText.parse($0.text) }
-        if end == nil {
-            // The set of epoch 2 is elected when the first epoch ends.
-            end = try await client.get(Routes.staking).nextElection.expected.atMs
-        }
-        return end?.advanced(by: chain.parameters.warmUp).advanced(by: chain.parameters.warmUp)
+        let query = id.map { [("proposal", "\($0)")] } ?? []
+        let delay = try await client.unverified(Routes.openingDelay, query: query).marked.value
+        self.init(delay, returns: returns)
     }
 
     /// The escrows whose return a proposal asks for.

@@ -251,7 +251,6 @@ extension ProposalView {
             view.names = await view.names.adding(in: view.committees[address], client, chain)
         }
         if isSubmitted, !proposal.isOver, !proposal.actions.isEmpty {
-            // Nodes of release 0.4 lack the route.
             view.warnings =
                 (try? await client.unverified(Routes.proposalWarnings, proposal.id))?
                 .unmarked(.advice).warnings ?? []

@@ -152,7 +152,7 @@ extension UpgradeJSON {
 }
 
 extension Client {
-    /// What a version changes, as the node reports it. Release 0.2 reports nothing.
+    /// What a version changes, as the node reports it.
     func previewLines(of version: Digest) async -> [Line] {
         guard let preview = try? await unverified(Routes.upgradePreview, version.hex).marked.value,
             preview.known

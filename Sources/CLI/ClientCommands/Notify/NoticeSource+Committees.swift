@@ -50,13 +50,9 @@ extension NoticeSource {
     }
 
     func termReminders(at now: Timestamp) async throws -> [ChainNotice] {
-        do {
-            return try await client.list(Routes.committees, query: [("elected", "1")], limit: 1_000)
-                .compactMap(\.value.termReminder).filter { $0.due <= now }
-                .map { notice(for: $0.moment, key: $0.key) }
-        } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
-            return []
-        }
+        try await client.list(Routes.committees, query: [("elected", "1")], limit: 1_000)
+            .compactMap(\.value.termReminder).filter { $0.due <= now }
+            .map { notice(for: $0.moment, key: $0.key) }
     }
 
     func notice(for moment: CommitteeMoment, key: String) -> ChainNotice {

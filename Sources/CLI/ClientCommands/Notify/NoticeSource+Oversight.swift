@@ -24,12 +24,7 @@ extension NoticeSource {
     }
 
     func waitingNotices(at now: Timestamp) async throws -> [ChainNotice] {
-        let waiting: [WaitingMotionJSON]
-        do {
-            waiting = try await client.waitingMotions().map(\.value)
-        } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
-            return []
-        }
+        let waiting = try await client.waitingMotions().map(\.value)
         return waiting.moments(at: now).map { notice(for: $0.moment, key: $0.key) }
             + dueNotices(among: waiting.map(\.first))
     }

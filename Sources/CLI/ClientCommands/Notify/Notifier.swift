@@ -121,23 +121,10 @@ struct Notifier: Sendable {
     }
 
     private mutating func nextPage() async throws -> EventPageJSON {
-        var types = [
+        let types = [
             NoticeSource.eventTypes, NoticeSource.committeeEventTypes,
             NoticeSource.oversightEventTypes,
-        ]
-        while true {
-            do {
-                return try await nextPage(of: types.joined(separator: ","))
-            } catch let error as CommandError
-                where error.code == ProblemKind.badParameter.code && types.count > 1
-            {
-                // An older node refuses event types that it does not know.
-                types.removeLast()
-            }
-        }
-    }
-
-    private mutating func nextPage(of types: String) async throws -> EventPageJSON {
+        ].joined(separator: ",")
         let (cursor, filter) = (progress.state.cursor, [("type", types)])
         do {
             return try await client.unverified(

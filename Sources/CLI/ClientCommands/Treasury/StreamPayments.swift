@@ -18,11 +18,10 @@ extension StreamCommand {
 
         func run() async throws {
             try await statement.show { client, _ in
-                // An older node has no labels, but serves the statement.
-                let labels = try? await client.unverified(
+                let labels = try await client.unverified(
                     Routes.labels, query: [("streams", "\(id)")]
                 ).marked
-                guard labels?.items.isEmpty != true else {
+                guard !labels.items.isEmpty else {
                     throw CommandError(
                         ProblemKind.streamNotFound.code, "there is no stream \(id)", exit: .notFound
                     )

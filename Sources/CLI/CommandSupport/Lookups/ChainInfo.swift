@@ -67,7 +67,6 @@ package final class ChainInfo: Sendable {
             else { continue }
             try? parameters.set(id, to: value)
         }
-        // Older nodes omit the number, but each of their versions has its own list of parameters.
         if let number = answer.protocolVersion {
             parameters = parameters.under(Revision(rawValue: number) ?? .newest)
         }

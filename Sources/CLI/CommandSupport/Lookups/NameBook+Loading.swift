@@ -4,7 +4,7 @@ import Cryptography
 import Terminal
 
 extension NameBook {
-    /// Adds the labels of all addresses in a value, in batches. An older node has none.
+    /// Adds the labels of all addresses in a value, in batches.
     package func loading(in value: some Encodable, _ client: Client, _ chain: ChainInfo)
         async throws -> NameBook
     {
@@ -14,16 +14,11 @@ extension NameBook {
         let all = contacts.isSuperset(of: wanted) ? Set(wanted) : contacts.union(wanted)
         var rest = all.subtracting(labels.requested).sorted()[...]
         book.labels.requested.formUnion(rest)
-        do {
-            while !rest.isEmpty {
-                let batch = rest.prefix(RequestLimits.labelsMax)
-                let query = [("accounts", batch.joined(separator: ","))]
-                book.add(
-                    try await client.unverified(Routes.labels, query: query).marked.items, chain)
-                rest = rest.dropFirst(batch.count)
-            }
-        } catch let error as CommandError where error.code == ProblemKind.unknownRoute.code {
-            return self
+        while !rest.isEmpty {
+            let batch = rest.prefix(RequestLimits.labelsMax)
+            let query = [("accounts", batch.joined(separator: ","))]
+            book.add(try await client.unverified(Routes.labels, query: query).marked.items, chain)
+            rest = rest.dropFirst(batch.count)
         }
         return book
     }

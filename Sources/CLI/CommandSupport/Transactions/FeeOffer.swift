@@ -11,8 +11,7 @@ struct FeeOffer {
     /// The offer to outbid while the node's mempool or recent blocks are full.
     let toExceed: GasOffer?
 
-    /// - Parameter mempool: the node's answer about it, if it was asked; one of release 0.1 names
-    ///   no offer.
+    /// - Parameter mempool: the node's answer about it, if it was asked.
     init(named: Amount?, floor: Ratio, mempool: MempoolJSON? = nil, congestion: GasOffer? = nil) {
         self.named = named
         self.floor = floor

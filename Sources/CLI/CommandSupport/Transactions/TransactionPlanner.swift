@@ -134,7 +134,7 @@ package struct TransactionPlanner {
                 blocks: last.blocks(chain))
             standing.keys = [try keystore.entry(name)]
             let plan = try? await plan(actions, sender, name, standing, trial: trial)
-            // A node of release 0.1 does not say whether another one waits with this sequence.
+            // Another transaction may be waiting with this sequence.
             guard let plan, plan.simulation.json["pool"]?.isNull == true else {
                 throw LastTransaction.Outdated()
             }

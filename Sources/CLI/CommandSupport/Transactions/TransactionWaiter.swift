@@ -151,12 +151,7 @@ package struct TransactionWaiter {
         let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
         guard time != nil || status.height > validUntil else { return }
         // It may have been included in the meantime, or in a block that is pruned by now.
-        do {
-            guard try await client.status(of: sent).marked.status == .expired else { return }
-        } catch {
-            // Only a node of release 0.2, which has no status route, leaves the height to decide.
-            guard (error as? CommandError)?.exit == .notFound else { return }
-        }
+        guard (try? await client.status(of: sent).marked.status) == .expired else { return }
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",

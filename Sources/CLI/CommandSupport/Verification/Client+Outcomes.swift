@@ -8,7 +8,7 @@ import Terminal
 
 // Proofs of what happened in past blocks. A client that does not verify takes its node's word.
 extension Client {
-    /// Nil without a proof, which nodes of release 0.4 never give.
+    /// Nil without a proof.
     package func verifiedReceipt(of hash: Digest) async throws -> VerifiedReceipt? {
         guard let check,
             let given = try? await unverified(Routes.receiptProof, hash).unmarked(.checkedLocally)

@@ -49,7 +49,7 @@ struct StoredHome {
             } catch .locked {
                 throw CommandError(
                     "node.no_copy", "the running node did not create a copy of its database",
-                    hint: "wait until the node has started; if it runs release 0.1, stop it first",
+                    hint: "wait until the node has started, or stop it first",
                     exit: .timedOut)
             }
         }.get()

@@ -57,7 +57,7 @@ public struct BlockBodyJSON: Codable, Sendable {
     public let gasLimit: Digits<UInt64>
     public let txs: [Digest]
     @Nullable public var finalization: Finalization?
-    /// Includes votes that came too late for a certificate. Release 0.3 omits it.
+    /// Includes votes that came too late for a certificate.
     public let participation: [RecordedVotes]?
 }
 

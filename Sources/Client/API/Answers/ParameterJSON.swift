@@ -148,7 +148,7 @@ public struct ChainJSON: Codable, Sendable {
     public let kind: String
     /// `mainnet` on a `dev` chain that follows mainnet rules; absent otherwise.
     public let rules: String?
-    /// The number of the protocol version in force. Nodes of release 0.3 and earlier omit it.
+    /// The number of the protocol version in force.
     public let protocolVersion: UInt8?
     public let prefix: String
     public let asset: Asset

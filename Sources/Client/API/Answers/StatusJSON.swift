@@ -48,7 +48,7 @@ public struct StatusJSON: Codable, Sendable {
 
     public let chainID: String
     public let genesisHash: Digest
-    /// The uncompressed size of `/v1/genesis`. Nodes of release 0.5 and earlier omit it.
+    /// The uncompressed size of `/v1/genesis`.
     public package(set) var genesisBytes: Number?
     public let version: String
     public let height: Height

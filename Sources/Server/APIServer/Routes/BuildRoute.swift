@@ -55,7 +55,7 @@ extension TransactionRoutes {
         (transaction.expiresAt, transaction.rightsVersion) = (
             intent.expiresAt, intent.rightsVersion
         )
-        // Only where it is required, because older clients compare the bytes with their own.
+        // Only where it is required, because clients compare the bytes with their own.
         if intent.rightsVersion == nil, intent.actions.contains(where: \.changesRights),
             let rights = Queries.rights(of: intent.sender, over: state), rights.isGuarded
         {

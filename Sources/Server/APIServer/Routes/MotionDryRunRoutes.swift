@@ -27,7 +27,7 @@ extension TransactionRoutes {
             if view.status == .open, let content {
                 facts.deadline = deadline(of: view, content, after: status, over: state)
             }
-            // Released clients add the execution to an approval if this dry run succeeds.
+            // Clients add the execution to an approval if this dry run succeeds.
             let obstacle =
                 try request.query.flag("afterWait") ? nil : view.obstacle(at: status.chainTime)
             let simulation = await dryRun(reviewed, failingWith: obstacle) { block, state in

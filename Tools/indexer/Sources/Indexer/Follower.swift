@@ -152,8 +152,6 @@ struct Follower {
 
     /// No event announces the committees of the genesis, or anything older than the index.
     private func sweepCommittees() async throws {
-        // A node of release 0.3 lacks the route.
-        guard try await node.find("committees?limit=1") != nil else { return }
         var unknown: [String] = []
         try await node.list("committees") {
             unknown += try database.query("SELECT pg_temp.sweep_committees($1)", $0)

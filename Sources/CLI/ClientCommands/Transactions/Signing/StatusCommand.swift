@@ -114,7 +114,6 @@ extension Client {
         guard let code, (outdated + ["tx.expired", "tx.sequence_too_low"]).contains(code) else {
             return
         }
-        // A node of release 0.2 has no status route.
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
         var found = TransactionStatusJSON(.unknown)
         if let claimed = try? await status(of: unsigned) {

@@ -131,14 +131,6 @@ extension NodeCommand {
         }
 
         private func genesis(_ client: Client, _ status: StatusJSON) async throws -> Genesis {
-            // Only a node of 0.1 does not say it.
-            guard status.oldestHeight != nil else {
-                throw CommandError(
-                    "node.outdated",
-                    "the node at \(client.displayedBase) runs a release too old for `node join`",
-                    hint: "use another node, or initialize the home from a genesis file",
-                    exit: .refused)
-            }
             let bytes = try await client.genesisBytes()
             guard let genesis = try? Genesis(decoding: bytes), genesis.check().isEmpty,
                 (try? Genesis(parsing: genesis.json.compact)) == genesis

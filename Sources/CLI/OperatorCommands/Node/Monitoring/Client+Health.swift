@@ -18,7 +18,7 @@ extension Client {
         return try JSONDecoder().decode(ReadinessJSON.self, from: body)
     }
 
-    /// Release 0.2 has no health probe, so its readiness checks stand in.
+    /// A public node hides the health probe, so its readiness checks stand in.
     func health() async throws -> HealthJSON {
         if let health = try await reportedHealth() { return health }
         return HealthJSON(problems: try await readiness().problems)
