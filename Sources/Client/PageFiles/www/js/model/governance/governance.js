@@ -275,7 +275,7 @@ const NEEDS_FULL_QUORUM = [
 /**
  * Rules out a second call for a proposal that is not submitted yet. The ledger decides at the
  * opening.
- * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{parameter: (name: string) => unknown, protocolVersion: number}} chain
  * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
  */
 export function mayGetSecondCall(chain, { track, actions }) {
@@ -305,7 +305,7 @@ export const canCastBallot = ({ power, ballot, lent }) =>
 
 /**
  * What withdrawing a proposal costs its proposer now.
- * @param {{parameter: (name: string) => unknown}} chain
+ * @param {{parameter: (name: string) => unknown, protocolVersion: number}} chain
  * @param {{status: string, deposit: {missing: string}, history?: Step[],
  *   revisions?: object, election?: object}} proposal
  */
