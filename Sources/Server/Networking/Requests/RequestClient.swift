@@ -27,10 +27,7 @@ public final class RequestClient: Sendable {
         self.server = (server, host, port)
     }
 
-    deinit { disconnect() }
-
-    /// The next request connects again.
-    public func disconnect() { connection.withLock { $0.take()?.channel.close(promise: nil) } }
+    deinit { connection.withLock { $0.take()?.channel.close(promise: nil) } }
 
     /// After a failure the server may or may not have handled the request. The connection is then
     /// closed, so that a late response is never taken for that of the next request.
