@@ -105,6 +105,10 @@ extension NodeClient {
     /// The validators as far as they were followed, for the next run.
     public var light: LightClient { followed.withLock { $0 } }
 
+    private struct Proven: Decodable {
+        let proof: ProofJSON
+    }
+
     /// A devnet's stake unbonds within minutes and its clock can be warped, so times say nothing.
     private var isDevnet: Bool { genesis.kind == .development }
 
