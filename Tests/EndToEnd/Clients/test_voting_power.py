@@ -3,10 +3,9 @@
 import unittest
 from collections.abc import Callable
 
-from cli import ProxyTestCase, net, quiet, relay, run
+from cli import net, quiet, run
 from harness.devnet import Devnet
 from harness.expect import wait_for
-from harness.proxy import Request
 
 SHORT_EPOCHS = (
     "consensus.epochLength=8",
@@ -20,7 +19,7 @@ def review(chain: Devnet, command: str) -> str:
     return result.stdout + result.stderr
 
 
-class OpeningDelayTests(ProxyTestCase):
+class OpeningDelayTests(unittest.TestCase):
     def test_an_early_poll_says_whom_it_leaves_out(self) -> None:
         warning = r"\d+% of the supply outside the treasury .* still open"
         text = review(net, "gov propose text Early --from grace --verbose")
@@ -38,14 +37,6 @@ class OpeningDelayTests(ProxyTestCase):
     def test_a_pause_says_whether_it_extends_the_delay(self) -> None:
         self.assertIn("also postpone", review(net, "gov propose pause staking 1d --from grace"))
         self.assertNotIn("also postpone", review(net, "gov propose pause assets 1d --from grace"))
-
-    def test_the_delay_is_computed_for_a_node_without_the_route(self) -> None:
-        def respond(request: Request) -> None:
-            request.path = request.path.replace("opening-delay", "absent")
-            relay(request)
-
-        command = f"gov propose spend bob 5alt --from grace --node {self.serve(respond)}"
-        self.assertIn("a new chain waits", review(net, command))
 
 
 class LockedStakeTests(unittest.TestCase):

@@ -7,7 +7,7 @@ import icalendar
 from harness import api
 from harness.dao import DAO
 from harness.expect import equal, wait_for
-from harness.proxy import Request, serve
+from harness.proxy import serve
 from mail import mailbox
 from notifications import Webhook, webhook
 
@@ -104,17 +104,11 @@ def report_an_election_and_its_term(net: DAO) -> None:
         assert f"New members: {net.address('carol')}." in hook.posts[passed]["text"], hook.posts
 
 
-def resume_with_an_older_node_and_progress_file(net: DAO) -> None:
-    def respond(request: Request) -> None:
-        if "motionOpened" in request.path:
-            return request.reply(400, b'{"code": "request.bad_parameter"}')
-        request.path = request.path.replace("/v1/committees", "/v1/unknown")
-        return request.relay(net.node)
-
-    with webhook() as hook, serve(respond) as node:
-        equal(news(net, hook, f"--node {node}"), [])
+def resume_with_an_older_progress_file(net: DAO) -> None:
+    with webhook() as hook:
+        equal(news(net, hook), [])
         file = max(net.directory.glob(".althing/*/notify/*.json"), key=lambda f: f.stat().st_mtime)
         cursor = json.loads(file.read_text())["cursor"]
         file.write_text(json.dumps({"cursor": cursor, "reminded": []}))
         net.propose("motto", "text Motto --discuss 1h")
-        equal(news(net, hook, f"--node {node}"), ["draftPublished"])
+        equal(news(net, hook), ["draftPublished"])

@@ -80,7 +80,7 @@ MEMBER_CHAPTERS = (
     mail.refuse_bad_input,
     committees.report_motions_to_active_members,
     committees.report_an_election_and_its_term,
-    committees.resume_with_an_older_node_and_progress_file,
+    committees.resume_with_an_older_progress_file,
 )
 # These have a chain whose elected committees must wait.
 OVERSIGHT_CHAPTERS = (
