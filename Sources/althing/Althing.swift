@@ -124,9 +124,7 @@ import Terminal
     /// Refuses words of another encoding, whose letters would be lost for ever in a title or a
     /// name.
     static func checkEncoding(of arguments: [String]) throws(CommandError) {
-        guard let word = arguments.first(where: { $0.unicodeScalars.contains("\u{FFFD}") }) else {
-            return
-        }
+        guard let word = arguments.first(where: \.hasLostBytes) else { return }
         throw CommandError(
             "argument.encoding", "`\(word)` is not UTF-8 text",
             hint: "use a terminal with a UTF-8 locale, or a file", exit: .usage)

@@ -29,21 +29,21 @@ struct TransactionRoutesTests {
         }
     }
 
-    @Test func `digits are taken as Windows saves them, and without their type get a hint`()
+    @Test func `digits are taken in UTF-8 only, and without their type get a hint`()
         async throws
     {
         let chain = FakeChain()
         try await withServer(chain) { client in
             let transaction = chain.transfer()
             let digits = Array((transaction.encoded().hex + "\r\n").utf8)
-            let little: [UInt8] = [0xFF, 0xFE] + digits.flatMap { [$0, 0] }
-            let big: [UInt8] = [0xFE, 0xFF] + digits.flatMap { [0, $0] }
-            for body in [[0xEF, 0xBB, 0xBF] + digits, little, big] {
-                let taken = try await client.post("/v1/txs", body, type: "text/plain")
-                #expect(taken.string("hash") == transaction.id.hex)
-                let refused = try await client.post("/v1/txs", body)
-                #expect(refused.string("hint")?.contains("text/plain") == true)
-            }
+            let utf16: [UInt8] = [0xFF, 0xFE] + digits.flatMap { [$0, 0] }
+            let refused = try await client.post("/v1/txs", utf16, type: "text/plain")
+            #expect(refused.string("hint")?.contains("UTF-8") == true)
+            let marked: [UInt8] = [0xEF, 0xBB, 0xBF] + digits
+            let taken = try await client.post("/v1/txs", marked, type: "text/plain")
+            #expect(taken.string("hash") == transaction.id.hex)
+            let untyped = try await client.post("/v1/txs", marked)
+            #expect(untyped.string("hint")?.contains("text/plain") == true)
         }
     }
 

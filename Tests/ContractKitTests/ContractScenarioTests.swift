@@ -44,17 +44,15 @@ import Testing
         }
     }
 
-    @Test(arguments: [("", "\n", "→"), ("\u{FEFF}", "\r\n", "->")])
-    func `an update changes outcomes and nothing else`(
-        _ mark: String, _ end: String, _ arrow: String
-    ) {
+    @Test(arguments: [("\n", "→"), ("\r\n", "->")])
+    func `an update changes outcomes and nothing else`(_ end: String, _ arrow: String) {
         func text(_ outcome: String, _ last: String) -> String {
             let lines = [
                 "bob deploys vesting", "", " # Bob \(arrow) Carol",
                 "bob\tvesting grant carol 0 0 1 true --pay 1alt \(arrow) \(outcome)",
                 "bob vesting claim 1\(last)", "",
             ]
-            return mark + lines.joined(separator: end)
+            return lines.joined(separator: end)
         }
         let report = ContractScenario(text: text("2", "")).run()
         #expect(report.mismatches.map(\.line) == [4, 5])

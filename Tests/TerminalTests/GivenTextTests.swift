@@ -5,30 +5,26 @@ import Testing
 
 /// Files as people, Windows and old programs save them.
 @Suite struct GivenTextTests {
-    private func cause(_ bytes: [UInt8]) -> String? {
-        do throws(GivenText.NoText) {
-            _ = try GivenText.decode(bytes)
-            return nil
-        } catch {
-            return error.cause
+    @Test func `a byte order mark is no part of the text`() {
+        for text in ["Łucja, Олена, 花子", ""] {
+            #expect(GivenText.decode(Array(text.utf8)) == text)
+            #expect(GivenText.decode([0xEF, 0xBB, 0xBF] + Array(text.utf8)) == text)
         }
     }
 
-    @Test func `a byte order mark is no part of the text, and UTF-16 with one is read`() throws {
-        #expect(try GivenText.decode([0xEF, 0xBB, 0xBF] + Array("Zoë".utf8)) == "Zoë")
-        #expect(try GivenText.decode([0xFF, 0xFE, 0x5A, 0, 0xEB, 0]) == "Zë")
-        #expect(try GivenText.decode([0xFE, 0xFF, 0, 0x5A, 0, 0xEB]) == "Zë")
-        #expect(try GivenText.decode([0xFF, 0xFE]).isEmpty)
-        #expect(try GivenText.decode([]).isEmpty)
-    }
-
-    @Test func `other encodings are refused with the place that shows them`() {
-        #expect(
-            cause(Array("a\nZo".utf8) + [0xEB])
-                == "line 2 contains the byte EB, probably from a legacy code page")
-        #expect(cause([0x5A, 0, 0x6F, 0])?.contains("UTF-16") == true)
-        #expect(cause([0xFF, 0xFE, 0x5A]) != nil)
-        #expect(cause([0xFF, 0xFE, 0, 0xD8]) != nil, "half of a pair")
+    /// Windows-1250, Windows-1252 after a mark, UTF-16 with and without one, gzip, a surrogate.
+    @Test(
+        arguments: [
+            [0xA3, 0x75], [0xEF, 0xBB, 0xBF, 0x5A, 0xEB], [0xFF, 0xFE, 0x5A, 0], [0x5A, 0],
+            [0x1F, 0x8B, 8], [0xED, 0xA0, 0x80],
+        ] as [[UInt8]])
+    func `other bytes are refused, also in a list`(_ bytes: [UInt8]) throws {
+        let file = NSTemporaryDirectory() + "list-" + UUID().uuidString
+        try Data(bytes).write(to: URL(fileURLWithPath: file))
+        defer { try? FileManager.default.removeItem(atPath: file) }
+        let error = #expect(throws: CommandError.self) { _ = try ListFile.text(at: file) }
+        #expect(error?.code == "file.encoding")
+        #expect(error?.hint?.contains("CSV UTF-8") == true)
     }
 
     @Test func `a gigabyte is refused by its length`() throws {

@@ -123,7 +123,9 @@ import Testing
         #expect(
             code { try run("export", "old", "--password-file", file, "-q", home: home) }
                 == "keys.password_wrong")
-        try Data([0x63, 0xE9]).write(to: URL(fileURLWithPath: file))
+        let utf16: [UInt8] = [0xFF, 0xFE, 0x63, 0, 0x61, 0, 0x66, 0, 0xE9, 0]
+        try Data(utf16).write(to: URL(fileURLWithPath: file))
+        try run("export", "typed", "--password-file", file, "-q", home: home)
         #expect(
             code { try run("new", "bob", "--password-file", file, home: home) }
                 == "keys.password_encoding")

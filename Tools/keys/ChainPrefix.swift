@@ -1,6 +1,7 @@
 import Cryptography
 import Foundation
 import HomeDirectory
+import Terminal
 
 /// What addresses begin with on the chain of a home.
 ///
@@ -14,7 +15,8 @@ public enum ChainPrefix {
 
     /// - Parameter home: a folder, as `Home.path` gives it.
     public static func of(home: String) -> String {
-        let profile = head(of: HomeEntry.profile.path(in: home)).flatMap { text in
+        let profile = (try? GivenText.read(file: HomeEntry.profile.path(in: home))).flatMap {
+            text in
             text.firstMatch(of: /(?m)^\s*prefix\s*=\s*["']?([a-z]{1,16})["']?\s*(#|$)/)?.1
         }
         let genesis = {

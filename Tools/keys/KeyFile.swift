@@ -73,10 +73,8 @@ struct KeyFile: Equatable, JSONConvertible {
 
     /// Reads a file and checks all that can be checked without the password.
     init(bytes: [UInt8]) throws(KeyFileError) {
-        // An editor may have saved it in another encoding.
-        guard let text = try? GivenText.decode(bytes), let json = try? JSON(parsing: text) else {
-            throw .corrupt("it is not JSON")
-        }
+        guard let text = GivenText.decode(bytes) else { throw .corrupt("it is not UTF-8 text") }
+        guard let json = try? JSON(parsing: text) else { throw .corrupt("it is not JSON") }
         func field<Value>(
             _ name: String, _ read: (JSON) -> Value?
         ) throws(KeyFileError) -> Value {

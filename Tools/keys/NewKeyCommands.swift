@@ -130,7 +130,7 @@ struct ImportKey: ParsableCommand {
 
     private func readText() throws -> String {
         if file == nil, Console.isInputTerminal {
-            return String(decoding: try Console.readSecret("Recovery phrase: "), as: UTF8.self)
+            return try Console.readSecret("Recovery phrase: ")
         }
         return try GivenText.read(fileOrInput: file ?? "-")
     }

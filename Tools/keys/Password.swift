@@ -18,7 +18,14 @@ public struct PasswordOptions: ParsableArguments {
     ///
     /// - Parameter name: the key's name, for the question.
     public func passwords(for name: String) throws -> [[UInt8]] {
-        try given()?.ways ?? GivenPassword(typed: Console.readSecret("Password for \(name): ")).ways
+        let password =
+            try given() ?? GivenPassword(typed: Console.readSecret("Password for \(name): "))
+        if password.text == nil {
+            Console.note(
+                "warning: the password is not UTF-8 text; if it is accepted, encrypt the key "
+                    + "again with a UTF-8 password")
+        }
+        return password.ways
     }
 
     /// The password of a key that is being made: not empty, and typed twice.
@@ -37,7 +44,8 @@ public struct PasswordOptions: ParsableArguments {
         guard let text = password.text else {
             throw CommandError(
                 "keys.password_encoding", "the password is not UTF-8 text",
-                hint: "save the password file as UTF-8", exit: .usage)
+                hint: "set your terminal's encoding to UTF-8, or save the password file as UTF-8",
+                exit: .usage)
         }
         guard !text.isEmpty else {
             throw CommandError(
@@ -70,75 +78,6 @@ public struct PasswordOptions: ParsableArguments {
             }
         }
         let environment = ProcessInfo.processInfo.environment["ALTHING_PASSWORD"]
-        return environment.map { GivenPassword(saved: $0, as: Array($0.utf8)) }
+        return environment.map { GivenPassword(variable: $0) }
     }
-}
-
-/// A password as it was given, and as somebody would type it.
-///
-/// A new key is sealed with what a person types: without the byte order mark, the encoding and the
-/// spaces at the end that an editor put into a file, and with each accent and its letter as one
-/// character (NFC), as keyboards send them. Release 0.1 sealed keys with the bytes as they came, so
-/// those open them too.
-struct GivenPassword: Equatable {
-    /// nil if it is no text.
-    let text: [UInt8]?
-    let ways: [[UInt8]]
-
-    /// What a person typed; spaces at the end were meant, but may not have been in a file.
-    init(typed bytes: [UInt8]) {
-        let text = String(decoding: bytes, as: UTF8.self)
-        let trimmed = GivenPassword.trimmed(text)
-        self.init(text: text, [bytes, Array(trimmed.composed)])
-    }
-
-    /// The first line of a file.
-    init(file bytes: [UInt8]) {
-        let line = Array(bytes.prefix { $0 != UInt8(ascii: "\n") })
-        let raw = line.last == UInt8(ascii: "\r") ? Array(line.dropLast()) : line
-        // The lines after the first may be anything.
-        guard let text = (try? GivenText.decode(bytes)) ?? (try? GivenText.decode(raw)) else {
-            self.init(nil, ways: [raw])
-            return
-        }
-        let first = text.unicodeScalars.prefix { $0 != "\n" }
-        self.init(saved: String(first), as: raw)
-    }
-
-    /// Text that a program or an editor kept, and the bytes that release 0.1 took for it.
-    init(saved text: String, as raw: [UInt8]) {
-        let unmarked =
-            text.unicodeScalars.first == "\u{FEFF}"
-            ? String(text.unicodeScalars.dropFirst()) : text
-        let trimmed = GivenPassword.trimmed(unmarked)
-        // Spaces alone are a password, though a poor one.
-        self.init(text: trimmed.isEmpty ? unmarked : trimmed, [raw, unmarked.composed])
-    }
-
-    private init(text: String, _ others: [[UInt8]]) {
-        let composed = text.composed
-        let decomposed = Array(text.decomposedStringWithCanonicalMapping.utf8)
-        var ways: [[UInt8]] = []
-        for way in [composed] + others + [decomposed] where !ways.contains(way) {
-            ways.append(way)
-        }
-        self.init(composed, ways: ways)
-    }
-
-    private init(_ text: [UInt8]?, ways: [[UInt8]]) {
-        self.text = text
-        self.ways = ways
-    }
-
-    private static func trimmed(_ text: String) -> String {
-        var scalars = text.unicodeScalars
-        while let last = scalars.last, last.properties.isWhitespace {
-            scalars.removeLast()
-        }
-        return String(scalars)
-    }
-}
-
-extension String {
-    fileprivate var composed: [UInt8] { Array(precomposedStringWithCanonicalMapping.utf8) }
 }

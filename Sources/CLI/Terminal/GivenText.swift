@@ -1,11 +1,9 @@
-import Cryptography
 import Foundation
 
 /// What people give to a command: files, standard input, open descriptors.
 ///
 /// Nothing is read beyond the length that its kind can have, so that a film given by mistake costs
-/// neither time nor memory. Text is UTF-8; a byte order mark is no part of it, and one of UTF-16,
-/// as PowerShell writes it with `>`, is believed.
+/// neither time nor memory. Text is UTF-8; a byte order mark is no part of it.
 public enum GivenText {
     /// Far more than any file that a person writes by hand.
     public static let smallBytesMax = 1 << 20
@@ -30,14 +28,19 @@ public enum GivenText {
         try text(of: try bytes(fileOrInput: path, atMost: limit, missing: code), path)
     }
 
-    static func text(of bytes: [UInt8], _ path: String) throws(CommandError) -> String {
-        do {
-            return try decode(bytes)
-        } catch {
-            throw CommandError(
-                "file.encoding", "\(name(of: path)) is not UTF-8 text: \(error.cause)",
-                hint: "save it as UTF-8", exit: .usage)
-        }
+    /// Nil unless the bytes are UTF-8 text. NUL is valid UTF-8, but no text contains it.
+    public static func decode(_ bytes: [UInt8]) -> String? {
+        bytes.contains(0) ? nil : String(data: Data(bytes), encoding: .utf8)
+    }
+
+    /// - Throws: `file.encoding`.
+    package static func text(of bytes: [UInt8], _ path: String) throws(CommandError) -> String {
+        if let text = decode(bytes) { return text }
+        throw CommandError(
+            "file.encoding",
+            "\(name(of: path)) is not UTF-8 text: it has another encoding, or is compressed or "
+                + "binary",
+            hint: "save it as UTF-8 text; from a spreadsheet, export \"CSV UTF-8\"", exit: .usage)
     }
 
     /// The bytes of a file, or of standard input for `-`.
@@ -109,60 +112,13 @@ public enum GivenText {
             "\(name(of: path)) has \(size.map { String($0) } ?? "more than \(limit)") bytes; the "
                 + "limit is \(limit)", hint: "check that this is the right file", exit: .usage)
     }
-
-    // MARK: Decoding
-
-    public struct NoText: Error, Equatable {
-        public let cause: String
-    }
-
-    /// The text that saved bytes stand for.
-    public static func decode(_ bytes: [UInt8]) throws(NoText) -> String {
-        let text: String
-        if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
-            text = try decodeUTF16(bytes.dropFirst(2), isBigEndian: bytes[0] == 0xFE)
-        } else {
-            let rest = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes.dropFirst(3) : bytes[...]
-            guard let found = String(validating: rest, as: UTF8.self) else {
-                throw NoText(cause: place(ofFirstMistakeIn: rest))
-            }
-            text = found
-        }
-        // UTF-16 without a mark is full of them, and so is most of what is no text at all.
-        var contiguous = text
-        guard !contiguous.withUTF8({ $0.contains(0) }) else {
-            throw NoText(cause: "it contains NUL bytes, so it may be UTF-16 or binary")
-        }
-        return text
-    }
-
-    private static func decodeUTF16(
-        _ bytes: ArraySlice<UInt8>, isBigEndian: Bool
-    ) throws(NoText) -> String {
-        let units = stride(from: bytes.startIndex, to: bytes.endIndex - 1, by: 2).map { index in
-            let (first, second) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
-            return isBigEndian ? first << 8 | second : second << 8 | first
-        }
-        guard bytes.count % 2 == 0, let text = String(validating: units, as: UTF16.self) else {
-            throw NoText(cause: "it starts as UTF-16 but is not valid UTF-16")
-        }
-        return text
-    }
-
-    /// `line 3 has the byte FC`: in a file of an old code page, the first letter that is not ASCII.
-    private static func place(ofFirstMistakeIn bytes: ArraySlice<UInt8>) -> String {
-        let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        for (index, line) in lines.enumerated()
-        where String(validating: line, as: UTF8.self) == nil {
-            let byte = line.first { $0 >= 0x80 } ?? 0
-            return "line \(index + 1) contains the byte \([byte].hex.uppercased()), probably from "
-                + "a legacy code page"
-        }
-        return "it contains invalid bytes"
-    }
 }
 
 extension String {
+    /// Whether an argument, an environment variable or a typed line was not UTF-8. Swift decodes
+    /// these itself, and replaces invalid bytes with U+FFFD.
+    public var hasLostBytes: Bool { unicodeScalars.contains("\u{FFFD}") }
+
     /// Without what comes along when a word is copied: spaces, ends of lines, and characters that
     /// have no width.
     public var trimmingInvisible: String {

@@ -14,11 +14,15 @@ extension Console {
         return isAnswerYes()
     }
 
-    /// Nil without a terminal, and at the end of input.
+    /// Nil without a terminal, and at the end of input. Repeats until the answer is UTF-8.
     package static func ask(_ question: String) -> String? {
         guard isInputTerminal else { return nil }
-        prompt(question + " ")
-        return readLine()?.trimmingInvisible
+        while true {
+            prompt(question + " ")
+            guard let answer = readLine() else { return nil }
+            guard answer.hasLostBytes else { return answer.trimmingInvisible }
+            note("the answer is not UTF-8 text; set your terminal's encoding to UTF-8")
+        }
     }
 
     private static func isAnswerYes() -> Bool {
@@ -26,7 +30,7 @@ extension Console {
     }
 
     /// A line that is typed without being shown.
-    public static func readSecret(_ question: String) throws(CommandError) -> [UInt8] {
+    public static func readSecret(_ question: String) throws(CommandError) -> String {
         guard isInputTerminal else {
             throw CommandError(
                 "keys.password_needed", "a password is required, but no terminal is available",
@@ -44,6 +48,6 @@ extension Console {
             tcsetattr(STDIN_FILENO, TCSAFLUSH, &settings)
             note("")
         }
-        return Array((readLine(strippingNewline: true) ?? "").utf8)
+        return readLine() ?? ""
     }
 }

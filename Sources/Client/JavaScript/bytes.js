@@ -1,6 +1,21 @@
 // Bytes, their hashes, and their canonical encoding (BCS), as transactions and proofs have them.
 
 export const utf8 = (text) => new TextEncoder().encode(text);
+
+/**
+ * The text of a file, without its byte order mark. NUL is valid UTF-8, but no text contains it.
+ * @param {ArrayBuffer | Uint8Array} bytes
+ * @returns {string | null} null unless the bytes are UTF-8 text
+ */
+export function fromUTF8(bytes) {
+  try {
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return text.includes('\0') ? null : text;
+  } catch {
+    return null;
+  }
+}
+
 export const toHex = (bytes) => Array.from(bytes, (byte) =>
   byte.toString(16).padStart(2, '0')).join('');
 

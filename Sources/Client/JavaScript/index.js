@@ -40,6 +40,7 @@ export {
   digest,
   fromBase64,
   fromHex,
+  fromUTF8,
   hasCrypto,
   integer,
   isEqual,

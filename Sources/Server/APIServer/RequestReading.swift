@@ -2,6 +2,7 @@ import API
 import Chain
 import Codec
 import Cryptography
+import Foundation
 import HTTPTypes
 import HummingbirdCore
 import Metering
@@ -66,18 +67,8 @@ extension Request {
 }
 
 extension ByteBuffer {
-    /// A body of text, which programs on Windows save with a byte order mark, and often in UTF-16.
-    var text: String {
-        var rest = self
-        guard let mark: UInt16 = rest.readInteger(), mark == 0xFEFF || mark == 0xFFFE else {
-            return String(String(buffer: self).trimmingPrefix("\u{FEFF}"))
-        }
-        var units: [UInt16] = []
-        while let unit: UInt16 = rest.readInteger(endianness: mark == 0xFEFF ? .big : .little) {
-            units.append(unit)
-        }
-        return String(decoding: units, as: UTF16.self)
-    }
+    /// Nil unless the bytes are UTF-8.
+    var text: String? { String(bytes: readableBytesView, encoding: .utf8) }
 }
 
 extension Problem {

@@ -201,7 +201,7 @@ private struct SettingsScanner {
     /// closing bracket, or unquoted text that is not plain ASCII or looks like a date.
     var hazard: String? {
         var brackets: [Unicode.Scalar] = []
-        var position = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
+        var position = 0
         func problem(_ text: String) -> String {
             "line \(bytes[..<position].count { $0 == 0x0A } + 1): \(text)"
         }

@@ -49,13 +49,17 @@ class InvitationTests(unittest.TestCase):
         """Saves the links as a German Excel would, after a mail merge has added a column."""
         path = Path("people-links.csv")
         header, *rows = csv.reader(path.read_text("utf-8-sig").splitlines())
-        with path.open("w", encoding="cp1252", newline="") as file:
+        with path.open("w", encoding="utf-8-sig", newline="") as file:
             lines = [[*header, "Sent"], *([*row, "Ja"] for row in edit(rows))]
             csv.writer(file, delimiter=";").writerows(lines)
 
     def test_links_are_matched_to_people(self):
         ann, zoe, late = "Ann,ann@example.org,,5", "Zoë,,,4", "Late,late@example.org,,7"
         self.invite(ann, zoe)
+        links = Path("people-links.csv")
+        links.write_text(links.read_text("utf-8-sig"), "cp1252")
+        self.assertIn("CSV UTF-8", self.invite(ann, zoe, code=64))
+        links.write_text(links.read_text("cp1252"), "utf-8")
         self.resave(reversed)
         self.assertIn("paid in full", self.invite(zoe, ann, code=6))
         self.assertIn("1 row, total 7 ALT", self.invite(late, zoe, ann.replace("ann@", "ANN@")))

@@ -66,11 +66,7 @@ class Writer:
         self.quoting = self.pick(["minimal"] * 7 + ["all", "text", "none"])
         if self.separator in (ALIGNED, "="):
             self.quoting = "none"
-        self.encoding = self.pick(
-            ["utf-8"] * 8 + ["utf-8-sig"] * 3 + ["cp1252"] * 3 + ["utf-16-le", "utf-16-be"]
-        )
-        if self.encoding == "cp1252":
-            self.grouping = self.grouping.replace("\u202f", "\xa0")
+        self.encoding = self.pick(["utf-8"] * 20 + ["utf-8-sig"] * 10 + ["cp1252", "utf-16"])
         self.amounts: list[str] = []
 
     def chance(self, probability: float) -> bool:
@@ -91,11 +87,10 @@ class Writer:
             lines.insert(0, f"sep={self.separator}")
         newline = self.pick(["\n"] * 5 + ["\r\n"] * 5 + ["\r"])
         text = newline.join(lines) + newline * self.pick([0, 1, 1, 1, 3])
-        if self.encoding.startswith("utf-16"):
-            if self.chance(0.95):
-                text = "\ufeff" + text
-            else:
-                quirks.add("UTF-16 without a byte order mark")
+        if self.encoding == "cp1252" and text.encode("cp1252", "ignore").isascii():
+            self.encoding = "utf-8"
+        if not self.encoding.startswith("utf-8"):
+            self.table.defect = "not UTF-8"
         return Sheet(name, self.table, text.encode(self.encoding, "replace"), self.encoding, stated)
 
     def text(self, cell: Cell) -> str:

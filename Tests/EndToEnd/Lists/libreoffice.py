@@ -18,7 +18,6 @@ NAMESPACES = {
     "style": "urn:oasis:names:tc:opendocument:xmlns:style:1.0",
     "number": "urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0",
 }
-CHARACTER_SETS = {"utf-8": 76, "cp1252": 1, "utf-16": 65535}
 SETTINGS = """<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Setup/L10N">
 <prop oor:name="ooSetupSystemLocale"><value>{}</value></prop>
@@ -42,17 +41,17 @@ class Calc:
         user.mkdir(parents=True)
         (user / "registrymodifications.xcu").write_text(SETTINGS.format(locale))
 
-    def export(self, workbooks: list[str], separator: str, encoding: str) -> list[bytes]:
+    def export(self, workbooks: list[str], separator: str) -> list[bytes]:
         """Saves cells as shown, which is the default."""
         files = [workbook.encode() for workbook in workbooks]
-        return self._convert(files, "fods", csv_target(separator, encoding))
+        return self._convert(files, "fods", csv_target(separator))
 
     def open(self, files: list[bytes], separators: str) -> list[list[list[ImportedCell]]]:
         """Returns each file's rows."""
         return list(map(parse, self._convert(files, "csv", "fods", csv_source(separators))))
 
-    def resave(self, file: bytes, separator: str, encoding: str) -> bytes:
-        return self._convert([file], "csv", csv_target(separator, encoding), csv_source(","))[0]
+    def resave(self, file: bytes, separator: str) -> bytes:
+        return self._convert([file], "csv", csv_target(separator), csv_source(","))[0]
 
     def _convert(self, files: list[bytes], suffix: str, target: str, *flags: str) -> list[bytes]:
         work = Path(tempfile.mkdtemp(dir=self.directory))
@@ -72,8 +71,8 @@ def csv_source(separators: str) -> str:
     return f"--infilter=Text - txt - csv (StarCalc):{codes},34,76,1"
 
 
-def csv_target(separator: str, encoding: str) -> str:
-    options = f"{ord(separator)},34,{CHARACTER_SETS[encoding]},1,,0,false,true,true"
+def csv_target(separator: str) -> str:
+    options = f"{ord(separator)},34,76,1,,0,false,true,true"
     return f"csv:Text - txt - csv (StarCalc):{options}"
 
 

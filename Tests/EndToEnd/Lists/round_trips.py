@@ -19,7 +19,7 @@ from readers import MARK_NAMES, Readers, web_app
 from verdicts import examine
 
 DECIMAL_MARKS = {"en-US": ".", "de-DE": ",", "fr-FR": ",", "de-CH": "."}
-EXPORTS = [(",", "utf-8"), (";", "cp1252"), ("\t", "utf-16")]
+SEPARATORS = ",;\t"
 SHEETS_PER_EXPORT = 25
 
 AMOUNTS = ["1.125", "12.5", "1000.125", "999.999", "5000", "0.125", "1.12", "3.000001", "31.12"]
@@ -44,13 +44,13 @@ def play_all(net: Devnet, readers: Readers, seed: str) -> None:
 
 def exported_sheets(calc: Calc, seed: str) -> list[Sheet]:
     sheets = []
-    for separator, encoding in EXPORTS:
-        source = random.Random(name := f"{seed}.{calc.locale}.{encoding}")
+    for separator in SEPARATORS:
+        source = random.Random(name := f"{seed}.{calc.locale}.{ord(separator)}")
         generated = [tables.generate(source) for _ in range(SHEETS_PER_EXPORT)]
         styles = [(source.choice([0, 0, 2, 3]), source.random() < 0.6) for _ in generated]
         books = [workbook(table, *style) for table, style in zip(generated, styles, strict=True)]
-        for table, content in zip(generated, calc.export(books, separator, encoding), strict=True):
-            rows = rows_of(content.decode(encoding), separator)
+        for table, content in zip(generated, calc.export(books, separator), strict=True):
+            rows = rows_of(content.decode(), separator)
             amounts = [
                 text
                 for cells, row in zip(table.rows, rows, strict=False)
@@ -60,11 +60,9 @@ def exported_sheets(calc: Calc, seed: str) -> list[Sheet]:
             stated = calc.decimal_mark if source.random() < 0.3 else None
             if is_ambiguous(amounts) and not stated:
                 table.quirks.add("ambiguous decimal mark")
-            if any("?" in amount for amount in amounts):
-                table.quirks.add("digit grouping that the encoding lacks")
             if separator == "," and has_digits_after_amount(table, rows):
                 table.quirks.add("digits after an amount and a comma")
-            sheets.append(Sheet(f"{name}.{len(sheets)}", table, content, encoding, stated))
+            sheets.append(Sheet(f"{name}.{len(sheets)}", table, content, "utf-8", stated))
     return sheets
 
 
@@ -144,8 +142,8 @@ def resume_invitations(net: Devnet, calc: Calc) -> bytes:
         assert net.attempt(create, "--node", node).returncode != 0
     equal(len(net.items(path)) - earlier, 64)
     original = links.read_bytes()
-    export = EXPORTS[list(DECIMAL_MARKS).index(calc.locale) % len(EXPORTS)]
-    links.write_bytes(calc.resave(original, *export))
+    separator = SEPARATORS[list(DECIMAL_MARKS).index(calc.locale) % len(SEPARATORS)]
+    links.write_bytes(calc.resave(original, separator))
     assert links.read_bytes() != original
     net.output(create)
     net.attempt(create)

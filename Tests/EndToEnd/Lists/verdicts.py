@@ -32,6 +32,8 @@ def examine(readers: Readers, sheets: list[Sheet], count_for_cli: int) -> None:
 
 def as_allocations(table: Table) -> tuple[list[Payment] | None, str]:
     """The meaning and cause for a genesis, which has one asset but supports vesting."""
+    if table.defect == "not UTF-8":
+        return None, cause_of(table)
     if any(payment.asset != "alt" for payment in table.meaning):
         return None, "invalid: another asset"
     if table.erased:

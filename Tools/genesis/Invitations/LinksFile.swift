@@ -43,7 +43,8 @@ package struct LinksFile {
     ///   - isOwn: whether a link has the expected funder and chain.
     package init(reading path: String, option: String, isOwn: (InvitationLink) -> Bool) throws {
         self.path = path
-        guard let table = try? Self.table(ListFile.text(at: path, atMost: Self.bytesMax)) else {
+        let text = try ListFile.text(at: path, atMost: Self.bytesMax)
+        guard let table = try? Self.table(text) else {
             throw Self.unusable(path, option: option, "it is not a file of invitation links")
         }
         titles = table.titles

@@ -89,10 +89,9 @@ struct StatementText {
 
     /// Whether a file is a statement of this account to which nobody has added a column or a note.
     func canReplace(_ bytes: [UInt8]) -> Bool {
-        let text = Array(bytes.trimmingPrefix("\u{FEFF}".utf8))
         // Large statements exceed a list's limits, so only the first rows are compared.
         return [DelimitedText.Separator.comma, .semicolon].contains { separator in
-            let rows = (try? DelimitedText.records(in: text, separator: separator, limit: 10_000))
+            let rows = try? DelimitedText.records(in: bytes, separator: separator, limit: 10_000)
             let header = rows?.first?.cells ?? []
             return [columns, firstColumns].contains(header)
                 && (rows ?? []).allSatisfy {

@@ -176,7 +176,7 @@ extension InviteCommand {
         private func readLink() throws -> InvitationLink {
             let text =
                 linkFile == nil && Console.isInputTerminal
-                ? String(decoding: try Console.readSecret("Invitation link: "), as: UTF8.self)
+                ? try Console.readSecret("Invitation link: ")
                 : try GivenText.read(fileOrInput: linkFile ?? "-")
             guard let link = InvitationLink(text) else {
                 throw CommandError(

@@ -209,8 +209,7 @@ package struct TransactionCommand: Decodable {
 
         /// The bytes of each transaction.
         static func transactions(in bytes: [UInt8]) -> [[UInt8]] {
-            // The digits may have been saved as text of any kind; the bytes themselves are none.
-            let lines = (try? GivenText.decode(bytes))?.trimmingInvisible
+            let lines = GivenText.decode(bytes)?.trimmingInvisible
                 .split(whereSeparator: \.isWhitespace)
                 .map { [UInt8](hex: $0.lowercased()) }
             guard let lines, !lines.isEmpty, !lines.contains(nil) else { return [bytes] }

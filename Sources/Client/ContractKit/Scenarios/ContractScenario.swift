@@ -36,7 +36,7 @@ public struct ContractScenario: Sendable {
     }
 
     public init(path: String) throws(KitError) {
-        guard let text = String(validating: try Files.read(path), as: UTF8.self) else {
+        guard let text = String(bytes: try Files.read(path), encoding: .utf8) else {
             throw .file(path: path, reason: "it is not UTF-8")
         }
         self.text = text

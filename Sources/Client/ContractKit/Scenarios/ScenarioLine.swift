@@ -2,8 +2,6 @@ import Foundation
 
 /// One line of a scenario, in the parts that an update must keep apart.
 struct ScenarioLine {
-    /// Editors on Windows begin a file with a byte order mark.
-    private static let blanks = CharacterSet.whitespacesAndNewlines.union(["\u{FEFF}"])
     /// An update puts new arrows where the template has them.
     private static let arrowColumn = 48
 
@@ -16,7 +14,7 @@ struct ScenarioLine {
 
     /// Gives nil for an empty line and for a comment.
     init?(_ text: String) {
-        let content = text.trimmingCharacters(in: Self.blanks)
+        let content = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard !content.isEmpty, !content.hasPrefix("#") else { return nil }
         ending = text.hasSuffix("\r") ? "\r" : ""
         let line = text.dropLast(ending.count)
@@ -25,8 +23,8 @@ struct ScenarioLine {
             if line[index] == "\"" { isQuoted.toggle() }
             guard !isQuoted, line[index] == "→" || line[index...].hasPrefix("->") else { continue }
             let end = line.index(index, offsetBy: line[index] == "→" ? 1 : 2)
-            call = line[..<index].trimmingCharacters(in: Self.blanks)
-            expected = line[end...].trimmingCharacters(in: Self.blanks)
+            call = line[..<index].trimmingCharacters(in: .whitespacesAndNewlines)
+            expected = line[end...].trimmingCharacters(in: .whitespacesAndNewlines)
             head = String(line[..<end])
             return
         }

@@ -183,8 +183,12 @@ struct TransactionRoutes: RouteGroup {
             limit: isText ? 2 * limit + 2 : limit, within: sources.bodyTime, context)
         do {
             guard isText else { return try decode(body) }
-            let text = body.text.trimmingPrefix { $0.isWhitespace }
-            let digits = text.prefix { !$0.isWhitespace }
+            guard let text = body.text else {
+                throw Problem(
+                    .malformedTransaction, "The body is not UTF-8 text.",
+                    hint: "Save the file as UTF-8.")
+            }
+            let digits = text.drop(while: \.isWhitespace).prefix { !$0.isWhitespace }
             guard let bytes = [UInt8](hex: String(digits)) else {
                 throw Problem(
                     .malformedTransaction,
@@ -193,7 +197,7 @@ struct TransactionRoutes: RouteGroup {
             return try SignedTransaction(decoding: bytes)
         } catch let error as DecodeError {
             var problem = Problem(malformed: "a signed transaction", .malformedTransaction, error)
-            if !isText, [UInt8](hex: String(body.text.prefix(32)))?.count == 16 {
+            if !isText, [UInt8](hex: String((body.text ?? "").prefix(32)))?.count == 16 {
                 problem.hint = "Send hexadecimal digits with Content-Type: text/plain."
             }
             throw problem

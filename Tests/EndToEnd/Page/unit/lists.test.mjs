@@ -27,7 +27,7 @@ for (const vector of vectors.split('\n').filter((line) => /^[^#]/.test(line))) {
     const chosen = Object.fromEntries(
       [...choices.matchAll(/(\w+)=(\d+)/g)].map(([, role, number]) => [role, number - 1]),
     );
-    for (const text of [file, `\ufeff${expand(file, '\r\n')}`, expand(file, '\r')]) {
+    for (const text of [file, expand(file, '\r\n'), expand(file, '\r')]) {
       if (/^[\d ]+$/.test(expected)) assert.equal(amounts(text, { chosen }), expected);
       else
         assert.throws(
@@ -126,11 +126,13 @@ test('written cells cannot become formulas', () => {
   assert.deepEqual(cells, ["'=1", "'+1", "'-1", "'@a", "'=1", "a;'=1", `b",'=1`]);
 });
 
-test('UTF-16 and Windows-1252 are read, but workbooks are refused', async () => {
+test('UTF-8 is read, but other encodings and workbooks are refused', async () => {
   const read = (text, encoding, name = 'a.csv') =>
     listFileText(new File([Buffer.from(text, encoding)], name));
-  assert.equal(await read('\ufeffZoë', 'utf16le'), 'Zoë');
-  assert.equal(await read('Zoë,\x80', 'latin1'), 'Zoë,€');
-  await assert.rejects(read('Zoe', 'utf16le'), /export/);
+  assert.equal(await read('Łucja', 'utf8'), 'Łucja');
+  assert.equal(await read('\ufeffZoë', 'utf8'), 'Zoë');
+  await assert.rejects(read('\ufeffZoë', 'utf16le'), /not UTF-8.*export/);
+  await assert.rejects(read('Zoë', 'latin1'), /not UTF-8.*export/);
+  await assert.rejects(read('Zoe', 'utf16le'), /not UTF-8.*export/);
   await assert.rejects(read('a', 'utf8', 'a.XLSX'), /export/);
 });

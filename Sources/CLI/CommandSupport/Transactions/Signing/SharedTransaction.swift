@@ -92,12 +92,12 @@ extension SharedTransaction {
         let facts = try? FileManager.default.attributesOfItem(atPath: path)
         guard file != "-", facts?[.type] as? FileAttributeType == .typeRegular else { return }
         guard let old = try? SharedTransaction(file: file) else {
-            let bytes = try? GivenText.bytes(file: file, atMost: GivenText.smallBytesMax)
-            let lines = String(decoding: bytes ?? [], as: UTF8.self).split(separator: "\n")
+            let text = try? GivenText.read(file: file)
+            let lines = (text ?? "").split(separator: "\n")
             let isSigned = lines.allSatisfy {
                 (try? SignedTransaction(decoding: [UInt8](hex: String($0)) ?? [])) != nil
             }
-            guard sparesOthers || bytes == nil || !isSigned, facts?[.size] as? UInt64 != 0 else {
+            guard sparesOthers || text == nil || !isSigned, facts?[.size] as? UInt64 != 0 else {
                 return
             }
             throw CommandError(
@@ -123,13 +123,13 @@ extension SharedTransaction {
         self = shared
     }
 
-    /// Nil if the bytes are not of this format.
+    /// Nil for other text, and for a signed transaction in binary form.
     package init?(file name: String, _ bytes: [UInt8]) throws {
-        let text = (try? GivenText.decode(bytes)) ?? ""
+        guard (try? SignedTransaction(decoding: bytes)) == nil else { return nil }
+        let text = try GivenText.text(of: bytes, name)
         guard let json = try? JSON(parsing: Array(text.utf8)), json["format"]?.text == Self.format
         else {
-            let letters = String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)
-            guard letters.contains(Self.format) else { return nil }
+            guard text.contains(Self.format) else { return nil }
             throw CommandError(
                 "tx.malformed", "\(name) is truncated or has extra content",
                 hint: "ask the sender to resend it as an attachment", exit: .usage)

@@ -1,8 +1,9 @@
 // A transaction that several people sign. It comes in a file or a link, and all that is shown of it
 // is read from its bytes.
 
-import { Problem, among, atPrice, bytesOf, choose, fileText, fromBase64, fromHex, hasCrypto,
-  isGenuine, messageOf, readFile, useful, wire, withSignatures } from '../client/index.js';
+import { Problem, among, atPrice, bytesOf, choose, fileText, fromBase64, fromHex, fromUTF8,
+  hasCrypto, isGenuine, messageOf, readFile, useful, wire, withSignatures }
+  from '../client/index.js';
 import { ownersOf, learnKeys, rightsOf } from '../model/accounts/authority.js';
 import { explainShortfall, splitStorageCosts } from '../components/costs.js';
 import { date } from '../model/text/format.js';
@@ -28,10 +29,12 @@ import { needsDryRun, previewText, totals } from '../components/say.js';
 const { transactions } = client;
 
 /** Adds what a file has to what is there. */
-async function take({ state }, text) {
+async function take({ state }, bytes) {
   let file;
   try {
-    file = readFile(text(), chain);
+    const text = fromUTF8(bytes());
+    if (text === null) throw new RangeError('It is not UTF-8 text. Save it as UTF-8.');
+    file = readFile(text, chain);
   } catch ({ message }) {
     throw pageProblem('file', 'Cannot read or sign this file.', message);
   }
@@ -63,7 +66,7 @@ export async function load(page) {
   if (!state.signatures) {
     Object.assign(state, { signatures: [], dropped: [], attempts: 0 });
     if (query.has('file')) {
-      await take(page, () => new TextDecoder().decode(fromBase64(query.get('file'))))
+      await take(page, () => fromBase64(query.get('file')))
         .catch((problem) => { state.problem = problem; });
     }
   }
@@ -102,7 +105,7 @@ const doing = (page, act) => async (typed) => {
 };
 
 const upload = (page, text) => form(doing(page, async (typed) => {
-  const content = await typed.get('file').slice(0, 1 << 19).text();
+  const content = await typed.get('file').slice(0, 1 << 19).arrayBuffer();
   await take(page, () => content);
 }), text,
   field({ name: 'file', label: 'Transaction file', type: 'file', required: true }), 'plain');

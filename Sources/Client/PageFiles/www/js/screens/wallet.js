@@ -2,7 +2,7 @@
 // and the comparison with the paper. Words and seed live in the visit alone and are gone when one
 // leaves the page.
 
-import { fromHex, hasCrypto, phrases, short } from '../client/index.js';
+import { fromHex, fromUTF8, hasCrypto, phrases, short } from '../client/index.js';
 import { isKeyReplaced, rightsOf } from '../model/accounts/authority.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, newPhrase, renameKey, sealed, unsealed }
   from '../model/keys.js';
@@ -213,7 +213,9 @@ function ready(page) {
 async function secretFrom(typed) {
   const file = typed.get('file');
   if (file?.size) {
-    const found = await unsealed(await file.text(), typed.get('filePassword')).catch(() => null);
+    const text = fromUTF8(await file.arrayBuffer());
+    if (text === null) return { wrong: { file: 'The file is not UTF-8 text. Save it as UTF-8.' } };
+    const found = await unsealed(text, typed.get('filePassword')).catch(() => null);
     return found
       ?? { wrong: { file: 'Cannot decrypt this backup. Check the password and the file.' } };
   }

@@ -1,7 +1,7 @@
 // CSV (RFC 4180) with any separator and line ending. The modules in this directory follow the same
 // rules as the CLI's Sources/CLI/Terminal/Lists.
 
-import { toHex } from '../../client/index.js';
+import { fromUTF8 } from '../../client/index.js';
 
 /** @typedef {{line: number, cells: string[], multiline: string[]}} Row */
 
@@ -37,7 +37,7 @@ function separates(separator, character, next) {
  * @type {(text: string, separator: string, limit?: number) => Row[]}
  */
 export function parseCSV(given, separator, limit = Infinity) {
-  const text = `${given.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')}\n`;
+  const text = `${given.replace(/\r\n?/g, '\n')}\n`;
   const rows = [];
   /** @type {Row} */
   let row = { line: 1, cells: [], multiline: [] };
@@ -105,29 +105,17 @@ export const writeCSV = (rows) =>
   `\ufeff${rows.map((cells) => `${cells.map(escapeCell).join()}\n`).join('')}`;
 
 const FILE_BYTES_MAX = 4 << 20;
-/** The bytes 80 to 9F. Some runtimes' decoders mistake this code page for Latin-1. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** @param {File} file in UTF-8, Windows-1252, or UTF-16 with a byte order mark */
+/** @param {File} file */
 export async function listFileText(file) {
-  const unreadable = new ListError('export the spreadsheet as CSV (UTF-8)');
-  if (/\.(xlsx?|ods|numbers)$/i.test(file.name)) throw unreadable;
+  if (/\.(xlsx?|ods|numbers)$/i.test(file.name))
+    throw new ListError('export the spreadsheet as CSV UTF-8');
   if (file.size > FILE_BYTES_MAX) throw new ListError('the file is larger than 4 MiB; split it');
   const content = await file.arrayBuffer().catch(() => {
     throw new ListError('the file has changed or moved; choose it again');
   });
-  const bytes = new Uint8Array(content);
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be', efbb: 'utf-8' }[toHex(bytes.slice(0, 2))];
-  let text;
-  try {
-    text = new TextDecoder(encoding, { fatal: true }).decode(content);
-  } catch {
-    if (encoding) throw unreadable;
-    // Excel's plain CSV export. Addresses and digits are the same in every code page.
-    text = Array.from(bytes, (byte) => WINDOWS_1252[byte - 0x80] ?? String.fromCharCode(byte)).join(
-      '',
-    );
-  }
-  if (text.includes('\0')) throw unreadable;
+  const text = fromUTF8(content);
+  if (text === null)
+    throw new ListError('the file is not UTF-8 text; export the spreadsheet as CSV UTF-8');
   return text;
 }
