@@ -69,6 +69,16 @@ import Testing
         #expect(try load([zoe, yan], "--replace") == "ok" && draft == genesis)
     }
 
+    @Test func `people whose names release 0.6 garbled are not invited again`() throws {
+        let garbled = ["£ucja", "Îëåíà", "‰ÔŽq", "Zo‘", "JÃ¶rg"].map { $0 + ",,,30" }
+        let meant = ["Łucja", "Олена", "花子", "Zoë", "Jörg"].map { $0 + ",,,30" }
+        #expect(try load(garbled) == "ok")
+        let genesis = try draft
+        #expect(try load(meant) == "list.invalid")
+        #expect(try load(meant, "--replace") == "ok" && draft == genesis)
+        #expect(try load(["Марія,,,30"]) == "ok" && draft.invitations.count == 6)
+    }
+
     @Test func `a repeated import keeps the expiry`() throws {
         #expect(try load([zoe], "--expires", "180d") == "ok")
         #expect(try load([zoe], "--replace") == "ok")

@@ -83,6 +83,15 @@ class InvitationTests(unittest.TestCase):
         self.assertIn("1 row, total 5 ALT", self.invite(ann, zoe, late, new))
         self.invite(ann, zoe, late, new, code=6)
 
+    def test_names_that_release_0_6_garbled_are_not_invited_again(self):
+        def invite(name, to, code):
+            Path("polish.csv").write_text(f"name,amount\n{name},5\n", "utf-8")
+            return run(f"invite create --csv polish.csv --to {to} --from grace", code=code).stderr
+
+        invite("Łucja".encode("cp1250").decode("cp1252"), "garbled.csv", 0)
+        self.assertIn("paid in full", invite("Łucja", "garbled.csv", 6))
+        self.assertIn("Łucja: already invited", invite("Łucja", "fresh.csv", 6))
+
     def test_another_accounts_refund_funds_nobody_again(self):
         def submit(*actions):
             quiet("send", "alice", "1alt", "--from", "bob", "--save", "forged.json")

@@ -97,7 +97,13 @@ package struct LinksFile {
         // Guests without a name are interchangeable, so they match in order.
         var unmatched = Dictionary(grouping: entries.indices) { entries[$0].person }
             .mapValues { $0[...] }
-        return guests.map { unmatched[$0.person]?.popFirst() }
+        let positions = guests.map { unmatched[$0.person]?.popFirst() }
+        unmatched = unmatched.filter { !$0.value.isEmpty }
+        return zip(guests, positions).map { guest, position -> Int? in
+            guard position == nil, !unmatched.isEmpty else { return position }
+            let person = guest.misreadPeople.first { unmatched[$0] != nil }
+            return person.flatMap { unmatched[$0]?.popFirst() }
+        }
     }
 
     /// The first 20 labels, for a message.

@@ -93,7 +93,7 @@ struct InvitedPeople {
     func otherLinks(of guests: [Guest], own: [PublicKey?]) async throws -> [String?] {
         let byPerson = Dictionary(grouping: invitations, by: \.person)
         let others = zip(guests, own).map { guest, key in
-            byPerson[Self.hash(guest.person), default: []]
+            ([guest.person] + guest.misreadPeople).flatMap { byPerson[Self.hash($0), default: []] }
                 .filter { $0.key != key && !refunded.contains($0.key) }
         }
         let wanted = Set(others.joined().map { Action.invitation($0.key) })

@@ -62,6 +62,13 @@ test('a longer list funds only the rest, and keeps the links that were saved for
   await assert.rejects(open(members), { code: 'page.already_invited', runs: [first, id] });
 });
 
+test('people whose names release 0.6 garbled are not invited again', async () => {
+  const named = (...names) => names.map((name) => guest(name, name.toLowerCase()));
+  await fund(named('£ucja', 'Îëåíà', '‰ÔŽq', 'Zo‘', 'JÃ¶rg'));
+  const id = await open(named('Łucja', 'Олена', '花子', 'Zoë', 'Jörg', 'Марія'));
+  assert.deepEqual(labels(rowsIn(id)), ['Марія']);
+});
+
 const cancel = { type: 'cancelInvitation', invitation: 1 };
 const returned = (key) => [{ type: 'invitationReturned', funder: sender, key }];
 

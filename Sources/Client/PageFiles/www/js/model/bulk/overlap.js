@@ -22,6 +22,25 @@ const folded = (text) => text.normalize().toLowerCase().replace(/['\s]/g, '');
 const identityOf = ({ action, person, label }) =>
   action.to ? `${action.to} ${action.asset}` : folded(person ?? label.replace(/^Link \d+$/, ''));
 
+const ENCODINGS = ['utf-8', 'macintosh', 'shift_jis', 'gbk', 'euc-kr', 'big5', 'windows-874'];
+for (let page = 1250; page <= 1258; page++) ENCODINGS.push(`windows-${page}`);
+
+/**
+ * Releases up to 0.6 read every list that was not Unicode as Windows-1252, and stored the garbled
+ * names. Once the list is saved as UTF-8, its people must still be recognised.
+ * @param {string} stored
+ * @returns {string[]} the names that may have been meant
+ */
+function meantNames(stored) {
+  if (/^\p{ASCII}*$/u.test(stored)) return [];
+  const all = Uint8Array.from({ length: 256 }, (_, byte) => byte);
+  // Unless it streams, Node.js 22 mistakes this code page for Latin-1.
+  const letters = new TextDecoder('windows-1252').decode(all, { stream: true });
+  const bytes = Array.from(stored, (letter) => letters.indexOf(letter));
+  if (bytes.includes(-1)) return [];
+  return ENCODINGS.map((encoding) => new TextDecoder(encoding).decode(Uint8Array.from(bytes)));
+}
+
 /** @type {(rows: BulkRow[], namesOf: (row: BulkRow) => string[]) => (name: string) => BulkRow[]} */
 function indexBy(rows, namesOf) {
   const index = new Map();
@@ -44,12 +63,15 @@ function finderOf(rows) {
     if (other.action.to || !identity) return byIdentity(identity);
     // A list may gain or lose its e-mail column, or correct an address. A namesake is another
     // person only if the list has both.
-    const corrected = byIdentity(identity).length ? [] : byLabel(folded(other.label));
+    const isListed = byIdentity(identity).length > 0;
+    const corrected = isListed ? [] : byLabel(folded(other.label));
+    const meant = isListed ? [] : [other.label, other.person ?? ''].flatMap(meantNames).map(folded);
+    const misread = meant.flatMap((name) => [...byIdentity(name), ...byLabel(name)]);
     const aliases =
       other.person === undefined
         ? byCell(identity)
         : [...byLabel(identity), ...byIdentity(folded(other.label)), ...corrected];
-    return [...new Set([...byIdentity(identity), ...aliases])];
+    return [...new Set([...byIdentity(identity), ...aliases, ...misread])];
   };
 }
 
