@@ -1,6 +1,7 @@
 import Foundation
 import GenesisTool
 import Node
+import Terminal
 import Testing
 
 @testable import CommandSupport
@@ -10,6 +11,13 @@ import Testing
 @Suite struct ProfileTests {
     private let expected = Profile(node: "http://127.0.0.1:7071", from: "alice")
 
+    private func read(_ text: String) throws -> Profile {
+        let folder = try ScratchFolder()
+        defer { withExtendedLifetime(folder) {} }
+        try Data(text.utf8).write(to: URL(fileURLWithPath: Profile.file(home: folder.path)))
+        return try Profile.read(home: folder.path)
+    }
+
     @Test(arguments: [
         "node = \"http://127.0.0.1:7071\"\nfrom = \"alice\"\n",
         "# mine\r\nnode = \"http://127.0.0.1:7071\"\r\nfrom = \"alice\"\r\n",
@@ -17,7 +25,17 @@ import Testing
         "\u{FEFF}node='http://127.0.0.1:7071' # the second\n\n  from  =  'alice'",
     ])
     func `a profile is read however its lines end`(_ text: String) throws {
-        #expect(try Profile(text) == expected)
+        #expect(try read(text) == expected)
+    }
+
+    @Test func `the profiles that releases stored load`() throws {
+        let node = "http://127.0.0.1:21800"
+        #expect(try read("node = \"\(node)\"\n") == Profile(node: node))
+        #expect(
+            try read("node = \"\(node)\"\nfrom = \"@validators\"\nprefix = \"alth\"\n")
+                == Profile(node: node, from: "@validators", prefix: "alth"))
+        let login = #"https://zoë:a\tb'#=@[::1]:7070"#
+        #expect(try read("node = \"\(login)\"\n").node == login)
     }
 
     @Test(
@@ -39,20 +57,14 @@ import Testing
 
     @Test(
         arguments: [
-            ("\nnod = \"x\"", 2, "did you mean `node`?"), ("node =", 1, "quote"),
-            ("node = \"x", 1, "quote"), ("node = \"x\" y", 1, "unexpected text"),
-            ("[node]", 1, "quote"),
+            ("\nnod = \"x\"", "did you mean `node`?"), ("\nnode =", "line 2"),
+            ("node = \"x", "line 1"), ("node = \"x\" y", "line 1"), ("[[[", "line 1"),
+            ("[node]", "quoted string"), ("from = 'a'\nfrom = 'b'", "line 2"),
         ])
-    func `what is no setting is named with its line`(
-        _ text: String, _ line: Int, _ part: String
-    ) {
-        do {
-            _ = try Profile(text)
-            Issue.record("it was read")
-        } catch {
-            #expect(error.line == line)
-            #expect(error.problem.contains(part))
-        }
+    func `a mistake in a profile is named`(_ text: String, _ part: String) {
+        let error = #expect(throws: CommandError.self) { _ = try read(text) }
+        #expect(error?.code == "profile.invalid")
+        #expect(error?.message.contains(part) == true)
     }
 
     @Test func `writing a profile keeps the comments`() throws {
@@ -60,11 +72,11 @@ import Testing
         let text = expected.written(into: before)
         #expect(
             text == "# mine\nnode = \"http://127.0.0.1:7071\"\n\n# end\nfrom = \"alice\"\n")
-        #expect(try Profile(text) == expected)
+        #expect(try read(text) == expected)
         #expect(Profile(from: "alice").written(into: text) == "# mine\n\n# end\nfrom = \"alice\"\n")
         let oak = Profile(from: "alice", prefix: "oak")
         #expect(oak.written(into: "") == "from = \"alice\"\nprefix = \"oak\"\n")
-        #expect(try Profile(oak.written(into: text)) == oak)
+        #expect(try read(oak.written(into: text)) == oak)
     }
 }
 

@@ -1,4 +1,4 @@
-/// What is wrong at a line of a text that a person wrote: a profile, or a scenario.
+/// What is wrong at a line of a scenario.
 package struct LineError: Error, Equatable {
     package let line: Int
     package let problem: String

@@ -40,58 +40,25 @@ package struct Profile: Equatable {
             return try Profile(text)
         } catch {
             throw CommandError(
-                "profile.invalid", "\(file), line \(error.line): \(error.problem)",
+                "profile.invalid", "\(file): \(printable(error.description))",
                 hint: "expected lines such as from = \"alice\", as written by "
                     + "`\(NextCommand.text(["profile", "set", "--from", "NAME"], isOfHome: true))`",
                 exit: .usage)
         }
     }
 
-    /// However the editor ends them, and without the mark that some put before a text.
-    private static func lines(of text: String) -> [Substring] {
-        let text = text.unicodeScalars.first == "\u{FEFF}" ? String(text.dropFirst()) : text
-        return text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-    }
-
-    /// A key and its value; nil for a line without one.
-    private static func entry(
-        _ line: Substring, number: Int
-    ) throws(LineError) -> (key: String, value: String)? {
-        let line = line.trimmingCharacters(in: .whitespaces)
-        guard !line.isEmpty, !line.hasPrefix("#") else { return nil }
-        let parts = line.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            .map { $0.trimmingCharacters(in: .whitespaces) }
-        guard parts.count == 2, let quote = parts[1].first else {
-            throw LineError(line: number, problem: "expected a key and a quoted value")
-        }
-        let value: Substring
-        var rest: Substring
-        if quote == "\"" || quote == "'" {
-            value = parts[1].dropFirst().prefix { $0 != quote }
-            rest = parts[1].dropFirst(value.count + 1)
-            guard rest.popFirst() == quote else {
-                throw LineError(line: number, problem: "the closing quote is missing")
-            }
-        } else {
-            // Release 0.1 took values without quotes.
-            value = parts[1].prefix { !$0.isWhitespace }
-            rest = parts[1].dropFirst(value.count)
-        }
-        rest = rest.drop(while: \.isWhitespace)
-        guard rest.isEmpty || rest.hasPrefix("#") else {
-            throw LineError(line: number, problem: "unexpected text after the value")
-        }
-        return (parts[0], String(value))
+    private static func lines(of text: String) -> [String] {
+        text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map(String.init)
     }
 
     /// A file's text with this profile in it; comments stay.
     package func written(into text: String) -> String {
         var values = ["node": node, "from": from, "prefix": prefix]
         var lines: [String] = []
-        for (index, line) in Profile.lines(of: text).enumerated() {
-            let entry = try? Profile.entry(line, number: index + 1)
-            guard let key = entry?.key, let value = values.removeValue(forKey: key) else {
-                lines.append(String(line))
+        for line in Profile.lines(of: text) {
+            let key = String(line.prefix { $0 != "=" }.filter { $0.isLetter || $0 == "#" })
+            guard let value = values.removeValue(forKey: key) else {
+                lines.append(line)
                 continue
             }
             if let value { lines.append("\(key) = \"\(value)\"") }
@@ -120,18 +87,17 @@ package struct Profile: Equatable {
 }
 
 extension Profile {
-    init(_ text: String) throws(LineError) {
-        for (index, line) in Profile.lines(of: text).enumerated() {
-            guard let (key, value) = try Profile.entry(line, number: index + 1) else { continue }
-            switch key {
-            case "node": node = value
-            case "from": from = value
-            case "prefix": prefix = value
-            default:
-                let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
-                throw LineError(
-                    line: index + 1, problem: "unknown setting `\(key)`" + (near ?? ""))
-            }
+    init(_ text: String) throws(ConfigurationError) {
+        // Stored profiles can have values without quotes, and never escape a backslash.
+        let entry = /^\s*(\w+)\s*=\s*(?:"([^"]*)"|([^\s"'#]\S*))/
+        let lines = Profile.lines(of: text).map { line in
+            line.replacing(entry) { "\($0.1) = " + SettingsFile.quoted(String($0.2 ?? $0.3 ?? "")) }
         }
+        let values = try SettingsFile.strings(of: lines.joined(separator: "\n"))
+        if let key = Set(values.keys).subtracting(Profile.keys).min() {
+            let near = didYouMean(key, in: Profile.keys).map { "; " + $0 }
+            throw ConfigurationError(problems: ["unknown setting `\(key)`" + (near ?? "")])
+        }
+        self.init(node: values["node"], from: values["from"], prefix: values["prefix"])
     }
 }

@@ -10,18 +10,7 @@ package enum SettingsFile {
 
     /// Each key as `section.name` with its value as text; lists are separated by commas.
     package static func entries(of toml: String) throws(ConfigurationError) -> [(String, String)] {
-        try checkHeaders(of: toml)
-        if let problem = SettingsScanner(Array(toml.utf8)).hazard {
-            throw ConfigurationError(problems: [problem])
-        }
-        let root: TOMLTable
-        do {
-            root = try TOMLTable(string: toml)
-        } catch let error as TOMLParseError {
-            throw ConfigurationError(problems: ["\(error.source.begin): \(error.description)"])
-        } catch {
-            throw ConfigurationError(problems: ["invalid TOML: \(error)"])
-        }
+        let root = try table(of: toml)
         var entries: [(String, String)] = []
         var problems: [String] = []
         for section in root.keys.sorted() {
@@ -43,6 +32,33 @@ package enum SettingsFile {
         }
         guard problems.isEmpty else { throw ConfigurationError(problems: problems) }
         return entries
+    }
+
+    /// The strings of a file without sections, such as `client.toml`.
+    package static func strings(of toml: String) throws(ConfigurationError) -> [String: String] {
+        let root = try table(of: toml)
+        var strings: [String: String] = [:]
+        for key in root.keys.sorted() {
+            guard let string = root[key]?.string else {
+                throw ConfigurationError(problems: ["\(key): expected a quoted string"])
+            }
+            strings[key] = string
+        }
+        return strings
+    }
+
+    private static func table(of toml: String) throws(ConfigurationError) -> TOMLTable {
+        try checkHeaders(of: toml)
+        if let problem = SettingsScanner(Array(toml.utf8)).hazard {
+            throw ConfigurationError(problems: [problem])
+        }
+        do {
+            return try TOMLTable(string: toml)
+        } catch let error as TOMLParseError {
+            throw ConfigurationError(problems: ["\(error.source.begin): \(error.description)"])
+        } catch {
+            throw ConfigurationError(problems: ["invalid TOML: \(error)"])
+        }
     }
 
     /// What a value says, with quotes or without; nil for values that no setting has.
