@@ -32,13 +32,21 @@ import Testing
                 == ["at", "2026-11-21 16:40:12 UTC,", "in", "2m"])
     }
 
-    @Test func `a command is never broken`() {
+    @Test func `a hint's command is never broken`() {
         let line = "8 ALT to alice, by: althing gov claim 1 --from alice"
-        let lines = FittedText.lines(line, width: 30)
+        let lines = FittedText.lines(line, width: 30, isHint: true)
         #expect(lines.last == "althing gov claim 1 --from alice")
         #expect(
-            FittedText.words(of: "see `althing gov params` or ask")
+            FittedText.words(of: "see `althing gov params` or ask", isHint: true)
                 == ["see", "`althing gov params`", "or", "ask"])
+    }
+
+    @Test func `a name in a hint is no command`() {
+        let line = #"to repay "the althing of `us and them" in full: althing gov claim 1"#
+        #expect(
+            FittedText.lines(line, width: 20, isHint: true) == [
+                #"to repay "the"#, "althing of `us and", #"them" in full:"#, "althing gov claim 1",
+            ])
     }
 
     @Test func `a word wider than the terminal stands whole on a line of its own`() {

@@ -114,6 +114,25 @@ import Testing
         #expect(rows.count == 2 && rows[1].hasPrefix("… "))
     }
 
+    @Test(arguments: ["althing", "rm", "`althing", "`any"])
+    func `no word makes a user's text a command`(word: String) {
+        func rows(_ word: String) -> [String] {
+            let text = "Let \(word) " + String(repeating: "meet by the lake ", count: 6) + "again"
+            let table = TextTable(["id", "title", "status"], rows: [["1", text, "voting"]])
+            return Renderer(columns: 60).render([
+                .title(text), .field("memo", text), .sentence(text), .text(text), .table(table),
+            ])
+        }
+        let other = String(repeating: "z", count: word.count)
+        #expect(rows(word) == rows(other).map { $0.replacing(other, with: word) })
+    }
+
+    @Test func `a hint is shown as it must be pasted`() {
+        let command = "althing node start --home '/srv/two  spaces'"
+        let rows = Renderer(columns: 30).render([.field("fix", command).hint])
+        #expect(rows == ["  Fix  " + command])
+    }
+
     @Test func `an excerpt says how much is left`() {
         let rows = Renderer().render([.quote("a\n\nb\nc\nd", linesMax: 2)])
         #expect(rows == ["  > a", "  > b", "  (2 more lines)"])
@@ -122,7 +141,7 @@ import Testing
     @Test func `text without spaces wraps, but a command moves left instead`() {
         let rows = Renderer(columns: 30).render([
             .field("title", String(repeating: "界", count: 20)),
-            .field("fix", "althing gov claim 1234 -y"),
+            .field("fix", "althing gov claim 1234 -y").hint,
         ])
         #expect(rows.allSatisfy { $0.columnCount <= 30 })
         #expect(rows.suffix(2) == ["  Fix", "     althing gov claim 1234 -y"])

@@ -76,6 +76,18 @@ import Testing
             })
     }
 
+    @Test(arguments: [80, nil] as [Int?])
+    func `the summary shows the quorums as a table`(columns: Int?) throws {
+        let summary = try GenesisCommand.Check.parse([]).summary(of: GenesisSample.genesis)
+        let rows = Renderer(columns: columns).render(summary)
+        #expect(!rows.contains { $0.contains("␣") })
+        let table = rows.drop { !$0.hasPrefix("TRACK ") }.prefix { !$0.isEmpty }
+        let column = try #require(table.first?.components(separatedBy: "STAKE").first).count
+        #expect(table.count == Track.allCases.count + 1)
+        #expect(table.dropFirst().allSatisfy { $0.prefix(column).hasSuffix("  ") })
+        #expect(table.dropFirst().allSatisfy { $0.dropFirst(column).first?.isNumber == true })
+    }
+
     @Test func `accounts are compared by address`() {
         func list(_ names: String) -> JSON {
             .array(names.map { JSON.object(["address": .string(String($0))]) })

@@ -25,6 +25,14 @@ extension GenesisCommand {
             defer { warnOfOutdatedLinks(genesis) }
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }
+            Console.write(summary(of: genesis))
+            guard genesis.continuation == nil else { return }
+            for warning in GenesisAdvice(genesis).warnings {
+                Console.note("warning: " + warning)
+            }
+        }
+
+        func summary(of genesis: Genesis) -> [Line] {
             var lines = [Line.field("chain", "\(genesis.chainID) (\(genesis.kind.name))")]
             if !genesis.community.name.isEmpty {
                 lines.append(.field("community", printable(genesis.community.name)))
@@ -40,14 +48,10 @@ extension GenesisCommand {
                     .field("continues", "\(old.genesisHash)"),
                     .field("after", "block \(old.height), with its full state"),
                 ]
-                return Console.write(lines + genesis.restartSummary + [hash])
+                return lines + genesis.restartSummary + [hash]
             }
             let advice = GenesisAdvice(genesis)
-            Console.write(
-                lines + holders(of: genesis, advice) + voters(of: genesis, advice) + [hash])
-            for warning in advice.warnings {
-                Console.note("warning: " + warning)
-            }
+            return lines + holders(of: genesis, advice) + voters(of: genesis, advice) + [hash]
         }
 
         private func holders(of genesis: Genesis, _ advice: GenesisAdvice) -> [Line] {
@@ -76,9 +80,8 @@ extension GenesisCommand {
                 lines.append(.field("capacity", "the validators have room for \(room) more stake"))
             }
             lines += Self.firstVotes(of: genesis) + [.field("turnout", advice.turnout)]
-            lines += electorate.trackTable.map(Line.more)
             let risk = genesis.treasuryRisk(stake: (genesis.bonds ?? []).clampedSum, "at launch")
-            return lines + [.field("risk", risk)]
+            return lines + [.field("risk", risk), .gap, .table(electorate.trackTable), .gap]
         }
 
         /// Only the coordinator has the links file, so its absence is no fault.

@@ -55,7 +55,7 @@ struct Electorate {
             + "\(PercentText.print(operators.value, of: total)) of the votes"
     }
 
-    var trackTable: [String] {
+    var trackTable: TextTable {
         let rows = Track.allCases.map { track in
             let (power, fewest, most) = quorum(of: track)
             return [
@@ -63,7 +63,7 @@ struct Electorate {
                 fewest == most ? "\(most)" : "\(fewest) to \(most)",
             ]
         }
-        return TextTable(["track", "turnout", "stake", "voters needed"], rows: rows).lines
+        return TextTable(["track", "turnout", "stake", "voters needed"], rows: rows)
     }
 
     var json: JSON {

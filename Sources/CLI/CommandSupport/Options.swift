@@ -196,7 +196,7 @@ package final class WriteOptions: ParsableArguments {
     /// Writes lines for the person, unless only the id is wanted.
     package func note(_ lines: [Line]) { client.output.note(lines) }
 
-    package func note(_ text: String...) { note(text.map(Line.text)) }
+    package func note(_ text: String...) { note(text.map { Line.text($0).hint }) }
 
     /// The flag's, or the profile's.
     package func from() throws -> String {

@@ -55,9 +55,9 @@ public enum Console {
     }
 
     /// Writes a line for the person, not for the program that reads the result; over several if it
-    /// is wider than the terminal.
+    /// is wider than the terminal. It counts as a hint, so show a user's text as a `Line` instead.
     public static func note(_ line: String) {
-        FittedText.lines(line, width: errorWidth).forEach(log)
+        FittedText.lines(line, width: errorWidth, isHint: true).forEach(log)
     }
 
     /// Writes a line of a log, which stays one line.
@@ -77,8 +77,9 @@ public enum Console {
     public static func report(_ error: CommandError) {
         // Who closed its end knows why, and wants no more.
         guard error.exit != .readerLeft else { return }
-        error.description.split(separator: "\n", omittingEmptySubsequences: false)
-            .forEach { note(String($0)) }
+        FittedText.lines(CommandError(error.code, error.message).description, width: errorWidth)
+            .forEach(log)
+        if let hint = error.hint { note("hint: " + hint) }
     }
 
     /// Writes a question without ending its line.

@@ -2,29 +2,34 @@ import Foundation
 
 /// Text for a terminal that breaks between words.
 ///
-/// A number stays with its unit. A command, an address or a hash stays on one line, because it
-/// could not be pasted otherwise; a terminal rejoins a line that it wrapped itself.
+/// A number stays with its unit. An address, a hash or a hint's command stays on one line, because
+/// it could not be pasted otherwise; a terminal rejoins a line that it wrapped itself.
 public enum FittedText {
     /// Continuation lines keep the first line's indentation.
     ///
-    /// - Parameter width: the columns of the terminal; nil for no limit.
-    public static func lines(_ line: String, width: Int?) -> [String] {
+    /// - Parameters:
+    ///   - width: the columns of the terminal; nil for no limit.
+    ///   - isHint: whether it is the program's own advice. No other text contains commands.
+    public static func lines(_ line: String, width: Int?, isHint: Bool = false) -> [String] {
         guard let width, line.columnCount > width else { return [line] }
         return line.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
             let margin = String(
                 repeating: " ", count: min(width / 2, part.prefix { $0 == " " }.count))
             return lines(
                 String(part.dropFirst(margin.count)), after: margin, indent: margin.count,
-                width: width)
+                width: width, isHint: isHint)
         }
     }
 
     /// Text that starts after `label`, and continues at `indent`.
-    static func lines(_ text: String, after label: String, indent: Int, width: Int?) -> [String] {
+    static func lines(
+        _ text: String, after label: String, indent: Int, width: Int?, isHint: Bool
+    ) -> [String] {
         let width = width ?? .max
         var rows = text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { part in
             let room = width - max(indent, label.columnCount)
-            return part.columnCount <= room ? [String(part)] : wrapped(String(part), width: room)
+            return part.columnCount <= room
+                ? [String(part)] : wrapped(String(part), width: room, isHint: isHint)
         }[...]
         // A row that cannot break moves left as far as it must, but never up to the labels.
         func margin(for row: String) -> Int {
@@ -41,12 +46,12 @@ public enum FittedText {
     }
 
     /// Rows of whole words. Only what users paste may be wider than a row.
-    static func wrapped(_ text: String, width: Int) -> [String] {
+    static func wrapped(_ text: String, width: Int, isHint: Bool = false) -> [String] {
         var rows: [String] = []
         var row = ""
         // A user's blank characters must not indent a row, so that it looks like a field.
         let spaced = String(text.map { $0.isBlank ? " " : $0 })
-        let pieces = words(of: spaced).flatMap { word in
+        let pieces = words(of: spaced, isHint: isHint).flatMap { word in
             word.columnCount <= width || isPasted(word) ? [word] : broken(word, width: width)
         }
         for word in pieces {
@@ -96,9 +101,7 @@ public enum FittedText {
         guard word.contains(where: \.isWhitespace) else {
             return word.contains("/") || word.allSatisfy(\.isASCII)
         }
-        let isCommand = isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
-        // Wide gaps could imitate a field where the terminal wraps the line.
-        return isCommand && !word.contains(/\s\s/)
+        return isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
     }
 
     /// The programs that hints name.
@@ -106,24 +109,28 @@ public enum FittedText {
         ["althing", Shell.program, "chmod", "chown", "mv", "rm", "timedatectl"].contains(word)
     }
 
-    /// What must not be broken: words, numbers with what follows them, and commands, which stand in
-    /// back-ticks or go on to the end of the line.
-    static func words(of text: String) -> [String] {
+    /// What must not be broken: words, numbers with what follows them, and a hint's commands, which
+    /// stand in back-ticks or go on to the end of the line.
+    static func words(of text: String, isHint: Bool = false) -> [String] {
         /// A date with its time has three parts; a row of many numbers may be broken.
         let numberPartsMax = 3
         var words: [String] = []
         var numberParts = 0
         var isQuoted = false
         var isCommand = false
+        var isInName = false
         for part in text.split(separator: " ", omittingEmptySubsequences: false).map(String.init) {
+            // A hint puts a user's name in double quotes.
+            let isOwn = isHint && !isInName && !part.contains("\"")
+            if part.count(where: { $0 == "\"" }) % 2 == 1 { isInName.toggle() }
             if isQuoted || isCommand || (1..<numberPartsMax).contains(numberParts) {
                 words[words.count - 1] += " " + part
             } else {
                 words.append(part)
-                isCommand = isProgram(part)
+                isCommand = isOwn && isProgram(part)
                 numberParts = 0
             }
-            if part.count(where: { $0 == "`" }) % 2 == 1 { isQuoted.toggle() }
+            if isOwn || isQuoted, part.count(where: { $0 == "`" }) % 2 == 1 { isQuoted.toggle() }
             let isNumber = part.first?.isNumber == true && part.last?.isPunctuation == false
             // A group of digits continues its number.
             let isGroup = numberParts > 0 && part.prefix(while: \.isDigit).count == 3

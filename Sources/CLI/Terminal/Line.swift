@@ -17,6 +17,7 @@ public struct Line: Sendable {
     public let value: String
     var style = Span.Style.plain
     var isVerbose = false
+    var isHint = false
 
     public static let gap = text("")
 
@@ -71,6 +72,14 @@ public struct Line: Sendable {
     }
 
     public static func table(_ table: TextTable) -> Line { Line(content: .table(table), value: "") }
+
+    /// The same line as the program's own advice: its commands can be pasted, because they are
+    /// neither wrapped nor guarded like a user's text.
+    public var hint: Line {
+        var line = self
+        line.isHint = true
+        return line
+    }
 
     /// The same line, shown only with `--verbose`.
     public var verbose: Line { verbose(if: true) }

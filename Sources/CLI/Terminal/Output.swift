@@ -66,7 +66,7 @@ public struct OutputOptions: ParsableArguments, Sendable {
         if !quiet { Console.note(lines, after: earlier, isVerbose: verbose) }
     }
 
-    public func note(_ text: String...) { note(text.map(Line.text)) }
+    public func note(_ text: String...) { note(text.map { Line.text($0).hint }) }
 
     /// Prints one value that must not appear elsewhere, or must not be lost.
     ///

@@ -51,12 +51,13 @@ public struct Renderer: Sendable {
             let text = columns == nil ? value : mark + Self.capitalized(value)
             let widest = text.reduce(0) { $0 + $1.columnCountMax }
             guard line.style == .strong, let columns, widest > columns else {
-                return FittedText.lines(text, width: columns).map { painted($0, line.style) }
+                return FittedText.lines(text, width: columns, isHint: line.isHint)
+                    .map { painted($0, line.style) }
             }
             // A title ends with a user's text, so its further rows are marked.
             return FittedText.broken(text, width: columns - 2).enumerated()
                 .map { painted(($0 == 0 ? "" : "… ") + $1, line.style) }
-        case .text: return FittedText.lines(value, width: columns)
+        case .text: return FittedText.lines(value, width: columns, isHint: line.isHint)
         case .verbatim: return [value]
         case .field(let label, let cells):
             let name = printable(columns == nil ? label : Self.capitalized(label))
@@ -64,15 +65,16 @@ public struct Renderer: Sendable {
             var start = margin + name + padding + Self.gap
             var (text, indent) = (value[...], margin.count + labelWidth + Self.gap.count)
             // The last cell wraps in its own column, unless that is narrow.
-            let last = printableCell(cells.last ?? "")
+            let last = line.printableCell(cells.last ?? "")
             let leading = value.dropLast(last.count)
             if !last.isEmpty, value.hasSuffix(last), let columns,
                 indent + leading.columnCount <= columns / 3
             {
                 (start, text, indent) = (start + leading, last[...], indent + leading.columnCount)
             }
-            return FittedText.lines(String(text), after: start, indent: indent, width: columns)
-                .map { painted($0, line.style) }
+            return FittedText.lines(
+                String(text), after: start, indent: indent, width: columns, isHint: line.isHint
+            ).map { painted($0, line.style) }
         case .quote(let linesMax):
             return quoted(line.value, linesMax: linesMax).map { Self.gap + $0 }
         case .table(let table):
@@ -98,7 +100,7 @@ public struct Renderer: Sendable {
         var values: [String] = []
         var rest = lines[...]
         while let first = rest.first {
-            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map(printableCell) }
+            let grid = rest.prefix { $0.cells.count > 1 }.map { $0.cells.map($0.printableCell) }
             values += grid.isEmpty ? [first.printableValue] : aligned(grid)
             rest = rest.dropFirst(max(1, grid.count))
         }
@@ -128,9 +130,11 @@ public struct Renderer: Sendable {
     }
 }
 
-private func printableCell(_ text: String) -> String { FittedText.markingGaps(printable(text)) }
-
 extension Line {
+    fileprivate func printableCell(_ text: String) -> String {
+        isHint ? printable(text) : FittedText.markingGaps(printable(text))
+    }
+
     fileprivate var isGap: Bool { if case .text = content { value.isEmpty } else { false } }
 
     /// Only plain text can have several lines.

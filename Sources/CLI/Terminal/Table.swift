@@ -36,7 +36,7 @@ public struct TextTable: Sendable {
     private func layout(width: Int) -> [Int] {
         let natural = widths { [$0] }
         guard Self.total(natural) > width else { return natural }
-        let minimum = zip(natural, widths(FittedText.words)).map { cell, word in
+        let minimum = zip(natural, widths { FittedText.words(of: $0) }).map { cell, word in
             max(word, min(cell, Self.readableWidth, width / 2))
         }
         var best = (height: Int.max, widths: natural)

@@ -198,10 +198,11 @@ extension GenesisCommand {
             ])
             // A self-bond is new tokens, and its operator chooses the amount.
             for entry in genesis.validators where entry.selfBond != plan.selfBond {
-                Console.note(
+                let warning =
                     "warning: \(printable(entry.moniker)) takes a self-bond of "
-                        + "\(genesis.print(entry.selfBond)) instead of the planned "
-                        + genesis.print(plan.selfBond))
+                    + "\(genesis.print(entry.selfBond)) instead of the planned "
+                    + genesis.print(plan.selfBond)
+                Console.note([.text(warning)])
             }
             if genesis.hasMainnetRules, genesis.time.advanced(by: Milliseconds.hour) < .now {
                 Console.note("warning: the launch time has passed; --time changes it")
@@ -210,7 +211,7 @@ extension GenesisCommand {
         }
 
         private func show(_ lines: [String]) {
-            Console.write(lines.map(Line.text))
+            Console.write(lines.map { Line.text($0).hint })
         }
     }
 }

@@ -148,6 +148,6 @@ extension GenesisCommand.AddAccounts {
         let flags = options.flag + (links.map { ["--links", $0] } ?? [])
         let next = Shell.command(["genesis", "links", "--page", "URL"] + flags)
         return [total] + amounts.extremes(genesis.print).map { Line.field("links", $0) }
-            + [.sentence("once the genesis is final, complete the links: \(next)")]
+            + [.sentence("once the genesis is final, complete the links: \(next)").hint]
     }
 }

@@ -36,12 +36,13 @@ struct AccountText {
                 "--keys", keys.joined(separator: ","), "--threshold", "\(agreed.threshold)",
             ]
             let take = NextCommand.text(["account", "authority"] + words, from: [name])
-            lines.append(.sentence("if you requested this, apply it now: \(take)"))
+            lines.append(.sentence("if you requested this, apply it now: \(take)").hint)
         }
         if account.isChanging {
             let stop = NextCommand.text(["account", "stop"], from: [name])
             lines.append(
-                .sentence("if you did not request this, contact your guardians and run: \(stop)"))
+                .sentence("if you did not request this, contact your guardians and run: \(stop)")
+                    .hint)
         }
         return lines.isEmpty ? [] : lines + [.gap]
     }
@@ -125,7 +126,7 @@ struct AccountText {
             else { continue }
             let name = names.argument(ward)
             lines.append(.warning("\(name), which may have a pending key change:", label: "GUARDS"))
-            lines.append(.more(NextCommand.text(["account", "show", name])))
+            lines.append(.more(NextCommand.text(["account", "show", name])).hint)
         }
         return lines.isEmpty ? [] : lines + [.gap]
     }

@@ -22,7 +22,7 @@ enum ClaimableDeposits {
                 continue
             }
             let claim = NextCommand.text(["gov", "claim", "\(proposal.id)"], from: [signer])
-            lines.append(.sentence("to reclaim a deposit: " + claim))
+            lines.append(.sentence("to reclaim a deposit: " + claim).hint)
         }
         return lines
     }

@@ -67,7 +67,7 @@ struct FormerKeys {
                 Line.warning(
                     "still signs for \(names.long(address)); if you know that multisig, run:",
                     label: "OLD KEY"),
-                .more(NextCommand.text(words, from: [names.argument(address)])),
+                .more(NextCommand.text(words, from: [names.argument(address)])).hint,
             ]
         }
         return lines

@@ -96,7 +96,7 @@ package struct CommitteeCommand: ParsableCommand {
             let motions = try await client.motions(of: found.value, includingEnded: all)
             let names = await options.names(in: motions.map(\.author), client, chain)
             if options.showsNames {
-                Console.note("\(found.value.markedName), \(printable(found.address))")
+                Console.note([.text("\(found.value.markedName), \(printable(found.address))")])
             }
             let shown = options.showsNames ? motions.suffix(50).map(\.value) : []
             let outlooks = await client.outlooks(of: shown)

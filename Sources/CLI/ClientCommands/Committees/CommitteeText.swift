@@ -41,7 +41,7 @@ struct CommitteeText {
                     "a proposal to change its members must meet the voting rules of: "
                         + printable(tracks.joined(separator: ", "))),
             ]
-            lines += delayText(committee).map { [Line.field("delay", $0)] } ?? []
+            lines += delayText(committee).map { [Line.field("delay", $0).hint] } ?? []
         }
         if committee.frozen {
             lines.append(.warning("it has fewer members than its threshold", label: "FROZEN"))

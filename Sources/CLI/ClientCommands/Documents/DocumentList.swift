@@ -30,7 +30,7 @@ struct DocumentList {
             return [
                 .field("document", "\(printable(entry.document.name)), \(state)"),
                 .more("root \(entry.document.root)").verbose,
-                .more(fetch(index)),
+                .more(fetch(index)).hint,
             ]
         }
     }

@@ -157,7 +157,7 @@ package struct GovernanceCommand: ParsableCommand {
                 excuse: { results in try await excuse(results, builder.client) })
             guard options.client.showsNames, !results.isEmpty else { return }
             let watch = NextCommand.text(["gov", "watch", "\(id)"])
-            options.note([.sentence("to follow the vote: " + watch)])
+            options.note([.sentence("to follow the vote: " + watch).hint])
         }
 
         /// In an election, an unknown choice is probably a candidate.

@@ -16,7 +16,7 @@ struct NextText {
 
     /// - Parameter depositors: of an ended proposal, whose deposits are still there.
     func lines(_ proposal: ProposalJSON, depositors: [DepositorJSON]? = nil) -> [Line] {
-        steps(proposal, depositors).map { .sentence($0) }
+        steps(proposal, depositors).map { .sentence($0).hint }
     }
 
     private func steps(_ proposal: ProposalJSON, _ depositors: [DepositorJSON]?) -> [String] {

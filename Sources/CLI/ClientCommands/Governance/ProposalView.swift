@@ -209,11 +209,11 @@ struct ProposalView {
         var lines: [Line] = []
         if let count = proposal.revisions?.count.value, count > 1 {
             let command = NextCommand.text(["gov", "diff", "\(proposal.id)"])
-            lines.append(.field("revision", "\(count): \(command)"))
+            lines.append(.field("revision", "\(count): \(command)").hint)
         }
         if let count = proposal.comments?.count.value {
             let command = NextCommand.text(["gov", "comments", "\(proposal.id)"])
-            lines.append(.field("comments", "\(count): \(command)"))
+            lines.append(.field("comments", "\(count): \(command)").hint)
         }
         return lines
     }

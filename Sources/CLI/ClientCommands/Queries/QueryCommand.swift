@@ -86,7 +86,8 @@ package struct QueryCommand: ParsableCommand {
                             "to propose a change, for example: "
                                 + NextCommand.text(
                                     ["gov", "propose", "param", "\(name)=\(other ?? "VALUE")"],
-                                    from: [NameBook(chain, home: options.home).signer ?? "NAME"])),
+                                    from: [NameBook(chain, home: options.home).signer ?? "NAME"])
+                        ).hint,
                     ]
                 }
                 return
@@ -100,7 +101,7 @@ package struct QueryCommand: ParsableCommand {
             guard options.showsNames else { return }
             let example = NextCommand.text(["gov", "params", "gov.textQuorum"])
             options.output.note([
-                .sentence("for details, such as the text track's quorum: " + example)
+                .sentence("for details, such as the text track's quorum: " + example).hint
             ])
         }
 

@@ -49,7 +49,8 @@ package struct StakeCommand: ParsableCommand {
                     "represented",
                     "on all topics, for all your stake with any validator; this replaces "
                         + "your current representatives. To undo: "
-                        + desk.command("gov", "represent", "remove", "all"))
+                        + desk.command("gov", "represent", "remove", "all")
+                ).hint
             ] + RepresentDesk.effects
         }
 
@@ -215,7 +216,8 @@ package struct StakeCommand: ParsableCommand {
                     .field(
                         "then",
                         "new rewards accumulate until you run "
-                            + "`\(desk.command("stake", "claim"))`")
+                            + "`\(desk.command("stake", "claim"))`"
+                    ).hint
                 case .compounding:
                     .field("then", "new and unclaimed rewards are restaked automatically")
                 }

@@ -36,7 +36,8 @@ struct ReportText {
             [
                 .sentence(
                     "for the entries: althing account history treasury --consolidated "
-                        + "--csv consolidated.csv")
+                        + "--csv consolidated.csv"
+                ).hint
             ],
         ]
         return Array(sections.filter { !$0.isEmpty }.joined(separator: [Line.gap]))

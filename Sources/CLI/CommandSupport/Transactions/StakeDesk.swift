@@ -234,12 +234,14 @@ extension StakeDesk {
             .field(
                 "paid",
                 "\(release), with `\(command("stake", "claim"))` or your first "
-                    + "transaction after that"),
+                    + "transaction after that"
+            ).hint,
             .field(
                 "until then",
                 "slashable for offences by \(liable) up to the end of the epoch after "
-                    + "the exit. To cancel: "
-                    + command("stake", "cancel", printable(source.operator), "all")),
+                    + "the exit"),
+            .more("to cancel: " + command("stake", "cancel", printable(source.operator), "all"))
+                .hint,
         ]
     }
 

@@ -160,7 +160,7 @@ package final class TransactionBuilder {
         let repeated = try await warnOfRepeats(by: plans)
         review =
             try await lines(of: plans, summary: summary, effects: effects, details: details)
-            + failures.lines.map { .field("skipped", $0.replacing("\n", with: " ")) }
+            + failures.lines.map { .field("skipped", $0.replacing(/\n */, with: " ")) }
         options.note(review)
         guard !options.dryRun else {
             for plan in plans {

@@ -224,7 +224,7 @@ package struct DatabaseCommand: ParsableCommand {
             options.output.show(JSON.object(["height": .string("\(height)")]), id: "\(height)") {
                 [
                     .sentence("The state is now at block \(height)."),
-                    .sentence("start: " + home.start),
+                    .sentence("start: " + home.start).hint,
                 ]
             }
         }

@@ -77,7 +77,7 @@ extension SnapshotCommand {
             }
             let new = chain.continuation.map { _ in [Line.field("chain", "\(chain.hash)")] } ?? []
             snapshot.manifest.show(
-                of: file, options.output, then: new + [Line.field("start", home.start)])
+                of: file, options.output, then: new + [Line.field("start", home.start).hint])
             guard change != nil else { return }
             options.output.note("Create a new backup: the earlier ones belong to the old chain.")
         }

@@ -62,7 +62,8 @@ package struct DoctorCommand: AsyncParsableCommand {
     }
 
     private static func lines(_ finding: Finding) -> [Line] {
-        let cells = [finding.check, finding.message]
+        // An error's own line breaks and indentation would be marked like a user's.
+        let cells = [finding.check, finding.message.replacing(/\n */, with: " ")]
         let line: Line =
             switch finding.state {
             case .fine: .cells("ok", cells)
@@ -70,6 +71,6 @@ package struct DoctorCommand: AsyncParsableCommand {
             case .unknown: .cells("?", cells)
             }
         let cure = (finding.cure ?? "").split(separator: "\n").enumerated()
-        return [line] + cure.map { .cells("", [$0 == 0 ? "fix" : "", String($1)]) }
+        return [line] + cure.map { .cells("", [$0 == 0 ? "fix" : "", String($1)]).hint }
     }
 }

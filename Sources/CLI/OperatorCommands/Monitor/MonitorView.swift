@@ -46,7 +46,8 @@ struct MonitorView {
         var rows: [[Span]] = []
         for (index, item) in list.enumerated() {
             let text = FittedText.lines("!  \(item.message)", width: width)
-            let advice = item.advice.map { FittedText.lines("   \($0)", width: width) } ?? []
+            let advice =
+                item.advice.map { FittedText.lines("   \($0)", width: width, isHint: true) } ?? []
             // A sentence that is cut says nothing; the last row tells how many more there are.
             guard rows.isEmpty || rows.count + text.count + advice.count < most else {
                 rows.append([Span("   and \(list.count - index) more", .bad)])

@@ -232,12 +232,14 @@ package struct InitCommand: ParsableCommand {
         if let chain, let role {
             lines += [
                 .field("chain", "\(chain.chainID)"), .field("genesis", "\(chain.hash)"),
-                .field("role", role), .sentence("to start it: " + start),
+                .field("role", role), .sentence("to start it: " + start).hint,
             ]
         } else {
             let add = Shell.command(["init", "--home", node.path, "--genesis", "FILE"])
             lines +=
-                fields.dropFirst().map { .field($0, $1) } + [.sentence("to add a genesis: " + add)]
+                fields.dropFirst().map { .field($0, $1) } + [
+                    .sentence("to add a genesis: " + add).hint
+                ]
         }
         Console.write(lines)
     }

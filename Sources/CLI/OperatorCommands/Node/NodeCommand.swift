@@ -98,7 +98,7 @@ package struct NodeCommand: ParsableCommand {
                 return [
                     $0.severity == "info"
                         ? Line.field(label, message) : .warning(message, label: label),
-                    .field("what to do", printable($0.advice)),
+                    .field("what to do", printable($0.advice)).hint,
                 ]
             }
         }
@@ -108,7 +108,7 @@ package struct NodeCommand: ParsableCommand {
             var lines: [Line] = []
             if let absence = status.validator.absence {
                 lines.append(.field("elected", "no: \(printable(absence.message))"))
-                lines += absence.advice.map { [.field("what to do", printable($0))] } ?? []
+                lines += absence.advice.map { [.field("what to do", printable($0)).hint] } ?? []
             }
             if let standstill = status.standstill {
                 lines.append(.field("stalled", printable(standstill.message)))
@@ -116,7 +116,7 @@ package struct NodeCommand: ParsableCommand {
             // Why the node stopped by itself, where that stands.
             if let halt = status.halt {
                 lines.append(.field("halt", printable(halt.message)))
-                lines.append(.field("what to do", printable(halt.advice)))
+                lines.append(.field("what to do", printable(halt.advice)).hint)
             }
             return lines
         }

@@ -59,9 +59,9 @@ extension SignerCommand {
                 rows.append((role, "\(node.name) \(node.id.hex)"))
                 if let contact = snapshot?[node.name] { rows.append(("", text(contact))) }
             }
-            rows += problems.map { ($0.severity, "\($0.message) \($0.advice)") }
             output.show(json, id: settings.address) {
-                rows.map { .field($0, printable($1)) }
+                rows.map { Line.field($0, printable($1)) }
+                    + problems.map { Line.field($0.severity, "\($0.message) \($0.advice)").hint }
             }
         }
 

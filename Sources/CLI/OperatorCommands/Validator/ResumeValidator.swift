@@ -65,7 +65,7 @@ extension ValidatorCommand {
                     "publicKey": .string(key.hex), "epoch": .number(point.mark.epoch.value),
                     "view": .number(point.mark.first.value),
                 ]), id: key.hex
-            ) { [.success(point.summary), .sentence("next: " + Shell.command(start))] }
+            ) { [.success(point.summary), .sentence("next: " + Shell.command(start)).hint] }
         }
     }
 }

@@ -198,7 +198,7 @@ struct Resumer {
     private static func note(_ verdict: ResumeCheck.Verdict) {
         switch verdict {
         case .missing(let monikers):
-            Console.note(standstill(without: monikers) + "; waiting for them ...")
+            Console.note([.text(standstill(without: monikers) + "; waiting for them ...")])
             Console.note(lastResort)
         case .waiting:
             Console.note("waiting for a block or a report of the online validators ...")

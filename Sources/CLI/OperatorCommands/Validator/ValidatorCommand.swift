@@ -81,11 +81,9 @@ package struct ValidatorCommand: ParsableCommand {
                 let power = 3 * UInt128(seat.power.value)
                 let total = UInt128(seat.totalPower.value)
                 guard power >= total else { continue }
-                Console.note(
-                    "\(printable(validator.moniker)) has \(seat.share) of the voting power: it "
-                        + "alone "
-                        + (power > 2 * total
-                            ? "can finalize blocks" : "can halt the chain"))
+                let share = "\(printable(validator.moniker)) has \(seat.share) of the voting power"
+                let ability = power > 2 * total ? "finalize blocks" : "halt the chain"
+                Console.note([.text("\(share): it alone can \(ability)")])
             }
         }
 
@@ -241,7 +239,8 @@ struct ValidatorLine {
                 lines.append(
                     .field(
                         "next",
-                        printable(advice).replacing("althing validator unjail", with: unjail)))
+                        printable(advice).replacing("althing validator unjail", with: unjail)
+                    ).hint)
             }
         }
         lines += [

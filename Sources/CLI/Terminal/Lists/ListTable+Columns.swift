@@ -112,7 +112,7 @@ extension ListTable {
         let rows = titles.indices.map { index -> [String] in
             ["\(index + 1)", printable(String(titles[index].prefix(50))), example(of: index)]
         }
-        TextTable(["column", "title", "example"], rows: rows).lines.forEach(Console.note)
+        Console.note([.table(TextTable(["column", "title", "example"], rows: rows))])
         for (role, _) in undecided {
             guard let choice = ask(for: role) else { return }
             if role == .address {

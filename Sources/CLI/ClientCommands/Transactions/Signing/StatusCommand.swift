@@ -63,7 +63,7 @@ extension TransactionCommand {
                 "It can still execute until block \(open.validUntil), so do not create a new one.",
                 "to resubmit it: " + NextCommand.text(["tx", "wait", transaction]),
                 "to cancel it: " + NextCommand.text(["tx", "cancel", transaction]),
-            ].map { .sentence($0) }
+            ].map { .sentence($0).hint }
         }
     }
 
