@@ -77,6 +77,25 @@ import Testing
         #expect(Suggestion.forUnknownWord(in: ["gov", "--bad"], of: Althing.self) == nil)
     }
 
+    @Test(arguments: ["json", "JSON", "table"])
+    func `a format is never taken for a file name`(format: String) throws {
+        let calls = [
+            "new": "--chain-id mine --kind dev",
+            "entry": "--home node --operator olga --self-bond 1alt --moniker olga",
+        ]
+        let writers = CommandTree.all.filter {
+            Althing.helpMessage(for: $0).contains("  --output ")
+        }
+        #expect(Set(writers.map { $0._commandName }) == Set(calls.keys))
+        for (name, flags) in calls {
+            let call = "althing genesis \(name) \(flags)"
+            let problem = PrintedCommand.problem(of: "\(call) --output \(format)")
+            #expect(problem?.contains("names a file, not a format") == true)
+            #expect(PrintedCommand.problem(of: "\(call) -o \(format)") != nil)
+            #expect(PrintedCommand.problem(of: "\(call) --output ./\(format)") == nil)
+        }
+    }
+
     @Test func `every leaf has an example in its help`() {
         var open: [(path: String, command: any ParsableCommand.Type)] = [
             ("althing", Althing.self)

@@ -55,6 +55,7 @@ extension GenesisCommand {
         var quiet = false
 
         func validate() throws {
+            try OutputFile.refuseFormat(output)
             guard rules == nil || kind == ChainKind.development.name else {
                 throw ValidationError("--rules needs --kind dev; other chains have mainnet rules")
             }

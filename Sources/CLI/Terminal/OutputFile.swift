@@ -1,7 +1,15 @@
+import ArgumentParser
 import Foundation
 
 /// Keeps a mistyped output path from destroying a key or another unrelated file.
 package enum OutputFile {
+    /// For an `--output` that names a file, since in most commands it names a format.
+    package static func refuseFormat(_ output: String?) throws {
+        guard let output, OutputFormat(rawValue: output.lowercased()) != nil else { return }
+        throw ValidationError(
+            "here --output names a file, not a format; for a file with that name, pass ./\(output)")
+    }
+
     /// Accepts a new or empty file, a device, or an earlier output, which `read` accepts.
     package static func check<Content>(
         _ file: String?, holds kind: String, read: (String) throws -> Content

@@ -71,6 +71,7 @@ extension GenesisCommand {
         @OptionGroup var password: PasswordOptions
 
         func validate() throws {
+            try OutputFile.refuseFormat(output)
             guard (home == nil) != (proof == nil) else {
                 throw ValidationError("pass either --home or --proof")
             }
