@@ -25,7 +25,8 @@ import Testing
         (["status"], "did you mean `althing node status`?"),
         (["vote", "1", "yes"], "did you mean `althing gov vote`?"),
         (["delegate"], "did you mean `althing stake delegate`?"),
-        (["tx", "bank", "send"], "did you mean `althing send`?"),
+        (["bank", "send"], "did you mean `althing send`?"),
+        (["devnet", "stop"], "did you mean `althing devnet down`?"),
         (["tx", "gov", "vote"], "did you mean `althing gov`?"),
         (["query", "bank", "balances"], "did you mean `althing account show`?"),
         (["keys", "add", "bob"], "did you mean `althing keys new`?"),
@@ -41,6 +42,36 @@ import Testing
     ])
     func `an unknown word gets the nearest command`(_ words: [String], _ hint: String) {
         #expect(Suggestion.forUnknownWord(in: words, of: Althing.self)?.hint == hint)
+    }
+
+    @Test(arguments: [
+        ("stop", "SIGTERM"), ("node stop", "SIGTERM"), ("validator stop", "SIGTERM"),
+        ("signer stop", "stop althing-signer"), ("node logs", "journalctl"),
+    ])
+    func `a job without a command gets advice`(typed: String, advice: String) {
+        let words = typed.split(separator: " ").map(String.init)
+        let hint = Suggestion.forUnknownWord(in: words, of: Althing.self)?.hint
+        #expect(hint?.contains(advice) == true)
+    }
+
+    @Test func `no suggestion leads to a transaction in another group`() {
+        let tree = CommandTree.listed
+        let transactions = Set(
+            tree.filter { Althing.helpMessage(for: $0.command).contains("--dry-run") }.map(\.path))
+        #expect(transactions.isSuperset(of: [["send"], ["account", "stop"]]))
+        let foreign = Suggestion.foreign.keys.flatMap { $0.split(separator: " ").map(String.init) }
+        let words = Set(tree.flatMap(\.path) + foreign)
+        for (path, command) in tree.dropFirst() where !command.configuration.subcommands.isEmpty {
+            for word in words {
+                let hint = Suggestion.forUnknownWord(in: path + [word], of: Althing.self)?.hint
+                let suggested = (hint ?? "").split(separator: "`")
+                    .map { $0.split(separator: " ").dropFirst().map(String.init) }
+                let strays = suggested.filter {
+                    transactions.contains($0) && $0.first != path.first
+                }
+                #expect(strays.isEmpty, "\(path) \(word)")
+            }
+        }
     }
 
     @Test func `a word far from all gets the list`() {

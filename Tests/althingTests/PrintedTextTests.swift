@@ -158,6 +158,20 @@ enum CommandTree {
         return all
     }
 
+    /// The commands that help lists, from the root on, each with its words.
+    static var listed: [(path: [String], command: any ParsableCommand.Type)] {
+        var listed: [(path: [String], command: any ParsableCommand.Type)] = [([], Althing.self)]
+        var index = 0
+        while index < listed.count {
+            let (path, command) = listed[index]
+            for child in command.configuration.subcommands where child.configuration.shouldDisplay {
+                listed.append((path + [child._commandName], child))
+            }
+            index += 1
+        }
+        return listed
+    }
+
     private static func flags(of command: any ParsableCommand.Type) -> Set<String> {
         // Two commands in one: of the other the help of all `gov propose` tells.
         let isSimulation = command == GovernanceCommand.Simulate.self

@@ -22,11 +22,14 @@ package enum Suggestion {
             }
             let here = ([root._commandName] + path).joined(separator: " ")
             let names = children.filter { $0.configuration.shouldDisplay }.map { $0._commandName }
-            let meant = meant(by: word, at: path, of: root, siblings: names)
+            let typed = (path + [word.lowercased()]).joined(separator: " ")
+            let meant = meant(by: word.lowercased(), at: path, of: root, siblings: names)
                 .map { "`\(root._commandName) \($0)`" }
             let hint =
                 if path.isEmpty, word.hasPrefix("completion") {
                     "the flag --generate-completion-script takes bash, zsh or fish"
+                } else if let advice = advice[typed] {
+                    advice
                 } else if meant.isEmpty {
                     "available commands: \(names.joined(separator: ", "))"
                 } else {
@@ -39,25 +42,24 @@ package enum Suggestion {
     }
 
     /// The commands that the word may stand for: by what other chains' programs call them, by the
-    /// same name elsewhere in the tree, or by a name like it.
+    /// same name elsewhere in the tree, or by a name like it. None is a transaction outside the
+    /// group that the user named.
     private static func meant(
         by word: String, at path: [String], of root: any ParsableCommand.Type, siblings: [String]
     ) -> [String] {
-        let word = word.lowercased()
-        if let known = foreign[(path + [word]).joined(separator: " ")] ?? foreign[word] {
-            return [known]
+        func isSafe(_ command: [String]) -> Bool {
+            guard let group = path.first, command.first != group else { return true }
+            return command.count == 1 ? command != ["send"] : reading.contains(command.last ?? "")
         }
-        if !path.isEmpty,
-            root.configuration.subcommands.contains(where: { $0._commandName == word })
-        {
-            return [word]
-        }
-        let same = leaves(of: root).filter { $0.last == word }
-        if !same.isEmpty, same.count <= 10 { return same.map { $0.joined(separator: " ") } }
-        if let near = nearest(to: word, in: siblings) {
-            return [(path + [near]).joined(separator: " ")]
-        }
-        return []
+        let known = foreign[(path + [word]).joined(separator: " ")] ?? foreign[word]
+        let choices: [[[String]]] = [
+            known.map { [$0.split(separator: " ").map(String.init)] } ?? [],
+            root.configuration.subcommands.map { [$0._commandName] }.filter { $0 == [word] },
+            leaves(of: root).filter { $0.last == word },
+            nearest(to: word, in: siblings).map { [path + [$0]] } ?? [],
+        ]
+        let best = choices.map { $0.filter(isSafe) }.first { (1...10).contains($0.count) }
+        return (best ?? []).map { $0.joined(separator: " ") }
     }
 
     /// Every command that does something, by its words.
@@ -72,6 +74,24 @@ package enum Suggestion {
                 .map { (path + [$0._commandName], $0) }
         }
         return leaves
+    }
+
+    /// The commands with these names change nothing, in any group.
+    private static let reading: Set = ["show", "list", "status", "params", "peers"]
+
+    /// Jobs that have no command.
+    private static let advice = [
+        "stop": stopping("althing") + "; to stop a devnet, run `althing devnet down`",
+        "node stop": stopping("althing"), "validator stop": stopping("althing"),
+        "signer stop": stopping("althing-signer"),
+        "node logs": "a node logs to standard error; for the service, run `journalctl -u althing`",
+        "tx bank": unprefixed, "tx send": unprefixed,
+    ]
+
+    private static let unprefixed = "transaction commands, such as `send`, have no `tx` prefix"
+
+    private static func stopping(_ service: String) -> String {
+        "to stop the process, press Ctrl-C, send it SIGTERM or run `systemctl stop \(service)`"
     }
 
     /// What people type who come from other chains, with the words before it where they matter.
@@ -95,8 +115,8 @@ package enum Suggestion {
         "validate": "genesis check", "validate-genesis": "genesis check", "q": "query",
         "query bank": "account show", "query staking": "validator list", "query gov": "gov list",
         "query tx": "tx show", "query block": "block show", "query account": "account show",
-        "tx broadcast": "tx submit", "broadcast": "tx submit", "tx sign": "tx build",
-        "sign": "keys sign", "config": "node config", "params": "query params",
-        "blocks": "block list", "logs": "events tail", "watch": "gov watch",
+        "tx broadcast": "tx submit", "broadcast": "tx submit", "devnet stop": "devnet down",
+        "sign": "keys sign", "config": "node config", "params": "gov params",
+        "blocks": "block list", "watch": "gov watch",
     ]
 }
