@@ -6,7 +6,15 @@ import Terminal
 // `tx build` runs any other command, so it and its parent's list belong beside the root command.
 extension TransactionCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "tx", abstract: "Inspect, build, sign, submit and cancel transactions.",
+        commandName: "tx", abstract: "Inspect, sign, submit and cancel transactions.",
+        discussion: """
+            To create a transaction file, add --write-to to any command that sends a transaction. \
+            Add --save instead to collect signatures from several people.
+
+            Examples:
+              althing send bob 12.5alt --from alice --write-to signed.hex
+              althing send bob 5alt --from club --key alice --save payment.json
+            """,
         subcommands: [
             Build.self, Sign.self, Combine.self, Submit.self, Wait.self, Status.self, Show.self,
             Cancel.self,
@@ -15,19 +23,8 @@ extension TransactionCommand: ParsableCommand {
     struct Build: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "build",
-            abstract: "Build and sign another command's transaction for `tx submit`.",
-            discussion: """
-                Append any command that sends a transaction, with its flags. The output has one \
-                line per sender. You can submit it from any machine until it expires, a few \
-                thousand blocks later. Add --save to collect signatures from several people \
-                instead.
-
-                Examples:
-                  althing tx build send bob 12.5alt --from alice > signed.hex
-                  althing tx build stake delegate validator1 5alt --from alice \\
-                    --write-to signed.hex
-                  althing tx build send bob 5alt --from club --key alice --save payment.json
-                """)
+            abstract: "The same as a transaction command with `--write-to -`.",
+            shouldDisplay: false)
 
         @Argument(
             parsing: .captureForPassthrough, help: "The command, like send bob 12.5alt.")
@@ -62,7 +59,7 @@ extension TransactionCommand: ParsableCommand {
             }
             throw CommandError(
                 "tx.nothing_to_build", "`\(Shell.command(words))` does not create a transaction",
-                hint: "use a transaction command: `althing tx build send TO AMOUNT --from NAME`",
+                hint: "use a transaction command, such as `send`",
                 exit: .usage)
         }
     }

@@ -35,7 +35,6 @@ import Testing
             ["create"],
             "did you mean `althing account create` or `althing committee create` or "
                 + "`althing genesis create` or `althing invite create` or "
-                + "`althing asset create` or "
                 + "`althing validator create` or `althing backup create` or "
                 + "`althing snapshot create` or `althing token create`?"
         ),
@@ -125,6 +124,24 @@ import Testing
             #expect(PrintedCommand.problem(of: "\(call) -o \(format)") != nil)
             #expect(PrintedCommand.problem(of: "\(call) --output ./\(format)") == nil)
         }
+    }
+
+    @Test func `help lists each job once`() {
+        let listed = CommandTree.listed
+        let jobs = Dictionary(grouping: listed) { $0.command.configuration.abstract }
+        #expect(jobs.values.filter { $0.count > 1 }.map { $0.map(\.path) }.isEmpty)
+        let help = listed.map { Althing.helpMessage(for: $0.command, columns: 1_000) }.joined()
+        #expect(!help.contains("The same as `"))
+    }
+
+    @Test(arguments: [
+        "token list", "token show gold", "query params", "asset create gold", "asset mint 5gold",
+        "tx build send bob 1alt",
+    ])
+    func `a second name of a command works, but help omits it`(call: String) {
+        #expect(PrintedCommand.problem(of: "althing " + call) == nil)
+        let path = call.split(separator: " ").prefix(2).map(String.init)
+        #expect(!CommandTree.listed.contains { $0.path == path })
     }
 
     @Test func `every leaf has an example in its help`() {

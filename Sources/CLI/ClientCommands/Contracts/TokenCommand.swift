@@ -8,10 +8,13 @@ import Terminal
 package struct TokenCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "token", abstract: "Create, mint and burn your own tokens.",
-        discussion: "A token's symbol always includes its number, like gold-17.",
+        discussion: """
+            A token's symbol always includes its number, like gold-17.
+            The `asset` commands list and show tokens.
+            """,
         subcommands: [
-            Create.self, Mint.self, Burn.self, SetMinter.self, AssetCommand.List.self,
-            AssetCommand.Show.self,
+            Create.self, Mint.self, Burn.self, SetMinter.self, Unlisted<AssetCommand.List>.self,
+            Unlisted<AssetCommand.Show>.self,
         ])
 
     package init() {}

@@ -11,21 +11,17 @@ extension GovernanceCommand {
     struct Simulate: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "simulate",
-            abstract: "Dry-run a proposal against the current state; nothing is sent.",
+            abstract: "Show what a submitted proposal would do if it were executed now.",
             discussion: """
-                For an existing proposal, shows its effects or why it would fail. For a new \
-                proposal, also shows its track and deposit.
+                To try a new proposal, add --dry-run to `gov propose`.
 
-                Examples:
+                Example:
                   althing gov simulate 1
-                  althing gov simulate spend bob 5alt carol 3alt
-                  althing gov simulate param gov.spendSmallDelay=2h --from alice
-                  althing gov simulate --file proposal.json
                 """)
 
         @Argument(
             parsing: .captureForPassthrough,
-            help: "The number of a proposal, or the arguments of `gov propose`.")
+            help: ArgumentHelp("The proposal's number.", valueName: "id"))
         var words: [String] = []
 
         func run() async throws {

@@ -8,8 +8,10 @@ import Texts
 /// `althing query`: values of the whole chain.
 package struct QueryCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "query", abstract: "Show the supply, the treasury, its report and parameters.",
-        subcommands: [Supply.self, Treasury.self, Report.self, Parameters.self, Upgrade.self])
+        commandName: "query", abstract: "Show the supply, the treasury, its report and upgrades.",
+        subcommands: [
+            Supply.self, Treasury.self, Report.self, Upgrade.self, Unlisted<Parameters>.self,
+        ])
 
     package init() {}
 
@@ -55,7 +57,7 @@ package struct QueryCommand: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "params",
             abstract: "Show the governance-controlled parameters, or one with its bounds.",
-            discussion: "Example:\n  althing query params gov.spendSmallDelay")
+            discussion: "Example:\n  althing gov params gov.spendSmallDelay")
 
         @Argument(help: "A single parameter (default: all).")
         var name: String?

@@ -115,7 +115,7 @@ package struct TransactionCommand: Decodable {
                 } catch {
                     throw CommandError(
                         "tx.malformed", "\(file) is not a signed transaction: \(error)",
-                        hint: "create one: althing tx build send TO AMOUNT --from NAME > FILE",
+                        hint: "create one: althing send TO AMOUNT --from NAME --write-to FILE",
                         exit: .usage)
                 }
             }

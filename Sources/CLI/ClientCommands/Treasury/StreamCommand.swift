@@ -119,21 +119,15 @@ extension StreamJSON {
 /// `althing asset`: what besides the native asset there is.
 package struct AssetCommand: ParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "asset", abstract: "Show assets; proposals create and mint them.",
+        commandName: "asset", abstract: "Show assets and tokens; `gov propose` creates assets.",
         subcommands: [Create.self, Mint.self, List.self, Show.self])
 
     package init() {}
 
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "create",
-            abstract: "Propose a new asset with an initial supply.",
-            discussion: """
-                The same as `gov propose create-asset`.
-
-                Example:
-                  althing asset create gold --mintable --supply bob=1000 --from alice
-                """)
+            commandName: "create", abstract: "The same as `gov propose create-asset`.",
+            shouldDisplay: false)
 
         @OptionGroup var proposal: ProposeCommand.CreateAsset
 
@@ -142,14 +136,8 @@ package struct AssetCommand: ParsableCommand {
 
     struct Mint: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "mint",
-            abstract: "Propose minting more of an asset.",
-            discussion: """
-                The same as `gov propose mint`.
-
-                Example:
-                  althing asset mint 500gold --to bob --from alice
-                """)
+            commandName: "mint", abstract: "The same as `gov propose mint`.",
+            shouldDisplay: false)
 
         @OptionGroup var proposal: ProposeCommand.Mint
 

@@ -335,7 +335,7 @@ export function signingDetails(page, more) {
   const { deed, transaction, isWhole } = page.data;
   const from = senderFlags(deed.sender);
   const commands = [deed.command].flat().map((command) => (isWhole === false
-    ? `tx build ${command} ${from} --save FILE` : `${command} ${from}`));
+    ? `${command} ${from} --save FILE` : `${command} ${from}`));
   const fee = transaction ? ` and fee (at most ${chain.exact(feeCeiling(transaction))})` : '';
   const rows = [...deed.details ?? [], !showsDryRun(page) && dryRunRow(page.data)];
   return folded(`Details${fee}`, [
