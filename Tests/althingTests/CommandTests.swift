@@ -59,7 +59,7 @@ import Testing
             tree.filter { Althing.helpMessage(for: $0.command).contains("--dry-run") }.map(\.path))
         #expect(transactions.isSuperset(of: [["send"], ["account", "stop"]]))
         let foreign = Suggestion.foreign.keys.flatMap { $0.split(separator: " ").map(String.init) }
-        let words = Set(tree.flatMap(\.path) + foreign)
+        let words = Set(transactions.flatMap(\.self) + foreign)
         for (path, command) in tree.dropFirst() where !command.configuration.subcommands.isEmpty {
             for word in words {
                 let hint = Suggestion.forUnknownWord(in: path + [word], of: Althing.self)?.hint

@@ -173,20 +173,9 @@ enum CommandTree {
     }
 
     private static func flags(of command: any ParsableCommand.Type) -> Set<String> {
-        // Two commands in one: of the other the help of all `gov propose` tells.
-        let isSimulation = command == GovernanceCommand.Simulate.self
-        let isBuild = command == TransactionCommand.Build.self
-        let helps =
-            [Althing.helpMessage(for: command)]
-            + (isSimulation
-                ? ProposeCommand.configuration.subcommands.map { Althing.helpMessage(for: $0) }
-                : [])
-            + (isBuild ? [Althing.helpMessage(for: SendCommand.self)] : [])
-        let options = helps.map { help in
-            help.range(of: "OPTIONS:").map { String(help[$0.lowerBound...]) } ?? ""
-        }
-        return Set(
-            options.flatMap { $0.matches(of: /--[a-z][a-zA-Z-]*/).map { String($0.output) } })
+        let help = Althing.helpMessage(for: command)
+        let options = help.range(of: "OPTIONS:").map { String(help[$0.lowerBound...]) } ?? ""
+        return Set(options.matches(of: /--[a-z][a-zA-Z-]*/).map { String($0.output) })
     }
 }
 
