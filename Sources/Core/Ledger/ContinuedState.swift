@@ -118,15 +118,6 @@ extension Ledger {
         }
     }
 
-    /// The exclusion of format 1, after which a validator can return with all its power.
-    private static func jail(_ absent: [Address], at block: BlockContext, in state: inout State) {
-        for account in absent {
-            guard let record: ValidatorRecord = state.read(.validator(account)), record.jail == nil
-            else { continue }
-            Staking.jail(record, for: .downtime, until: block.now, in: &state)
-        }
-    }
-
     /// Whether a state has what no block can do without: its rules, its validators, and the epoch
     /// of the next block with those beside it. All other readers take that for granted, but a state
     /// that comes whole from outside has only signatures or a genesis to vouch for it.

@@ -1,3 +1,5 @@
+// Protocol versions 1 and 2 need an upgrade window in epochs; later versions only accept one.
+
 import API
 import Chain
 import CommandSupport

@@ -1,3 +1,5 @@
+// Protocol version 1 needs this leader order.
+
 import Cryptography
 
 /// The leaders of revision one (<doc:Leaders#Round-robin-schedule>): each validator leads exactly

@@ -1,3 +1,5 @@
+// Protocol version 1 hashes these sentences.
+
 extension VersionOneTexts {
     /// Frozen: see `VersionOneTexts`.
     static let table = SentenceTable(

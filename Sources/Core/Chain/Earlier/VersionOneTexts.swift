@@ -1,10 +1,12 @@
+// Protocol version 1 stores sentences, which the API also reads back from its blocks.
+
 import Cryptography
 
 /// The sentences that blocks of version 1 commit to.
 ///
 /// Under version 1 receipts, dry runs and the steps of proposals held English sentences instead of
 /// reasons. They are hashed, so that a node which words one of them otherwise finds other roots in
-/// the blocks of that time, and can neither check nor repeat them. That is why this folder stays as
+/// the blocks of that time, and can neither check nor repeat them. That is why this type stays as
 /// it is for as long as there are chains with such blocks, and why nothing new belongs in here.
 /// What people read is in the target `Texts`, in `Sentences`.
 public enum VersionOneTexts {

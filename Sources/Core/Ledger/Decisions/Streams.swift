@@ -9,7 +9,7 @@ import StateTree
 /// recipient claims what is due, and a fully paid stream has no record. `ManagedStreams` and
 /// `Vesting` add the rules for streams with `StreamTerms`.
 public enum Streams {
-    private static let account = Account(sequence: 0, authority: .module(StreamID.moduleID))
+    static let account = Account(sequence: 0, authority: .module(StreamID.moduleID))
 
     // MARK: Checks
 
@@ -198,22 +198,6 @@ public enum Streams {
         if state.read(advance, as: StreamID.self) == id { state.remove(advance) }
         // The account record is what makes later transfers fail instead of losing their tokens.
         if !revision.remembersEndedStreams { state.remove(.account(id.account)) }
-    }
-
-    /// Migrates the streams that ended under earlier rules. Native tokens that were lost in their
-    /// accounts go to the treasury.
-    ///
-    /// - Complexity: O(streams ever created), each of which took a vote.
-    static func restoreEndedAccounts(in state: inout State) {
-        guard let last: StreamID = state.read(.streams(.lastStream)) else { return }
-        for id in (1...last.value).map({ StreamID($0) })
-        where !state.contains(.streams(.stream(id))) {
-            state.write(.account(id.account), account)
-            // The treasury's balance cannot overflow, because the supply fits.
-            try? pay(
-                state.balance(of: id.account), of: id, .native, to: ModuleAccounts.treasury,
-                in: &state)
-        }
     }
 }
 

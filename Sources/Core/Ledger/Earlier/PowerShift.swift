@@ -1,3 +1,5 @@
+// Only an upgrade from protocol version 1 shifts voting power, by lifting the power cap.
+
 import Chain
 import Cryptography
 import StateTree
@@ -40,15 +42,5 @@ extension Queries {
                 after: after[$0.consensusKey] ?? 0)
         }
         .filter { $0.before != $0.after }.sorted { $0.after > $1.after }
-    }
-
-    /// The newest proposals with a status, without reading them.
-    public static func proposalIDs(
-        with status: ProposalStatus, limit: Int, over reader: some StateReader
-    ) -> [ProposalID] {
-        let last = GovernanceQueries.lastProposal(over: reader)
-        let range = StateKeyRange(
-            from: .proposalOfStatus(status, last), to: .proposalOfStatus(status, ProposalID(0)))
-        return State(over: reader).values(in: range, limit: limit)
     }
 }

@@ -90,25 +90,6 @@ enum CountedStake {
         state.read(key(validator)) ?? 0
     }
 
-    /// Moves counted stake with a redelegation in versions 2 and 3, which estimate the amount.
-    ///
-    /// - Parameter total: what was with the source before.
-    static func move(
-        _ tokens: UInt64, of total: UInt64, from source: Address, to target: Address,
-        _ revision: Revision, in state: inout State
-    ) {
-        let before = counted(of: source, in: state)
-        let moved = min(tokens, total)
-        let waiting = total - min(total, before)
-        // A proportional part would let new stake carry off what counts for other delegators.
-        let part =
-            revision.movesWaitingStakeFirst
-            ? moved - min(moved, waiting) : multiplyDividingDown(before, moved, by: total) ?? 0
-        guard part > 0 else { return }
-        write(before - part, of: source, in: &state)
-        write(counted(of: target, in: state) + part, of: target, in: &state)
-    }
-
     static func write(_ counted: UInt64, of validator: Address, in state: inout State) {
         state.write(key(validator), counted, removingIf: counted == 0)
     }

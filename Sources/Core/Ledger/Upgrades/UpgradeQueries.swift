@@ -75,4 +75,14 @@ extension Queries {
             windowEnd: scheduled?.plan.isTimed == true
                 ? scheduled?.windowEnd.advanced(by: ChainTime.stood(in: state)) : nil)
     }
+
+    /// The newest proposals with a status, without reading them.
+    public static func proposalIDs(
+        with status: ProposalStatus, limit: Int, over reader: some StateReader
+    ) -> [ProposalID] {
+        let last = GovernanceQueries.lastProposal(over: reader)
+        let range = StateKeyRange(
+            from: .proposalOfStatus(status, last), to: .proposalOfStatus(status, ProposalID(0)))
+        return State(over: reader).values(in: range, limit: limit)
+    }
 }
