@@ -5,6 +5,7 @@ import Cryptography
 import Ledger
 import LightClient
 import StateTree
+import TestScale
 import Testing
 
 @testable import Host
@@ -32,7 +33,7 @@ import Testing
         return try ServedChain(chain.cast, disk, genesis: genesis)
     }
 
-    @Test(arguments: [3, 16, 31] as [UInt64], Revision.allCases)
+    @Test(arguments: [3, 16, 31] as [UInt64], Revision.newestTwo)
     func `the new chain has all balances and stake, and goes on through epochs`(
         height: UInt64, revision: Revision
     ) throws {

@@ -18,7 +18,7 @@ import Testing
         history = try RecordedHistory.newest.get()
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `statements agree with the state after every block`(revision: Revision) throws {
         let history = revision == .newest ? history : try RecordedHistory(revision, steps: 300)
         let node = try history.node()

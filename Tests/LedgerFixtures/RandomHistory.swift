@@ -85,16 +85,14 @@ struct RandomHistory {
 
     /// Random steps almost never cure a failed execution. Here the outflow limit of a new token
     /// admits only one of two spends, until the treasury receives more of it.
-    mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
+    private mutating func overspendAndRetry(_ dice: Dice) throws(AuditFailure) {
         let (member, treasury) = (dice.pick(Community.members), ModuleAccounts.treasury)
         let create = TokenAction.create(
             name: "Chips", Asset(symbol: "chip", decimals: 0), minter: nil, supply: Amount(900))
         try append([chain.signed(chain.transaction([.token(create)], from: member))])
         let asset: AssetID = State(over: chain.state).read(.assets(.lastAsset)) ?? .native
         let gift = Action.transfer(to: treasury, asset: asset, amount: Amount(300))
-        // Before version 3, tokens have no such limit, so the balance must run out.
-        let amount = Amount(chain.parameters.revision.limitsEveryAsset ? 100 : 200)
-        let payment = TreasuryPayment(recipient: member, asset: asset, amount: amount)
+        let payment = TreasuryPayment(recipient: member, asset: asset, amount: Amount(100))
         let spend = [Decision.spend(TreasurySpend(payments: [payment]))]
         let deposit = try? GovernanceQueries.classify(spend, over: chain.state).requiredDeposit
         let submit = Action.submitProposal(

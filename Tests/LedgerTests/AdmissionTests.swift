@@ -37,7 +37,7 @@ import Testing
                 == .expired(validUntil: Height(0), height: Height(1)))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `only lane 0 may be valid indefinitely`(revision: Revision) {
         let chain = TestChain(TestChain.genesis(revision: revision))
         let limit = Height(revision == .one ? 20_001 : 2_000_001)

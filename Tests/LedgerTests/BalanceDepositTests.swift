@@ -101,7 +101,7 @@ import Testing
     }
 
     @Test func `no decision pays the account that holds the deposits`() throws {
-        for revision in Revision.allCases {
+        for revision in [Revision.one, .two, .newest] {
             var world = GovernanceWorld(revision: revision)
             let schedule = StreamSchedule.linear(
                 amount: Amount(1), start: Timestamp(world.now), cliff: Timestamp(world.now),

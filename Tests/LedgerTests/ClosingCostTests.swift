@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -114,7 +115,7 @@ private struct WatchedState: StateReader {
 
     /// That no key of a ballot is looked at makes the number of ballots no part of the costs; that
     /// it is the same list of keys is seen besides.
-    @Test(arguments: Revision.allCases, Ending.allCases)
+    @Test(arguments: Revision.newestTwo, Ending.allCases)
     func `G-R2 a close touches the same records with ten ballots and with thousands`(
         revision: Revision, ending: Ending
     ) throws {

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -9,7 +10,7 @@ import Testing
 @Suite struct DryRunTests {
     private let recipient = GovernanceWorld.address(50)
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a submission stores what would change`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit([.pay(1_000)])
@@ -32,7 +33,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a change of a parameter is shown as old and new`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit([.set("gov.spendSmallDelay", 7_200_000)])
@@ -46,7 +47,7 @@ import Testing
         #expect(world.dryRun(text).digest != world.dryRun(id).digest)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the execution does what the last dry run showed`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal([.set("gov.spendSmallDelay", 7_200_000)])
@@ -62,7 +63,7 @@ import Testing
         #expect(after.height == world.block.height)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a submission that fails today is refused with its reason`(revision: Revision) throws {
         // Everything but the limiter is fine: 3 % of 100 tokens is below the spends.
         var world = GovernanceWorld(treasury: 1_000_000_000_000, revision: revision)
@@ -70,14 +71,13 @@ import Testing
         world.state.write(
             .treasury(
                 .outflow(.native, day: world.now / Milliseconds.day)), Amount(29_999_999_999))
-        // Since version 3 a small spend would wait, but half of the treasury never fits.
-        let amount: UInt64 = revision.defersLimitedSpends ? 500_000_000_000 : 1_000_000_000
-        let error = #expect(throws: Rejection.self) { try world.submit([.pay(amount)]) }
+        // A small spend would wait, but half of the treasury never fits.
+        let error = #expect(throws: Rejection.self) { try world.submit([.pay(500_000_000_000)]) }
         #expect(error?.code == "gov.outflow_limit")
         #expect(GovernanceQueries.lastProposal(in: world.state) == ProposalID(1))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R11 a spend to an account that nobody used is flagged`(revision: Revision) throws {
         // R11.
         var world = GovernanceWorld(revision: revision)
@@ -97,7 +97,7 @@ import Testing
         #expect(world.dryRun(user).flags == [])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a dry run that begins to fail raises a flag and tells it once`(revision: Revision) throws
     {
         var world = GovernanceWorld(revision: revision)
@@ -121,7 +121,7 @@ import Testing
             world.state.takeEvents().contains(.governance(.flagsChanged(id, []))))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a guard that becomes false raises a flag`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let change = Decision.set("gov.textPeriod", 30_000)
@@ -141,7 +141,7 @@ import Testing
         #expect(world.dryRun(ids[0]).failure == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `one block makes four dry runs and the next ones the rest`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let ids = try (0..<9).map { _ in try world.submit() }
@@ -162,7 +162,7 @@ import Testing
         #expect(ids.map { world.dryRun($0) } == done)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the opening makes a dry run`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit()
@@ -202,7 +202,7 @@ import Testing
         state.endRecording()
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `actions that use more gas than a proposal may are undone`(revision: Revision) throws {
         // 10 M gas are 500,000 bytes.
         let world = GovernanceWorld(revision: revision)

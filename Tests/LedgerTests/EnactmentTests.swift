@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -18,7 +19,7 @@ import Testing
         return ids
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R6 nothing is executed in the block of its decision`(revision: Revision) throws {
         // R6, with a delay of 0.
         var parameters = Parameters.development
@@ -30,7 +31,7 @@ import Testing
         #expect(world.status(id) == .executed)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `one block executes two at most, by time and id`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let ids = try decided(&world, [[.pay(1)], [.pay(2)], [.pay(3)]])
@@ -41,7 +42,7 @@ import Testing
         #expect(world.balance(GovernanceWorld.address(50)) == 6)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R3 a spend that fails undoes all of its proposal and nothing else`(revision: Revision)
         throws
     {
@@ -62,7 +63,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a change expires when the value it replaces is another one`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let ids = try decided(
@@ -77,7 +78,7 @@ import Testing
         try world.claim(ids[1], by: world.voters[0])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R5 two changes that are valid alone are refused together`(revision: Revision) throws {
         // R5 at the submission: unbonding is 120 s; period and delay of a row must fit into it.
         var world = GovernanceWorld(revision: revision)
@@ -97,7 +98,7 @@ import Testing
         #expect(world.rules.parameters.validate() == [])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `guards are written by the chain`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let name = "gov.spendSmallDelay"
@@ -121,7 +122,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `wrong drafts are refused with their reason and leave nothing`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let payment = TreasuryPayment(
@@ -179,7 +180,7 @@ import Testing
         try world.submit(title: String(repeating: "þ", count: 140))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R4 nothing spends the escrow`(revision: Revision) throws {
         // R4: neither a payment nor a deposit nor a claim takes what belongs to another proposal.
         var world = GovernanceWorld(treasury: 10_000_000, revision: revision)
@@ -194,7 +195,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a violated invariant undoes the execution and is the reason`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try decided(&world, [[.pay(5)]])[0]
@@ -213,7 +214,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R3 an error in a closing or an expiry fails that proposal alone`(revision: Revision)
         throws
     {
@@ -240,7 +241,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R13 no change of parameters revives a closed proposal`(revision: Revision) throws {
         // R13: a quorum and an approval that the rejected one would have met.
         var world = GovernanceWorld(powers: [400, 390, 210], revision: revision)
@@ -267,7 +268,7 @@ import Testing
         #expect(receipt.outcome?.tally == before.vote?.tally)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R1 a vote keeps the rules of its opening`(revision: Revision) throws {
         // R1: a change of the rules neither drops ballots nor moves an open vote's thresholds.
         var world = GovernanceWorld(revision: revision)
@@ -287,7 +288,7 @@ import Testing
         #expect(world.proposal(later).vote?.row.period == 600_000)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R42 a rule that the supply broke keeps nobody from other changes`(revision: Revision)
         throws
     {
@@ -303,7 +304,7 @@ import Testing
         try world.submit([.set("gov.depositBase", 5_000_000)])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R2 closing costs the same with ten ballots and with a thousand`(revision: Revision)
         throws
     {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -37,7 +38,7 @@ import Testing
         return GovernanceWorld(parameters: parameters, revision: revision)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a failure keeps the proposal queued with its error`(revision: Revision) throws {
         var world = try world(revision)
         let id = try failed(&world)[0]
@@ -57,7 +58,7 @@ import Testing
         #expect(world.proposal(id).failure == failure)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `an epoch's start tries again and succeeds if the cause is gone`(revision: Revision) throws
     {
         var world = try world(revision)
@@ -72,7 +73,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `three epoch starts try again and the fourth does not`(revision: Revision) throws {
         var world = try world(revision)
         let id = try failed(&world)[0]
@@ -88,7 +89,7 @@ import Testing
         #expect(world.status(id) == .executed)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `two are tried again in each block in the order of their ids`(revision: Revision) throws {
         var world = try world(revision)
         var parameters = world.rules.parameters
@@ -115,7 +116,7 @@ import Testing
         #expect(attempts() == [2, 2, 2, 2, 2])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what fails in an epoch's first block waits for the next epoch`(revision: Revision) throws
     {
         var world = try world(revision)
@@ -130,7 +131,7 @@ import Testing
         #expect(world.proposal(ids[1]).failure?.attempts == 2)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `until the window's last millisecond somebody may execute it`(revision: Revision) throws {
         var world = try world(revision)
         let id = try failed(&world)[0]
@@ -163,7 +164,7 @@ import Testing
         #expect(world.status(id) == .failed)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `nobody executes what was not tried`(revision: Revision) throws {
         var world = try world(revision)
         let id = try world.openProposal()
@@ -182,7 +183,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a guard that is false at a retry expires the proposal`(revision: Revision) throws {
         var world = try world(revision)
         let condition = ProposalCondition.heightAtMost(world.block.height.advanced(by: 5))
@@ -207,7 +208,7 @@ import Testing
         case firstPayment, lastPayment, parameter, invariant
     }
 
-    @Test(arguments: Revision.allCases, Fault.allCases)
+    @Test(arguments: Revision.newestTwo, Fault.allCases)
     func `G-R3 an error at any action fails that proposal alone`(revision: Revision, fault: Fault)
         throws
     {

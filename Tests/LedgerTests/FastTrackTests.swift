@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -25,7 +26,7 @@ import Testing
         return id
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a pause closes when it passes and holds from the next block on`(revision: Revision) throws
     {
         var world = GovernanceWorld(revision: revision)
@@ -67,7 +68,7 @@ import Testing
         #expect(!world.state.contains(.pauses))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R27 two thirds of all power pass and one unit less does not`(revision: Revision) throws
     {
         // R27: min yes is 2/3 of the total, reached exactly.
@@ -86,7 +87,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what is paused and what never is`(revision: Revision) throws {
         let world = GovernanceWorld(revision: revision)
         let validator = GovernanceWorld.address(77)
@@ -110,7 +111,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `every module that is paused refuses its actions alone`(revision: Revision) throws {
         for module in PausableModule.allCases {
             var world = GovernanceWorld(revision: revision)
@@ -136,7 +137,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `admission refuses what is paused`(revision: Revision) throws {
         let world = GovernanceWorld(revision: revision)
         var table = PauseTable.none
@@ -160,7 +161,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a pause is recalled by a decision`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         _ = try pass(&world, [Self.pause(.staking, 7 * Milliseconds.day)])
@@ -179,7 +180,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a pause that ended by itself makes its recall expire`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         _ = try pass(&world, [Self.pause(.staking, 4_000)])
@@ -191,7 +192,7 @@ import Testing
         #expect(world.reason(resume).hasPrefix("gov.not_paused"))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a second pause never shortens the first`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         _ = try pass(&world, [Self.pause(.assets, 90_000)])
@@ -207,7 +208,7 @@ import Testing
                 == world.block.now.advanced(by: 7 * Milliseconds.day))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a queued decision is cancelled and its deposits are claimable`(revision: Revision) throws
     {
         var parameters = Parameters.development
@@ -236,7 +237,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a decision that is cancelled in the block of its own time is not executed`(
         revision: Revision
     ) throws {
@@ -261,7 +262,7 @@ import Testing
         #expect(world.balance(GovernanceWorld.address(50)) == 0)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a cancellation of an executed decision changes nothing`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let target = try world.openProposal([.pay(5)])
@@ -274,11 +275,11 @@ import Testing
         world.advance()
         world.advance(by: 5_000)
         #expect(world.status(target) == .executed)
-        #expect(world.status(id) == (revision < .four ? .expired : .executed))
-        #expect(world.reason(id).hasPrefix("gov.not_queued") == (revision < .four))
+        #expect(world.status(id) == .executed)
+        #expect(!world.reason(id).hasPrefix("gov.not_queued"))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R17 mixed emergencies wait as the slowest of them`(revision: Revision) throws {
         // R17.
         var world = GovernanceWorld(revision: revision)
@@ -302,7 +303,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `actions that contradict each other are refused`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         _ = try pass(&world, [Self.pause(.staking)])

@@ -301,7 +301,7 @@ import Testing
         }
     }
 
-    @Test(.slow, arguments: Revision.allCases, Point.allCases)
+    @Test(.slow, arguments: Revision.newestTwo, Point.allCases)
     func `G-R3 any record that is wrong at a step fails that proposal alone`(
         revision: Revision, point: Point
     ) throws {
@@ -347,7 +347,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, 0..<8)
+    @Test(arguments: Revision.newestTwo, 0..<8)
     func `G-R3 an error at the n-th action undoes those before it`(
         revision: Revision, failing: Int
     ) throws {

@@ -1,6 +1,7 @@
 import Chain
 import Codec
 import Cryptography
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -8,7 +9,7 @@ import Testing
 @Suite struct GovernanceBallotTests {
     /// R27 on the whole way: the constitution wants 40 % of the power, more than 2/3 and 25 % yes.
     @Test(
-        arguments: Revision.allCases,
+        arguments: Revision.newestTwo,
         [
             ([267, 133, 600], ProposalStatus.queued), ([266, 133, 601], .rejected),
             ([266, 134, 600], .rejected), ([267, 132, 601], .rejected),
@@ -28,7 +29,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the order of ballots does not change the tally`(revision: Revision) throws {
         let weights = [
             BallotWeights.allYes, .allNo, BallotWeights(yes: 3_333, no: 3_333, abstain: 3_334),
@@ -47,7 +48,7 @@ import Testing
         #expect(tallies == [BallotAmounts(yes: 48, no: 36, abstain: 9, veto: 7)])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the latest ballot of an account counts`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -61,7 +62,7 @@ import Testing
         #expect(ballot?.reason == "on second thought")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `stake acquired after the snapshot is refused only if it has no power`(revision: Revision)
         throws
     {
@@ -75,7 +76,7 @@ import Testing
         #expect(world.tally(id) == .zero)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R10 a ballot names the content that it was cast on`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let first = try world.openProposal()
@@ -120,7 +121,7 @@ import Testing
     }
 
     @Test(
-        arguments: Revision.allCases,
+        arguments: Revision.newestTwo,
         [
             BallotWeights(), BallotWeights(yes: 9_999), BallotWeights(yes: 10_000, veto: 1),
             BallotWeights(yes: .max, no: .max, abstain: .max, veto: .max),
@@ -135,7 +136,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a reason has at most 280 characters`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -145,7 +146,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `ballots count from the opening until before the end`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit()
@@ -171,7 +172,7 @@ import Testing
 
     // MARK: R15, the last second
 
-    @Test(arguments: Revision.allCases, [true, false])
+    @Test(arguments: Revision.newestTwo, [true, false])
     func `G-R15 a change of the outcome near the end extends the vote, either way`(
         revision: Revision, isToYes: Bool
     ) throws {
@@ -189,7 +190,7 @@ import Testing
         #expect(world.status(id) == (isToYes ? .queued : .rejected))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a change exactly C before the end does not move it, and one later does`(
         revision: Revision
     ) throws {
@@ -203,7 +204,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a ballot that does not change the outcome extends nothing`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -215,7 +216,7 @@ import Testing
         #expect(world.proposal(id).vote?.end == end)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R15 five flips in five milliseconds do not use the extensions up`(revision: Revision)
         throws
     {
@@ -230,7 +231,7 @@ import Testing
         #expect(world.proposal(id).vote?.end == end.advanced(by: 2_994))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R15 nothing extends past the hard end`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()

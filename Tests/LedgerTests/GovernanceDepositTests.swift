@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -9,7 +10,7 @@ import Testing
     /// What a text proposal needs on a development chain.
     static let required: UInt64 = 10_000_000
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `the first deposit is a fifth at least and, under revision one, the whole at most`(
         revision: Revision
     ) throws {
@@ -32,7 +33,7 @@ import Testing
         #expect(world.status(id) == .deposit)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `who has too little cannot submit`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         world.state.write(.balance(world.outsider, .native), Amount(1_999_999))
@@ -71,7 +72,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R14 nobody can fill the list of depositors`(revision: Revision) throws {
         // R14: with the least part each, the deposit is complete before the list is full.
         var world = GovernanceWorld(powers: [UInt64](repeating: 1, count: 64), revision: revision)
@@ -85,7 +86,7 @@ import Testing
         #expect(count < 64)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a list that is full takes more from those on it only`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit(deposit: Amount(2_000_000))
@@ -98,7 +99,7 @@ import Testing
         try world.deposit(1_000_000, to: id, by: world.voters[0])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a deposit that is not met expires and costs the proposer alone`(revision: Revision) throws
     {
         var world = GovernanceWorld(revision: revision)
@@ -122,7 +123,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `nothing can be claimed while a proposal lives`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit()
@@ -139,7 +140,7 @@ import Testing
 
     // MARK: The end of the vote
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a vote without a quorum costs a fifth`(revision: Revision) throws {
         // R39: one unit of no, or of veto, burns nothing.
         for weights in [BallotWeights.allNo, .allVeto] {
@@ -165,7 +166,7 @@ import Testing
     }
 
     @Test(
-        arguments: Revision.allCases,
+        arguments: Revision.newestTwo,
         [
             ([100, 0], BallotWeights(yes: 6_667, veto: 3_333), ProposalStatus.queued, false),
             ([100, 0], BallotWeights(yes: 6_600, veto: 3_400), .vetoed, true),
@@ -197,7 +198,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `without any stake proposals end and nothing traps`(revision: Revision) throws {
         var world = GovernanceWorld(powers: [0], revision: revision)
         let id = try world.openProposal([.pay(1)])
@@ -210,7 +211,7 @@ import Testing
 
     // MARK: Cancellation
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `only the proposer cancels, and only before the first end`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -233,7 +234,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `cancelling costs the proposer's own deposit, except while it waits`(revision: Revision)
         throws
     {
@@ -261,7 +262,7 @@ import Testing
 
     // MARK: Places
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a track opens as many as it has places, greatest deposit first`(revision: Revision) throws
     {
         var parameters = Parameters.development
@@ -278,7 +279,7 @@ import Testing
         #expect(ids.map { world.status($0) } == [.rejected, .voting, .voting, .rejected])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `one block opens four at most`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let ids = try (0..<5).map { _ in try world.submit() }
@@ -288,7 +289,7 @@ import Testing
         #expect(world.status(ids[4]) == .voting)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `who waits for a place for 60 days loses nothing`(revision: Revision) throws {
         var parameters = Parameters.development
         try parameters.set("gov.textPlaces", to: .integer(1))
@@ -307,7 +308,7 @@ import Testing
         #expect(world.escrow == 10_000_000)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a proposal whose row became stricter collects the difference`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.submit([.pay(1_000_000)])

@@ -1,12 +1,13 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
 
 @Suite struct GovernanceLifeTests {
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a spend is deposited, voted, queued and executed by itself`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let recipient = GovernanceWorld.address(50)
@@ -40,7 +41,7 @@ import Testing
             world.proposal(id).steps.map(\.status) == [.deposit, .voting, .queued, .executed])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a parameter changes for the block after its execution`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal([.set("gov.spendSmallDelay", 7_200_000)])

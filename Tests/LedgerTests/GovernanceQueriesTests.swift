@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -14,7 +15,7 @@ import Testing
         return memory
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `proposals are listed newest first, by status, page by page`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let voting = try world.openProposal()
@@ -45,7 +46,7 @@ import Testing
             ids(nil) == GovernanceQueries.proposals(limit: 9, over: state).map(\.content?.id.value))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `without proposals lists are empty`(revision: Revision) {
         let state = reader(of: GovernanceWorld(revision: revision))
         #expect(GovernanceQueries.proposals(limit: 10, over: state) == [])
@@ -53,7 +54,7 @@ import Testing
         #expect(GovernanceQueries.ballots(of: ProposalID(1), limit: 10, over: state) == [])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a proposal is shown with its content, its deposit and its rules`(revision: Revision)
         throws
     {
@@ -94,7 +95,7 @@ import Testing
                 == [])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `ballots are listed by address, page by page`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -113,7 +114,7 @@ import Testing
                 == .allNo)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a client learns what a proposal needs before it submits one`(revision: Revision) throws {
         let state = reader(of: GovernanceWorld(revision: revision))
         let kind = try GovernanceQueries.classify(

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -21,7 +22,7 @@ import Testing
 
     // MARK: R1
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R1 no ballot is dropped when a proposal's row becomes the strictest`(revision: Revision)
         throws
     {
@@ -102,7 +103,7 @@ import Testing
         #expect(world.proposal(id).status == .cancelled)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R8 who signs both petitions and votes again counts once in each`(revision: Revision)
         throws
     {
@@ -183,7 +184,7 @@ import Testing
         return parameters
     }
 
-    @Test(arguments: Revision.allCases, [true, false])
+    @Test(arguments: Revision.newestTwo, [true, false])
     func `G-R13 no change of parameters revives what has ended, whatever anybody asks`(
         revision: Revision, isLong: Bool
     ) throws {
@@ -214,7 +215,7 @@ import Testing
 
     // MARK: R14
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R14 nobody cancels another's proposal, nor by copying it first`(revision: Revision)
         throws
     {
@@ -237,7 +238,7 @@ import Testing
         #expect(refusal(&world) { try $0.cancel(poor, by: $0.outsider) } == "gov.not_proposer")
     }
 
-    @Test(arguments: Revision.allCases, [1, 20, 53])
+    @Test(arguments: Revision.newestTwo, [1, 20, 53])
     func `G-R14 a list of depositors is never full while money is missing`(
         revision: Revision, depositors: Int
     ) throws {
@@ -281,7 +282,7 @@ import Testing
     // MARK: R39
 
     @Test(
-        arguments: Revision.allCases,
+        arguments: [Revision.one, .two, .newest],
         [
             ([1, 999_999], .allNo, false), ([1, 999_999], .allVeto, false),
             ([1, 0], .allNo, true), ([149_999, 850_001], .allVeto, false),

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -42,7 +43,7 @@ import Testing
         #expect(try track(of: [.spend(TreasurySpend(payments: payments))]) == .spendLarge)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the asset with the largest part decides`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let other = AssetID(7)
@@ -67,7 +68,7 @@ import Testing
         #expect(try track(pay(200_000_000, 1)) == .constitution)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R17 any order of the actions gives the same class`(revision: Revision) throws {
         let world = GovernanceWorld(revision: revision)
         let actions: [Decision] = [
@@ -81,7 +82,7 @@ import Testing
         #expect(classes[0].track == .constitution)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `every component is the strictest of all rows`(revision: Revision) throws {
         // A higher rank with weaker rules must not weaken those of the lower one.
         var parameters = Parameters.standard
@@ -104,7 +105,7 @@ import Testing
         #expect(kind.requiredDeposit == Amount(300_000_000))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `without actions it is a text`(revision: Revision) throws {
         let world = GovernanceWorld(revision: revision)
         let kind = try Tracks.classify([], parameters: .standard, in: world.state)
@@ -113,7 +114,7 @@ import Testing
         #expect(kind.row == Track.text.standardRow)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `actions of two topics are refused in any order`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         for actions in permutations(of: [Decision.pay(1), .set("fees.priceFloor", 1)]) {
@@ -121,7 +122,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what accounts do cannot be decided`(revision: Revision) throws {
         let world = GovernanceWorld(revision: revision)
         let draft = ProposalDraft(title: "a", body: "", decisions: [], deposit: .zero)

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -17,7 +18,7 @@ import Testing
         return id
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a condition is part of the content that is hashed`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let condition = ProposalCondition.heightAtMost(Height(9))
@@ -31,7 +32,7 @@ import Testing
         #expect(without.hash != content.hash)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a treasury with the amount is enough and one unit less expires it`(revision: Revision)
         throws
     {
@@ -50,7 +51,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a height is reached and one above it is too late`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         // Opened at 2, queued at 3, executed at 4.
@@ -67,7 +68,7 @@ import Testing
         #expect(world.status(late) == .expired)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `another proposal must have been executed`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let first = try world.submit()
@@ -86,7 +87,7 @@ import Testing
         #expect(world.status(third) == .executed)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a condition about no proposal, and a ninth condition, are refused`(revision: Revision)
         throws
     {

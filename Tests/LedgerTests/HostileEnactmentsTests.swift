@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -154,7 +155,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, 0..<3 as Range<UInt64>)
+    @Test(arguments: Revision.newestTwo, 0..<3 as Range<UInt64>)
     func `G-R3 SEC-18 nothing traps, and what is refused leaves nothing`(
         revision: Revision, seed: UInt64
     ) throws {

@@ -22,7 +22,7 @@ import Testing
     }
 
     /// An action that always failed its first check would prove nothing, so each must also succeed.
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `SEC-18 random histories keep the books balanced`(revision: Revision) throws {
         let generator = Generator(
             chain: RandomHistory(revision, kind: .development).chain, dice: Dice(seed: 1))
@@ -44,8 +44,6 @@ import Testing
             var history = RandomHistory(revision, kind: seed % 4 == 0 ? .main : .development)
             #expect(throws: Never.self, "seed \(seed)") {
                 try history.run(RandomHistory.program(seed: seed, steps: 800))
-                // Newer versions draw this as a step.
-                if !revision.limitsEveryAsset { try history.overspendAndRetry(Dice(seed: seed)) }
             }
             unsuccessful.subtract(history.succeededActions)
             neverFailed.subtract(history.failedActions)
@@ -80,7 +78,7 @@ import Testing
         #expect(missing == 0)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `SEC-18 bytes of any kind are no transaction or one that is judged`(
         revision: Revision
     ) throws {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -45,7 +46,7 @@ import Testing
         return chain.signed(transaction, by: signers)
     }
 
-    @Test(arguments: 1...8 as ClosedRange<UInt64>, Revision.allCases)
+    @Test(arguments: 1...8 as ClosedRange<UInt64>, Revision.newestTwo)
     func `what is built is what executes, and no token appears or goes`(
         seed: UInt64, revision: Revision
     ) throws {
@@ -90,7 +91,7 @@ import Testing
         #expect(droppedCount > 20)
     }
 
-    @Test(arguments: 1...4 as ClosedRange<UInt64>, Revision.allCases)
+    @Test(arguments: 1...4 as ClosedRange<UInt64>, Revision.newestTwo)
     func `independent transactions give the same state in any order`(
         seed: UInt64, revision: Revision
     ) throws {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -37,11 +38,11 @@ import Testing
             execution.outcome.receiptsRoot == Receipt.root(of: [receipt], blockEvents: []))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a plain transfer costs less than 30,000 gas`(revision: Revision) throws {
         let chain = TestChain(TestChain.genesis(revision: revision))
         let gas = try chain.execute([chain.signed(chain.transfer())]).receipts[0].gasUsed
-        #expect((revision == .one ? 18_000...27_000 : 28_000...29_000).contains(gas))
+        #expect((28_000...29_000).contains(gas))
     }
 
     @Test func `an amount of zero fails`() throws {

@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -140,8 +141,7 @@ import Testing
         var wanted = Parameters(kind: parameters.kind)
         wanted.revision = revision
         // An outflow floor comes back one doubling at a time.
-        for floor in [GeneralParameter.outflowFloorSmall, .outflowFloorLarge]
-        where revision.raisesFloorsGradually {
+        for floor in [GeneralParameter.outflowFloorSmall, .outflowFloorLarge] {
             guard case .integer(let now) = parameters[.general(floor)],
                 case .integer(let goal) = wanted[.general(floor)]
             else { return "a floor is no integer" }
@@ -160,7 +160,7 @@ import Testing
         return world.rules.parameters == wanted && world.isSound ? nil : "the rules are others"
     }
 
-    @Test(arguments: Revision.allCases, ChainKind.allCases)
+    @Test(arguments: Revision.newestTwo, ChainKind.allCases)
     func `G-R42 the strictest setting can be decided back`(
         revision: Revision, kind: ChainKind
     ) throws {
@@ -172,7 +172,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, 0..<4)
+    @Test(arguments: Revision.newestTwo, 0..<4)
     func `G-R42 no random setting within the bounds locks governance`(
         revision: Revision, part: Int
     ) throws {

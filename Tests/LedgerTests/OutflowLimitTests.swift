@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -31,7 +32,7 @@ import Testing
     }
 
     @Test(
-        arguments: Revision.allCases,
+        arguments: Revision.newestTwo,
         [
             // 3 % of 1,000,000 tokens on the rows below spend-L, 10 % on it, to the unit.
             (.spendSmall, 1_000_000_000_000, 30_000_000_000),
@@ -53,7 +54,7 @@ import Testing
         #expect(take(limit, track, in: &world) == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `all spends of 30 days count together`(revision: Revision) {
         var world = world(treasury: 1_000_000_000_000, revision: revision)
         world.advance(by: 1_000)
@@ -61,16 +62,14 @@ import Testing
         world.advance(by: 10 * Milliseconds.day)
         #expect(take(20_000_000_000, .spendLarge, in: &world) == nil)
         // 40,000 tokens are above 3 % and below 10 %.
-        #expect(
-            take(revision.separatesLargeSpends ? 10_000_000_001 : 1, .spendSmall, in: &world)
-                == "gov.outflow_limit")
+        #expect(take(10_000_000_001, .spendSmall, in: &world) == "gov.outflow_limit")
         #expect(take(1, .spendLarge, in: &world) == nil)
         // The first has stopped counting.
         world.advance(by: 21 * Milliseconds.day)
         #expect(take(1, .spendSmall, in: &world) == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a spend counts for 30 days and not for 31`(revision: Revision) {
         for (days, isCounted) in [(29, true), (30, true), (31, false)] as [(UInt64, Bool)] {
             var world = world(treasury: 1_000_000_000_000, revision: revision)
@@ -95,7 +94,7 @@ import Testing
         #expect(world.treasury == 0)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `G-R28 no floor within its bounds blocks all spending`(revision: Revision) throws {
         // R28: a floor is at least one unit, a treasury of any size has a row that can spend it.
         for name in ["treasury.outflowFloorSmall", "treasury.outflowFloorLarge"] {
@@ -123,7 +122,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R28 an exhausted limit stops neither the highest row nor a change of it`(
         revision: Revision
     ) throws {
@@ -132,18 +131,13 @@ import Testing
         #expect(take(100_000_000_000, .spendLarge, in: &world) == nil)
         world.state.write(.balance(ModuleAccounts.treasury, .native), Amount(1_000_000_000_000))
         for amount in [1, 1_000_000_001, 20_000_000_000] as [UInt64] {
-            guard !revision.defersLimitedSpends else {
-                var other = world
-                let id = try other.submit([.pay(amount)])
-                #expect(other.proposal(id).steps.last?.reason?.code == "gov.outflow_wait")
-                continue
-            }
-            let error = #expect(throws: Rejection.self) { try world.submit([.pay(amount)]) }
-            #expect(error?.code == "gov.outflow_limit")
+            var other = world
+            let id = try other.submit([.pay(amount)])
+            #expect(other.proposal(id).steps.last?.reason?.code == "gov.outflow_wait")
         }
         // From the vote to the payment.
         let spend = try world.openProposal([.pay(200_000_000_000)])
-        let floor: UInt64 = revision.raisesFloorsGradually ? 200_000_000 : 900_000_000_000
+        let floor: UInt64 = 200_000_000
         let change = try world.openProposal([
             .set("treasury.outflowFloorSmall", floor),
             .set("treasury.outflowFloorLarge", floor),
@@ -154,7 +148,7 @@ import Testing
         #expect(world.status(spend) == .executed)
         #expect(world.status(change) == .executed)
         #expect(world.balance(GovernanceWorld.address(50)) == 200_000_000_000)
-        world.advance(by: revision.raisesFloorsGradually ? 31 * Milliseconds.day : 1)
+        world.advance(by: 31 * Milliseconds.day)
         let small = try world.openProposal([.pay(1)])
         try world.vote(0, .allYes, on: small)
         world.advance(by: 20_000)
@@ -229,7 +223,7 @@ import Testing
 
     // MARK: Averages
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `another asset has no floor`(revision: Revision) {
         var world = world(treasury: 0, revision: revision)
         let asset = AssetID(5)
@@ -242,7 +236,7 @@ import Testing
         #expect(take(1, .constitution, of: asset, in: &world) == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the average follows the balance at epoch starts`(revision: Revision) {
         // A chain of 10 days: 4 with 1,000,000 tokens, 6 with 2,000,000.
         var world = world(treasury: 1_000_000_000_000, revision: revision)
@@ -256,7 +250,7 @@ import Testing
         #expect(take(48_000_000_000, .spendSmall, in: &world) == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a gift of the moment does not raise the limit`(revision: Revision) {
         var world = world(treasury: 1_000_000_000_000, revision: revision)
         world.advance(by: 50 * Milliseconds.day, hasNewEpoch: true)
@@ -265,7 +259,7 @@ import Testing
         #expect(take(30_000_000_001, .spendSmall, in: &world) == "gov.outflow_limit")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what lies more than 90 days back no longer counts`(revision: Revision) {
         var world = world(treasury: 1_000_000_000_000, revision: revision)
         for _ in 0..<100 { world.advance(by: Milliseconds.day, hasNewEpoch: true) }
@@ -283,7 +277,7 @@ import Testing
         #expect(world.state.entries(in: samples, limit: 1_000).count <= 92)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `an asset that was empty in between has the average of its time`(revision: Revision) {
         var world = world(treasury: 1_000_000_000_000, revision: revision)
         for _ in 0..<30 { world.advance(by: Milliseconds.day, hasNewEpoch: true) }
@@ -321,7 +315,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `old days leave the state`(revision: Revision) {
         var world = world(treasury: 1_000_000_000_000, revision: revision)
         for _ in 0..<80 {

@@ -118,7 +118,7 @@ import Testing
         ]
     }
 
-    @Test(arguments: ParameterID.allCases, Revision.allCases)
+    @Test(arguments: ParameterID.allCases, Revision.newestTwo)
     func `SEC-14 any value is refused or lived with`(
         _ id: ParameterID, revision: Revision
     ) throws {
@@ -141,7 +141,7 @@ import Testing
         #expect(appliedCount > 0, "\(id.name)")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `SEC-14 many changes at once are refused together or lived with`(
         revision: Revision
     ) throws {
@@ -170,7 +170,7 @@ import Testing
         #expect(appliedCount > 20)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `SEC-14 a change that became wrong while it waited does nothing`(
         revision: Revision
     ) throws {

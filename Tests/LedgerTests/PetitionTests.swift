@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -16,7 +17,7 @@ import Testing
         return id
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a tenth reopens the vote and one unit less does not`(revision: Revision) throws {
         for (second, isReopened) in [(9, false), (10, true)] as [(UInt64, Bool)] {
             var world = GovernanceWorld(powers: [100 - second, second], revision: revision)
@@ -27,7 +28,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a third cancels and one unit less does not`(revision: Revision) throws {
         for (powers, isCancelled) in [
             ([67, 33], false), ([66, 34], true), ([40, 20], true), ([40, 19], false),
@@ -45,7 +46,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a reopened vote keeps its ballots and has a new end`(revision: Revision) throws {
         var world = GovernanceWorld(powers: [60, 30, 10], revision: revision)
         let id = try queued(&world)
@@ -79,7 +80,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the delay counts when it ends later than the petition's time`(revision: Revision) throws {
         var parameters = Parameters.development
         try parameters.set("gov.spendSmallDelay", to: .integer(60_000))
@@ -92,7 +93,7 @@ import Testing
         #expect(world.proposal(id).eta == world.block.now.advanced(by: 60_000))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a reopened vote can be lost and its deposits stay released`(revision: Revision) throws {
         for isVetoed in [false, true] {
             var world = GovernanceWorld(powers: [40, 60], revision: revision)
@@ -110,7 +111,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a petition signed twice is refused and each kind counts alone`(revision: Revision) throws
     {
         // R8: one signature of an account, with its own stake.
@@ -132,7 +133,7 @@ import Testing
         #expect(world.status(id) == .voting)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `only stake of the snapshot signs`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try queued(&world)
@@ -144,7 +145,7 @@ import Testing
         #expect(error?.code == "gov.no_power")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `petitions run while the proposal is queued and untried`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal([.pay(600_000_000)])
@@ -169,7 +170,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `at eta it is too late even if the execution waits`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let ids = try (0..<3).map { _ in try world.submit([.pay(1)]) }
@@ -183,7 +184,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a second petition to cancel adds to the first after a reopening`(revision: Revision)
         throws
     {

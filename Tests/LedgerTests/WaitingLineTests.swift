@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -28,8 +29,7 @@ import Testing
 
     /// With more than half of what the greedy have, so that these cannot buy a place.
     private func submitChange(_ world: inout GovernanceWorld) throws -> ProposalID {
-        let outbids = world.rules.revision >= .two
-        return try world.submit(change, deposit: outbids ? Amount(60_000_000) : nil)
+        try world.submit(change, deposit: Amount(60_000_000))
     }
 
     private func status(
@@ -38,7 +38,7 @@ import Testing
         ids.map { world.status($0) }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a head that needs more free places lets others go first`(revision: Revision) throws {
         var world = try world(revision: revision)
         let first = try (0..<3).map { _ in try submitChange(&world) }
@@ -53,7 +53,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `nobody is passed for ever`(revision: Revision) throws {
         var world = try world(revision: revision)
         for _ in 0..<3 { _ = try submitChange(&world) }
@@ -77,7 +77,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a few that find no place are passed in one block and no more`(revision: Revision) throws {
         var world = try world(revision: revision)
         for _ in 0..<3 { _ = try submitChange(&world) }

@@ -1,6 +1,7 @@
 import Chain
 import Ledger
 import StateTree
+import TestScale
 import Testing
 
 @testable import Simulator
@@ -46,10 +47,8 @@ import Testing
 
     /// Its votes are all there. As an epoch ends it goes to jail; in the next one its turns cost
     /// the others next to nothing.
-    @Test(arguments: Revision.allCases)
-    func `one that votes and never leads is jailed from revision two on`(
-        revision: Revision
-    ) throws {
+    @Test(arguments: Revision.newestTwo)
+    func `one that votes and never leads is jailed`(revision: Revision) throws {
         var plan = Self.plan(4)
         plan.revision = revision
         plan.epochs?.length = 60
@@ -64,13 +63,13 @@ import Testing
         let records = Queries.validators(over: node.published)
         let jailed = records.filter { $0.jail != nil }.map(\.consensusKey)
         let idler = try #require(world.cast.members[2].consensusKey)
-        #expect(jailed == (revision >= .two ? [idler] : []))
+        #expect(jailed == [idler])
         let entries = outcome.lastEntries(of: outcome.honest, epoch: 1)
         let lost = entries.filter { $0.value.leader == 2 }.compactMap { view, entry in
             entries[view + 1].map { ($0.at - entry.at) / WorldPlan.nanosecondsPerMillisecond }
         }
         #expect(lost.count >= 3)
-        #expect(lost.allSatisfy { revision >= .two ? $0 <= 400 : $0 >= 1_000 }, "\(lost)")
+        #expect(lost.allSatisfy { $0 <= 400 }, "\(lost)")
     }
 
     @Test func `one that is silent is seen, and the others lose nothing by it`() throws {

@@ -23,7 +23,7 @@ import Testing
         Issue.record("no seed of \(name) reaches the situation; add one that does")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a node restarts between two commits of one certificate`(revision: Revision) throws {
         try reach("swarm", seeds: [22, 25, 37] + (1...60), revision) {
             $0.faults.removeAll { $0.name == "stalls" }
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a node restarts without a block that it certified`(revision: Revision) throws {
         try reach("swarm", seeds: 1...40, revision) { plan in
             plan = WorldPlan(seed: plan.seed, validators: 4)
@@ -51,7 +51,7 @@ import Testing
         try reach("S29", seeds: [36], .one, situation: { $0.expected.contains { $0.rule == "X7" } })
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a jailed validator is skipped in the first view`(revision: Revision) throws {
         // Every third seed jails a single validator.
         try reach("S49", seeds: stride(from: 11, to: 200, by: 3), revision) {

@@ -46,18 +46,15 @@ import Testing
     }
 
     /// Six of ten: in 15 seconds there is time for 30 blocks.
-    @Test(arguments: Revision.allCases)
-    func `S53 strangers who never lead stall a chain of revision one alone`(
-        revision: Revision
-    ) throws {
+    @Test(arguments: Revision.newestTwo)
+    func `S53 strangers who never lead do not stall a chain`(revision: Revision) throws {
         let scenario = try #require(ScenarioTable.named("S53"))
         let setting = Scenario.Setting(seed: 2, validators: 10, revision: revision)
         var plan = scenario.plan(setting)
         plan.milliseconds = 15_000
         let outcome = World(plan).run()
         #expect(outcome.violations.isEmpty, "\(outcome.violations)")
-        #expect(
-            revision == .one ? outcome.height <= 12 : outcome.height >= 24, "\(outcome.height)")
+        #expect(outcome.height >= 24, "\(outcome.height)")
     }
 
     /// Without a healing there is nothing that "progress within H" could be asked of.

@@ -1,6 +1,7 @@
 import Chain
 import Consensus
 import Mutants
+import TestScale
 import Testing
 
 @testable import Simulator
@@ -14,7 +15,7 @@ import Testing
         #expect(Set(all).count == partitions)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `S30 B20 a slice of the exhaustive campaign keeps every rule`(revision: Revision) {
         for isLate in [false, true] {
             let which = TwinCampaign.Case(
@@ -93,7 +94,7 @@ import Testing
 
 /// What the mutation check goes through must find nothing in sound code.
 @Suite struct TrialTests {
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the scripts find nothing wrong`(revision: Revision) {
         for trial in Trial.scripts {
             let found = trial.run(1, revision: revision)

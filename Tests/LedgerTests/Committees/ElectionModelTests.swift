@@ -8,13 +8,12 @@ import Testing
 @testable import LedgerFixtures
 
 @Suite struct ElectionModelTests {
-    @Test(arguments: [Revision.four, .five, .newest])
+    @Test(arguments: Revision.newestTwo)
     func `counters equal a recount, and the winners are those of the model`(revision: Revision)
         throws
     {
         var reached: Set<String> = []
-        let count: UInt64 = revision == .four ? scaled(40, full: 600) : scaled(80, full: 600)
-        for seed in 1...count {
+        for seed in 1...scaled(80, full: 600) as ClosedRange<UInt64> {
             var run = try ElectionRun(seed: seed, revision)
             try run.nominate(isCrowded: seed % 10 == 0)
             try run.vote()

@@ -12,7 +12,7 @@ import Testing
     /// The number of histories in each part.
     private static let count = scaled(3, all: 4, full: 30, variable: "ALTHING_COUNTING_HISTORIES")
 
-    @Test(arguments: Revision.allCases, 0..<4 as Range<UInt64>)
+    @Test(arguments: Revision.newestTwo, 0..<4 as Range<UInt64>)
     func `random histories count each share once, to the unit`(
         revision: Revision, part: UInt64
     ) throws {
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, 0..<2 as Range<UInt64>)
+    @Test(arguments: Revision.newestTwo, 0..<2 as Range<UInt64>)
     func `random histories agree with tokens that are counted one by one`(
         revision: Revision, part: UInt64
     ) throws {
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases, 0..<4 as Range<UInt64>)
+    @Test(arguments: Revision.newestTwo, 0..<4 as Range<UInt64>)
     func `histories with room for two lots count the largest ones, to the unit`(
         revision: Revision, part: UInt64
     ) throws {

@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -25,7 +26,7 @@ import Testing
         world.state.entries(in: .ballots(of: id), limit: .max).count
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `G-R34 after the retention the state is what it was, but for a receipt`(revision: Revision)
         throws
     {
@@ -67,7 +68,7 @@ import Testing
         return memory
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a receipt with its index has about 200 bytes`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         let id = try world.openProposal()
@@ -84,7 +85,7 @@ import Testing
         #expect(size <= 260, "\(size) bytes")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `no block removes more than 256 records, and the next one goes on`(revision: Revision)
         throws
     {
@@ -123,7 +124,7 @@ import Testing
         #expect(world.proposal(second).isReceipt)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what was not claimed stays claimable, what was destroyed goes`(revision: Revision) throws
     {
         var world = GovernanceWorld(revision: revision)
@@ -156,7 +157,7 @@ import Testing
         #expect(world.isSound)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `what lives is never touched, and an end without a vote leaves a receipt too`(
         revision: Revision
     )

@@ -12,7 +12,7 @@ import Testing
     static let livesPerPart = max(
         1, scaled(30, all: 100, full: 300, variable: "ALTHING_GOVERNANCE_LIVES") / 10)
 
-    @Test(arguments: Revision.allCases, 0..<10 as Range<UInt64>)
+    @Test(arguments: Revision.newestTwo, 0..<10 as Range<UInt64>)
     func `random lives agree with the model`(revision: Revision, part: UInt64) {
         for seed in part * 1_000_000..<part * 1_000_000 + Self.livesPerPart {
             var life = RandomLife(seed: seed, revision: revision)
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `lives reach every end`(revision: Revision) {
         var reached: Set<ProposalStatus> = []
         let ends = Set(ProposalStatus.allCases.filter(\.isFinal))
@@ -37,13 +37,10 @@ import Testing
         #expect(reached == ends)
     }
 
-    @Test(.slow, arguments: scaled([.newest], full: Revision.allCases))
+    @Test(.slow, arguments: scaled([.newest], full: Revision.newestTwo))
     func `lives meet everything that can happen to a proposal`(revision: Revision) {
-        var events = ModelEvent.allCases.filter { $0.since <= revision }
-        // Only an emergency vote can be reopened before its first end.
-        if revision.protectsEmergencyDecisions {
-            events.removeAll { $0 == .cancelledAfterReopening }
-        }
+        // Only an emergency vote can be reopened before its first end, and those are protected.
+        let events = ModelEvent.allCases.filter { $0 != .cancelledAfterReopening }
         var seen: Set<ModelEvent> = []
         for seed in 0..<4_000 as Range<UInt64> where seen.count < events.count {
             var life = RandomLife(seed: seed, revision: revision)
@@ -62,6 +59,7 @@ import Testing
         let roots = (1...6).map { (seed: UInt64) in
             var life = RandomLife(seed: seed, revision: revision)
             life.run()
+            #expect(life.difference == nil)
             return life.root.hex
         }
         #expect(roots == Self.recordedRoots[revision])

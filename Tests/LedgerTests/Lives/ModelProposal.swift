@@ -107,23 +107,6 @@ enum ModelEvent: CaseIterable {
     case secondCall, passedReduced
     // Since revision four.
     case delayExtended, depositExcused, targetSkipped, ballotCapped
-
-    var since: Revision {
-        switch self {
-        case .delayExtended, .depositExcused, .targetSkipped, .ballotCapped: .four
-        case .secondCall, .passedReduced: .three
-        case .outbidWhileWaiting, .placeBought, .tooYoungToSpend, .slashTooYoung, .burnSpared,
-            .limitedAtTheTop:
-            .two
-        case .pauseBegan, .pauseGrew, .pauseEnded, .pauseRecalled, .pauseFelt, .conditionFalse,
-            .valueStale, .targetGone, .executedByAccount, .executedByRetry, .expiredByAccount,
-            .stillFailing, .signedTwice, .reopened, .cancelledByPetition, .cancelledByDecision,
-            .cancelledByProposer, .cancelledAfterReopening, .stakeReturned, .returnClaimed,
-            .returnRefused, .policyChanged, .manyDepositors, .depositRose, .placeWasTaken,
-            .endedEarly, .extended, .fifthTaken, .destroyed:
-            .one
-        }
-    }
 }
 
 /// One proposal of the model: what happened to it, as lists.

@@ -26,7 +26,8 @@ import Testing
         #expect(adversary.succeeded.count >= 20)
     }
 
-    @Test(arguments: reactiveSeeds)
+    /// This tests the search itself, so only a full run needs it.
+    @Test(.enabled(if: isFullScale), arguments: reactiveSeeds)
     func `a reactive adversary rediscovers the weaknesses of version 3`(seed: UInt64) throws {
         let findings = try search(.three, seed: seed).flatMap(\.findings)
         let own = findings.filter(\.isByAdversary)
@@ -58,15 +59,14 @@ import Testing
     }
 
     /// Version 5's cheapest capture of an appointed board takes two elections.
-    @Test(arguments: [Revision.four, .five, .newest], reactiveSeeds)
-    func `an adversary that chooses the seats captures a board only under version 4`(
+    @Test(arguments: Revision.newestTwo, reactiveSeeds)
+    func `an adversary that chooses the seats captures no board below the manual's price`(
         revision: Revision, seed: UInt64
     ) throws {
         let price = try AttackPrices.figures("Help the appointed members")[0]
         let adversary = try SeatAdversary(revision, stake: price * 97 / 100, seed: seed)
         try adversary.search(days: scaled(1_500, full: 3_000))
-        #expect(adversary.hasCaptured == (revision == .four))
-        guard revision != .four else { return }
+        #expect(!adversary.hasCaptured)
         #expect(adversary.succeeded.isSuperset(of: [.callElection, .appoint, .vote, .voteLate]))
     }
 

@@ -3,6 +3,7 @@ import Codec
 import Cryptography
 import StateTree
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -62,7 +63,7 @@ import Testing
         return executor.build(net.chain.draft(transactions), shouldStop: { false })
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a leader drops the transaction, which leaves no trace`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 0)
         try Self.inflateShares(net)

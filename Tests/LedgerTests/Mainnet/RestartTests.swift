@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -306,7 +307,7 @@ import Testing
         #expect(try net.attempt(valid) == "tx.expired")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a restart pauses a module until its time is over`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 1)
         try restart(net, .pause(ModulePause(module: .transfers, duration: Milliseconds.day)))

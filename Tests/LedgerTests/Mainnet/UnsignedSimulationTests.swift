@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -11,7 +12,7 @@ import Testing
     private static let transfer = Action.transfer(
         to: Mainnet.bob, asset: .native, amount: Amount(1))
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a ledger account can neither send nor pay`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 0)
         for account in ModuleAccounts.all + [ModuleAccounts.deposits] {

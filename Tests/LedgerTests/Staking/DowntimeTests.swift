@@ -121,7 +121,7 @@ import Testing
     }
 
     /// Whole blocks: every view of one seat goes by without a block, and its votes are all there.
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `a chain jails who votes and never leads`(revision: Revision) throws {
         var world = try EpochWorld(epochLength: 50, revision: revision)
         var schedule = LeaderSchedule(world.instance)

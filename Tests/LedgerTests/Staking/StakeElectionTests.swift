@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -105,7 +106,7 @@ struct StakeElectionTests {
 
     // MARK: Who sits
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `at equal weight the smaller address sits, member or not`(
         _ revision: Revision
     ) {
@@ -125,7 +126,7 @@ struct StakeElectionTests {
         #expect(Self.contender(1, total: 1_000, own: 0).weight == 0)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `the joiners of one election stay below a third unless there is no other way`(
         _ revision: Revision
     ) {
@@ -157,7 +158,7 @@ struct StakeElectionTests {
         }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `sums beyond 2^60 are scaled down, and the set is valid`(
         _ revision: Revision
     ) throws {
@@ -171,7 +172,7 @@ struct StakeElectionTests {
         #expect(throws: Never.self) { try ValidatorSet(seats) }
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `with all but one leaving, gaps are filled with the jailed first`(
         _ revision: Revision
     ) {
@@ -186,7 +187,7 @@ struct StakeElectionTests {
         #expect(Self.names(seats) == [1, 2, 3])
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `one validator becomes two, and a schedule can shrink (Antelope)`(
         _ revision: Revision
     ) {

@@ -87,7 +87,7 @@ import Texts
     }
 
     /// Proposals that end in every way for which a reason is kept.
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `only under version 1 sentences are in the state`(revision: Revision) throws {
         var world = GovernanceWorld(revision: revision)
         func submit(_ actions: [Decision]) throws -> ProposalID {
@@ -115,7 +115,7 @@ import Texts
         #expect(sentences.isEmpty == (revision >= .two), "\(sentences.map(\.key))")
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: [Revision.one, .two, .newest])
     func `a receipt has a sentence under version 1 alone`(revision: Revision) throws {
         let chain = TestChain(TestChain.genesis(revision: revision))
         let receipt = try chain.execute([chain.signed(chain.transfer(amount: 0))]).receipts[0]

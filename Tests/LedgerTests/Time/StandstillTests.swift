@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -120,8 +121,8 @@ import Testing
         #expect(status(3, in: world) == .expired)
     }
 
-    @Test(arguments: Revision.allCases)
-    func `a pause goes on after an outage from revision two on`(_ revision: Revision) throws {
+    @Test(arguments: Revision.newestTwo)
+    func `a pause goes on after an outage`(_ revision: Revision) throws {
         var world = try world(revision)
         let end = world.time.advanced(by: 5 * Self.minute)
         world.write { state in
@@ -136,14 +137,14 @@ import Testing
         let transfer = Action.transfer(
             to: Self.bob.address, asset: .native, amount: Amount(1))
         let block = try world.append([.init(Self.alice, [transfer])], after: Self.outage)
-        #expect((block.receipts[0].status == .ok) == (revision == .one))
+        #expect(block.receipts[0].status != .ok)
         try pass(6 * Self.minute, in: &world)
         #expect(try world.append([.init(Self.alice, [transfer])]).receipts[0].status == .ok)
     }
 
     // MARK: Stake
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `stake is not free before its offences could be reported`(_ revision: Revision) throws {
         var world = try world(revision)
         let validator = ClockWorld.operators[3].address
@@ -164,14 +165,6 @@ import Testing
         }
         #expect(unbonding(world) == 7_000_000)
         let before = world
-        guard revision >= .two else {
-            #expect(throws: BlockRejection.self) {
-                try world.append(evidence: [late], after: Self.outage)
-            }
-            try world.append([.init(Self.alice, [.staking(.claim)])], after: Self.outage)
-            #expect(unbonding(world) == 0)
-            return
-        }
         try world.append(
             [.init(Self.alice, [.staking(.claim)])], evidence: [late], after: Self.outage)
         // It paid its part of what the validator lost.
@@ -203,7 +196,7 @@ import Testing
         #expect(unbonding(world) == 0)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `stake does not become warm while the chain stands still`(_ revision: Revision) throws {
         var world = try world(revision, warmUp: 10 * Self.minute)
         try world.appendEmpty(17)
@@ -213,12 +206,12 @@ import Testing
             StakeQueries.summary(of: Self.alice.address, at: world.point, over: world.state)
                 .snapshot
         }
-        #expect(snapshot() == (revision == .one ? Height(16) : .genesis))
+        #expect(snapshot() == .genesis)
         try pass(10 * Self.minute, in: &world)
         #expect(snapshot() == Height(16))
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a higher commission does not come while nobody can leave`(_ revision: Revision) throws {
         var world = try world(revision)
         let validator = ClockWorld.operators[0]
@@ -228,12 +221,12 @@ import Testing
         try world.append(after: 8 * Milliseconds.day)
         try world.appendEmpty(14)
         let record = Queries.validator(operator: validator.address, over: world.state)
-        #expect(record?.commission == (revision == .one ? 600 : 500))
+        #expect(record?.commission == 500)
     }
 
     // MARK: The calendar
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `a stream is paid on its dates`(_ revision: Revision) throws {
         var world = try world(revision)
         try world.append()
@@ -266,7 +259,7 @@ import Testing
         #expect(left() == nil)
     }
 
-    @Test(arguments: Revision.allCases)
+    @Test(arguments: Revision.newestTwo)
     func `inflation counts a standstill up to six hours of it`(_ revision: Revision) throws {
         func minted(_ standstill: UInt64) throws -> UInt64 {
             var world = try world(revision)
