@@ -14,19 +14,9 @@ extension Cluster {
     func wait(
         for height: UInt64, on indices: [Int]? = nil, secondsMax: Int64 = 30
     ) async throws {
-        let watch = Stopwatch()
-        for index in indices ?? Array(homes.indices) {
-            while await self.height(index) ?? 0 < height {
-                try checkRunning()
-                guard watch.microseconds < secondsMax * 1_000_000 else {
-                    throw CommandError(
-                        "benchmark.stalled",
-                        "validator\(index + 1) did not reach block \(height) within "
-                            + "\(secondsMax) s")
-                }
-                try await Task.sleep(for: .milliseconds(20))
-            }
-        }
+        let awaited = indices?.map { nodes[$0] } ?? nodes
+        try await awaited.reach(height, within: secondsMax) { await self.height($0.number - 1) }
+        try checkRunning()
     }
 
     /// Waits up to a minute for compactions, which would slow down the next measurement.
@@ -43,17 +33,14 @@ extension Cluster {
     /// - Returns: the time from the start of the process, in microseconds.
     func startUntilReady(_ index: Int, secondsMax: Int64 = 60) async throws -> Int64 {
         let watch = Stopwatch()
-        try start(index)
-        while (try? await client.get(addresses[index], "/readyz"))?.status != 200 {
-            try checkRunning()
-            guard watch.microseconds < secondsMax * 1_000_000 else {
-                throw CommandError(
-                    "benchmark.not_ready",
-                    "validator\(index + 1) is not ready after \(secondsMax) s")
-            }
-            try await Task.sleep(for: .milliseconds(max(2, watch.milliseconds / 100)))
+        try nodes[index].start()
+        return try await nodes[index].wait(
+            within: secondsMax, on: watch, every: max(2, Int(watch.milliseconds) / 100),
+            else: "is not ready"
+        ) { () async -> Int64? in
+            let answer = try? await client.get(addresses[index], "/readyz")
+            return answer?.status == 200 ? watch.microseconds : nil
         }
-        return watch.microseconds
     }
 
     /// How many transfers did not fail, as the balances of all recipients say.

@@ -4,7 +4,6 @@ import Foundation
 import GenesisTool
 import Harness
 import Node
-import Terminal
 
 /// Validators, each a process of its own with a home of its own in one temporary folder.
 final class Cluster {
@@ -12,15 +11,18 @@ final class Cluster {
     let accounts: Accounts
     let client = HTTPClient()
     /// The binary that the next start runs.
-    var program: Program
+    var program: Program {
+        didSet { for node in nodes { node.program = program.path } }
+    }
     let folder: String
+    let nodes: [TestNode]
     let homes: [NodeHome]
     /// The bases of the APIs.
     let addresses: [String]
     private let ports: [Int]
-    private var processes: [Process?]
 
-    /// Makes the homes; nothing runs yet.
+    /// Makes the homes; nothing runs yet. Unlike `Ceremony`, it derives the keys from fixed seeds
+    /// and builds the genesis in memory, so that runs can share a large prepared state.
     ///
     /// - Parameters:
     ///   - idleInterval: milliseconds between blocks while there is nothing to put in them.
@@ -32,7 +34,8 @@ final class Cluster {
         editGenesis: (inout Genesis) -> Void = { _ in }
     ) throws {
         let count = validators + followers
-        ports = try FreePorts.take(2 * count)
+        let ports = try FreePorts.take(2 * count)
+        self.ports = ports
         self.program = program
         self.accounts = accounts
         let members = Members(
@@ -42,11 +45,13 @@ final class Cluster {
             [("consensus.blockInterval", blockInterval), ("consensus.idleInterval", idleInterval)])
         editGenesis(&genesis)
         self.genesis = genesis
-        addresses = ports[count...].map { "http://127.0.0.1:\($0)" }
-        processes = [Process?](repeating: nil, count: count)
         let folder = NSTemporaryDirectory() + "althing-benchmark-\(UUID().uuidString)"
         self.folder = folder
-        homes = (0..<count).map { NodeHome("\(folder)/validator\($0 + 1)") }
+        nodes = (0..<count).map {
+            TestNode($0 + 1, in: folder, program: program.path, apiPort: ports[count + $0])
+        }
+        homes = nodes.map { NodeHome($0.home) }
+        addresses = nodes.map(\.address)
         Cleanup.shared.add(folder: folder)
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         try GenesisFile.write(genesis, to: folder + "/genesis.json")
@@ -86,77 +91,26 @@ final class Cluster {
     // MARK: Processes
 
     /// - Parameter settings: each KEY=VALUE, for this run.
-    func start(_ index: Int, settings: [String] = []) throws {
-        let home = homes[index]
-        let log = home.path + "/log"
-        guard
-            FileManager.default.fileExists(atPath: log)
-                || FileManager.default.createFile(atPath: log, contents: nil),
-            let output = FileHandle(forWritingAtPath: log)
-        else {
-            throw CommandError("file.write", "\(log) cannot be written")
-        }
-        try output.seekToEnd()
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: program.path)
-        process.arguments = ["node", "start", "--home", home.path] + settings.map { "--set=\($0)" }
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = output
-        process.standardError = output
-        try process.run()
-        Cleanup.shared.add(process: process.processIdentifier)
-        processes[index] = process
-    }
-
     func startAll(settings: [String] = []) throws {
-        for index in homes.indices {
-            try start(index, settings: settings)
+        for node in nodes {
+            node.extraArguments = settings.map { "--set=\($0)" }
+            try node.start()
         }
-    }
-
-    /// Ends a process by its id and waits until it is gone.
-    ///
-    /// - Parameter signal: SIGTERM asks and, after a minute, becomes SIGKILL.
-    func stop(_ index: Int, signal: Int32 = SIGTERM) async throws {
-        guard let process = processes[index] else { return }
-        processes[index] = nil
-        let id = process.processIdentifier
-        kill(id, signal)
-        let watch = Stopwatch()
-        while process.isRunning {
-            if watch.seconds >= 60 {
-                kill(id, SIGKILL)
-            }
-            try await Task.sleep(for: .milliseconds(2))
-        }
-        Cleanup.shared.remove(process: id)
     }
 
     func stopAll() async throws {
-        for index in homes.indices {
-            try await stop(index)
-        }
+        for node in nodes { try await node.stop() }
     }
 
-    /// Ends all processes and removes the folder.
-    func remove() async throws {
-        try await stopAll()
-        try? FileManager.default.removeItem(atPath: folder)
-    }
+    func remove() async { await nodes.remove(with: folder) }
 
-    /// - Throws: with the end of its log, if a process that should run does not.
     func checkRunning() throws {
-        for (index, process) in processes.enumerated() {
-            guard let process, !process.isRunning else { continue }
-            let log = (try? String(contentsOfFile: homes[index].path + "/log", encoding: .utf8))
-            let end = (log ?? "").split(separator: "\n").suffix(10).joined(separator: "\n")
-            throw CommandError(
-                "benchmark.node_died",
-                "validator\(index + 1) ended with \(process.terminationStatus):\n\(end)")
-        }
+        for node in nodes { try node.checkRunning() }
     }
 
     // MARK: What the system says
+
+    private var processes: [Int32?] { nodes.map { $0.process?.id } }
 
     /// The most memory that one of the processes has resident, in bytes.
     var residentBytesMax: Int64? { memory("VmRSS:", of: processes.indices) }
@@ -167,9 +121,7 @@ final class Cluster {
     func peakResidentBytes(of nodes: Range<Int>) -> Int64? { memory("VmHWM:", of: nodes) }
 
     private func memory(_ field: String, of nodes: Range<Int>) -> Int64? {
-        processes[nodes].compactMap {
-            $0.flatMap { Cluster.bytes(field, of: $0.processIdentifier) }
-        }.max()
+        processes[nodes].compactMap { $0.flatMap { Cluster.bytes(field, of: $0) } }.max()
     }
 
     private static func bytes(_ field: String, of process: Int32) -> Int64? {
@@ -188,7 +140,7 @@ final class Cluster {
     func processorMicroseconds(of nodes: Range<Int>) -> Int64 {
         processes[nodes].compactMap(\.self).reduce(0) { sum, process in
             var (clock, time) = (clockid_t(), timespec())
-            guard clock_getcpuclockid(process.processIdentifier, &clock) == 0,
+            guard clock_getcpuclockid(process, &clock) == 0,
                 clock_gettime(clock, &time) == 0
             else { return sum }
             return sum + Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000
@@ -198,7 +150,7 @@ final class Cluster {
     /// The mean CPU time of the nodes' ledger threads, which more cores cannot shorten.
     var ledgerMicroseconds: Int64 {
         let threads = processes.compactMap(\.self).flatMap { process in
-            let tasks = "/proc/\(process.processIdentifier)/task/"
+            let tasks = "/proc/\(process)/task/"
             return ((try? FileManager.default.contentsOfDirectory(atPath: tasks)) ?? [])
                 .map { tasks + $0 }
         }

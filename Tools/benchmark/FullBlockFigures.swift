@@ -42,7 +42,7 @@ struct FullBlockFigures {
         report.add(
             "the slowest full blocks", slowest.time, "ms",
             "\(slowest.name); from block to block, at an interval of \(blockInterval) ms")
-        try await cluster.remove()
+        await cluster.remove()
     }
 
     private mutating func deploy(_ image: [UInt8], by all: inout [SignedTransaction]) -> Address {

@@ -38,7 +38,7 @@ struct GrowthFigures {
             report.add(
                 "cost of a transfer, \(circumstance)", thousandths: time * 1_000 / max(least, 1),
                 digits: 2, "", "its processor time over that in the smallest state")
-            try await chain.cluster.remove()
+            await chain.cluster.remove()
         }
     }
 

@@ -22,7 +22,7 @@ struct JoinFigures {
             "\(accounts) accounts, from the start of the process until it is ready")
         try await joinUnderKills(cluster, into: &report)
         try await joinUnderLoad(cluster, into: &report)
-        try await cluster.remove()
+        await cluster.remove()
     }
 
     // MARK: The chain
@@ -33,36 +33,25 @@ struct JoinFigures {
         let interval = cluster.genesis.parameters.epochLength
         try cluster.startAll(settings: ["disk.keep=small", "snapshots.interval=\(interval)"])
         let watch = Stopwatch()
-        for address in cluster.addresses {
-            while (try? await cluster.client.json(address, "/v1/status"))?["oldestHeight"]?.integer
-                ?? 1 == 1
-            {
-                try cluster.checkRunning()
-                guard watch.microseconds < 900_000_000 else {
-                    throw CommandError("benchmark.stalled", "\(address) has made no snapshot")
-                }
-                try await Task.sleep(for: .milliseconds(200))
+        for node in cluster.nodes {
+            try await node.wait(within: 900, on: watch, every: 200, else: "has no snapshot") {
+                () async -> UInt64? in
+                let status = try? await cluster.client.json(node.address, "/v1/status")
+                return status?["oldestHeight"]?.integer.flatMap { $0 == 1 ? nil : $0 }
             }
         }
-        for index in cluster.homes.indices { try await cluster.stop(index) }
+        try await cluster.stopAll()
         try cluster.startAll(settings: ["snapshots.interval=0"])
         try await cluster.wait(for: interval)
     }
 
     // MARK: Joining
 
-    private func run(_ words: [String]) throws -> Process {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: program.path)
-        process.arguments = words
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = FileHandle.standardError
-        try process.run()
-        Cleanup.shared.add(process: process.processIdentifier)
-        return process
+    private func run(_ words: [String]) throws -> ChildProcess {
+        try ChildProcess([program.path] + words, output: .standardError)
     }
 
-    private func begin(_ cluster: Cluster, as name: String) throws -> Process {
+    private func begin(_ cluster: Cluster, as name: String) throws -> ChildProcess {
         try run([
             "node", "join", cluster.addresses[0], "--home", "\(cluster.folder)/\(name)", "--exit",
             "--genesis-hash", cluster.genesis.hash.hex, "--peer-address", "127.0.0.1:0",
@@ -71,14 +60,8 @@ struct JoinFigures {
     }
 
     /// - Returns: whether it has ended well.
-    private func end(of process: Process) async throws -> Bool {
-        let watch = Stopwatch()
-        while process.isRunning {
-            if watch.microseconds > 600_000_000 { kill(process.processIdentifier, SIGKILL) }
-            try await Task.sleep(for: .milliseconds(10))
-        }
-        Cleanup.shared.remove(process: process.processIdentifier)
-        return process.terminationStatus == 0
+    private func end(of process: ChildProcess) async -> Bool {
+        await process.wait(seconds: 600) == .exited(0)
     }
 
     /// - Returns: how long it took, in microseconds.
@@ -95,8 +78,7 @@ struct JoinFigures {
         for _ in 0..<Self.kills {
             let process = try begin(cluster, as: "killed")
             try await Task.sleep(for: .milliseconds(Int.random(in: 100...2_000, using: &random)))
-            if process.isRunning { kill(process.processIdentifier, SIGKILL) }
-            _ = try await end(of: process)
+            await process.wait(seconds: 0)
         }
         let time = try await join(cluster, as: "killed")
         guard try await end(of: run(["db", "check", "--home", cluster.folder + "/killed"])) else {
@@ -116,7 +98,7 @@ struct JoinFigures {
         let watch = Stopwatch()
         let process = try begin(cluster, as: "loaded")
         let result = try await load.run(queues, cluster: cluster)
-        guard try await end(of: process) else {
+        guard await end(of: process) else {
             throw CommandError("benchmark.not_ready", "the node has not joined under load")
         }
         report.add(

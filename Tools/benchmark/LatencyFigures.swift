@@ -51,7 +51,7 @@ struct LatencyFigures {
         }
         var plan = cluster.transfers
         try await finality(cluster, &plan, into: &report)
-        try await cluster.remove()
+        await cluster.remove()
     }
 
     /// - Precondition: the cluster runs at `blockInterval`.

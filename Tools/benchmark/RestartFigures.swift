@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 import Terminal
 
 /// How soon a node is back that has many blocks behind it.
@@ -22,11 +23,11 @@ struct RestartFigures {
                 "benchmark.blocks", "only \(result.last.height) of \(blocks) blocks were made")
         }
         let last = cluster.addresses.count - 1
-        try await cluster.stop(last)
+        try await cluster.nodes[last].stop()
         let time = try await cluster.startUntilReady(last)
         report.add(
             "restart to ready", thousandths: time / 1_000, digits: 2, "s",
             "\(result.last.height) blocks behind it, until /readyz says so")
-        try await cluster.remove()
+        await cluster.remove()
     }
 }

@@ -1,7 +1,6 @@
 import Foundation
 import GenesisTool
 import Harness
-import Terminal
 
 /// The finality latency that remote signers add, in alternating runs with local keys. Every
 /// validator has a signer, so that no quorum forms without one.
@@ -22,51 +21,33 @@ struct SignerFigures {
     private func run(isRemote: Bool, into report: inout Report) async throws {
         let cluster = try latency.size.cluster(
             latency.program, blockInterval: latency.blockInterval)
-        let signers = try isRemote ? cluster.homes.map(startSigner) : []
+        var signers: [ChildProcess] = []
+        for home in cluster.homes where isRemote {
+            signers.append(try await startSigner(for: home))
+        }
         try cluster.startAll()
         try await cluster.wait(for: 3)
         var plan = cluster.transfers
         try await latency.finality(cluster, &plan, into: &report)
         try await cluster.stopAll()
-        for signer in signers {
-            kill(signer.processIdentifier, SIGKILL)
-            Cleanup.shared.remove(process: signer.processIdentifier)
-        }
-        try await cluster.remove()
+        for signer in signers { await signer.wait(seconds: 0) }
+        await cluster.remove()
     }
 
     /// Moves a validator's key to a signer, as an operator would.
-    private func startSigner(for node: NodeHome) throws -> Process {
-        let (file, home) = (node.path + ".key", "--home=\(node.path)-signer")
-        _ = try output("validator", "export", file, "--node-home", node.path)
-        let listen = "127.0.0.1:\(try FreePorts.take(1)[0])"
-        let address = try output(
-            "signer", "init", home, "--genesis", node.genesis, "--import", file, "--listen", listen)
-        let client = try output("signer", "connect", address, "--node-home", node.path)
-        _ = try output("signer", "allow", "node", client, home)
-        let signer = try launch(["signer", "start", home], output: Pipe())
-        Cleanup.shared.add(process: signer.processIdentifier)
-        return signer
-    }
-
-    private func output(_ arguments: String...) throws -> String {
-        let pipe = Pipe()
-        let process = try launch(arguments, output: pipe)
-        let bytes = pipe.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
-            throw CommandError("benchmark.signer", "failed: " + Shell.command(arguments))
+    private func startSigner(for node: NodeHome) async throws -> ChildProcess {
+        let (program, environment) = (latency.program.path, ["ALTHING_PASSWORD": "benchmark"])
+        func output(_ arguments: String...) async throws -> String {
+            try await Command.output(program, arguments, environment: environment)
         }
-        return String(decoding: bytes.dropLast(), as: UTF8.self)
-    }
-
-    private func launch(_ arguments: [String], output: Pipe) throws -> Process {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: latency.program.path)
-        process.arguments = arguments
-        process.environment = ["ALTHING_PASSWORD": "benchmark"]
-        (process.standardOutput, process.standardError) = (output, FileHandle.nullDevice)
-        try process.run()
-        return process
+        let (file, home) = (node.path + ".key", "--home=\(node.path)-signer")
+        _ = try await output("validator", "export", file, "--node-home", node.path)
+        let listen = "127.0.0.1:\(try FreePorts.take(1)[0])"
+        let address = try await output(
+            "signer", "init", home, "--genesis", node.genesis, "--import", file, "--listen", listen)
+        let client = try await output("signer", "connect", address, "--node-home", node.path)
+        _ = try await output("signer", "allow", "node", client, home)
+        return try ChildProcess(
+            [program, "signer", "start", home], environment: environment, output: .nullDevice)
     }
 }

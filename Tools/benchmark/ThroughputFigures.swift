@@ -29,7 +29,7 @@ struct ThroughputFigures {
         if showsRestart {
             try await restart(cluster, into: &report)
         }
-        try await cluster.remove()
+        await cluster.remove()
     }
 
     // MARK: Rate
@@ -100,7 +100,7 @@ struct ThroughputFigures {
         try await cluster.wait(
             for: cluster.height(0) ?? 1, on: Array(cluster.addresses.indices))
         guard let from = await cluster.height(late) else { return }
-        try await cluster.stop(late, signal: SIGKILL)
+        try await cluster.nodes[late].stop(by: SIGKILL)
         let queues = await plan.queues(of: catchUpTransfers, nodes: others.count, size: batch)
         // A smaller window makes more blocks of as many transfers.
         let load = Load(
@@ -110,7 +110,7 @@ struct ThroughputFigures {
         plan.takeBack(result.unsent)
         let to = result.last.height
         let watch = Stopwatch()
-        try cluster.start(late)
+        try cluster.nodes[late].start()
         try await cluster.wait(for: to, on: [late], secondsMax: 60)
         let time = watch.microseconds
         let note =
@@ -125,7 +125,7 @@ struct ThroughputFigures {
 
     func restart(_ cluster: Cluster, into report: inout Report) async throws {
         let last = cluster.addresses.count - 1
-        try await cluster.stop(last)
+        try await cluster.nodes[last].stop()
         let blocks = await cluster.height(0) ?? 0
         let time = try await cluster.startUntilReady(last)
         report.add(

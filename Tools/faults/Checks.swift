@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// What must hold at the end of every scenario.
 extension TestNetwork {

@@ -39,9 +39,6 @@ struct Faults: AsyncParsableCommand {
     @Option(help: "The program to test; $ALTHING, or the one beside this one, if not given.")
     var althing: String?
 
-    @Option(help: "The script that makes networks.")
-    var localnet = "Tools/localnet"
-
     func validate() throws {
         for name in names where !Scenario.all.contains(where: { $0.name == name }) {
             throw ValidationError(
@@ -50,8 +47,8 @@ struct Faults: AsyncParsableCommand {
         }
         guard kills > 0 else { throw ValidationError("--kills is at least 1") }
         guard (1...8).contains(jobs) else { throw ValidationError("--jobs is 1 to 8") }
-        for file in [program, localnet] where !FileManager.default.isExecutableFile(atPath: file) {
-            throw ValidationError("there is no program \(file)")
+        guard FileManager.default.isExecutableFile(atPath: program) else {
+            throw ValidationError("there is no program \(program)")
         }
     }
 
@@ -79,8 +76,8 @@ struct Faults: AsyncParsableCommand {
             names.isEmpty || names.contains($0.element.name)
         }.map { number, scenario in
             Setup(
-                scenario: scenario, number: number, program: program, localnet: localnet,
-                kills: kills, seed: seed, isolation: isolation)
+                scenario: scenario, number: number, program: program, kills: kills, seed: seed,
+                isolation: isolation)
         }
         let kinds = await run(setups)
         Cleanup.shared.run()

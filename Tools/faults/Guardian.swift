@@ -72,22 +72,18 @@ enum Guardian {
             atPath: folder, withIntermediateDirectories: true)
         Cleanup.shared.add(folder: folder)
         let isolation = await Isolation.probe()
-        let process = Process()
-        let own = CommandLine.arguments.dropFirst()
         let launcher = isolation.missing == nil ? Isolation.launcher : []
-        let command = launcher + [ownProgram] + own
-        process.executableURL = URL(fileURLWithPath: command[0])
-        process.arguments = Array(command.dropFirst())
-        process.environment = ProcessInfo.processInfo.environment
-            .merging(isolation.environment) { $1 }.merging([variable: folder]) { $1 }
+        let command = launcher + [ownProgram] + CommandLine.arguments.dropFirst()
+        let environment = isolation.environment.merging([variable: folder]) { $1 }
         // `unshare` ends only at SIGKILL, and its processes with it; the program itself must
         // clean up.
         let signal = isolation.missing == nil ? SIGKILL : SIGTERM
         let signals = Cleanup.shared.catchSignals()
         defer { signals.forEach { $0.cancel() } }
-        try Command.launch(process, endedBy: signal)
-        let status = await Command.wait(for: process)
-        Cleanup.shared.run()
-        return status
+        defer { Cleanup.shared.run() }
+        switch try await ChildProcess(command, environment: environment, endedBy: signal).wait() {
+        case .exited(let code): return code
+        case .signalled(let number): return 128 + number
+        }
     }
 }

@@ -13,13 +13,12 @@ enum Holders {
         let (list, genesis) = (network.folder + "/holders.csv", network.folder + "/genesis.json")
         let rows = ["address,amount"] + (0..<count).map { "\(address($0)),4" }
         try Data(rows.joined(separator: "\n").utf8).write(to: URL(fileURLWithPath: list))
-        let result = try await Command.run(
+        try await Command.output(
             network.program,
             [
                 "genesis", "add-accounts", list, "--stake", "50%", "--genesis", genesis, "--home",
                 network.folder,
             ])
-        try require(result.status == 0, "cannot add the holders: \(result.errors)")
         for node in network.nodes {
             try replace(node.home + "/genesis.json", withCopyOf: genesis)
         }

@@ -1,5 +1,6 @@
 import Foundation
 import FoundationNetworking
+import Harness
 
 /// What a validator says about itself and the chain.
 struct NodeAPI: Sendable {

@@ -33,8 +33,6 @@ struct Scenario: Sendable {
             outcome = Outcome(kind: .passed, text: facts)
         } catch let skip as Skip {
             outcome = Outcome(kind: .skipped, text: skip.why)
-        } catch let failure as Failure {
-            outcome = Outcome(kind: .failed, text: failure.why)
         } catch {
             outcome = Outcome(kind: .failed, text: "\(error)")
         }
@@ -63,15 +61,6 @@ struct Outcome: CustomStringConvertible {
         case .failed: "failed: \(text) (after \(seconds) s)"
         case .skipped: "skipped: \(text)"
         }
-    }
-}
-
-/// A scenario's criterion that was not met.
-struct Failure: Error {
-    let why: String
-
-    init(_ why: String) {
-        self.why = why
     }
 }
 

@@ -1,7 +1,7 @@
 import Foundation
 import Harness
 
-/// Validators that `Tools/localnet` made, four as a rule, each a process of its own when it runs.
+/// Validators, four as a rule, each a process of its own when it runs.
 final class TestNetwork {
     static let validatorCount = 4
 
@@ -9,32 +9,11 @@ final class TestNetwork {
     let program: String
     let nodes: [TestNode]
 
-    private init(folder: String, program: String, nodes: [TestNode]) {
+    init(folder: String, program: String, nodes: [TestNode]) {
         self.folder = folder
         self.program = program
         self.nodes = nodes
-    }
-
-    /// Makes keys, a genesis and homes; nothing runs yet.
-    static func create(
-        folder: String, program: String, localnet: String, ports: Int, epochLength: Int,
-        validators: Int
-    ) async throws -> TestNetwork {
-        let result = try await Command.run(
-            localnet,
-            [
-                "create", "--validators", "\(validators)", "--home", folder,
-                "--ports", "\(ports)", "--set", "consensus.blockInterval=100ms", "--set",
-                "consensus.idleInterval=200ms", "--set", "consensus.epochLength=\(epochLength)",
-            ],
-            environment: ["ALTHING": program])
-        guard result.status == 0 else {
-            throw Failure("\(localnet) ends with \(result.status): \(result.errors)")
-        }
-        let nodes = try (1...validators).map {
-            try TestNode(number: $0, home: "\(folder)/validator\($0)", program: program)
-        }
-        return TestNetwork(folder: folder, program: program, nodes: nodes)
+        for node in nodes { node.arguments = ["--log-format", "text"] }
     }
 
     func node(_ number: Int) -> TestNode { nodes[number - 1] }
@@ -50,24 +29,14 @@ final class TestNetwork {
         try await reach(1)
     }
 
-    /// Ends all processes and removes the folder.
-    func remove() async {
-        for node in nodes {
-            try? await node.stop(by: SIGKILL)
-        }
-        Cleanup.remove(folder)
-    }
-
     /// Lets Dave make a token and a pool that trades it.
     ///
     /// - Returns: the address of the pool.
     func foundPool() async throws -> String {
         func run(_ words: String...) async throws -> String {
             let options = ["--from", "dave", "--node", nodes[0].api.base, "--home", folder]
-            let result = try await Command.run(
+            return try await Command.output(
                 program, words + options + ["--timeout", "60s", "--yes", "-q"])
-            try require(result.status == 0, "\(words.joined(separator: " ")): \(result.errors)")
-            return result.output.trimmingCharacters(in: .whitespacesAndNewlines)
         }
         let gold = try await run("token", "create", "gold", "1000")
         let pool = try await run("contract", "deploy", "pool", gold, "native")
@@ -99,19 +68,8 @@ final class TestNetwork {
         _ height: UInt64, on nodes: [TestNode]? = nil, within seconds: Int64 = 60
     ) async throws -> Int64 {
         let watch = Stopwatch()
-        for node in nodes ?? self.nodes {
-            while true {
-                let found = await node.api.status()?.height
-                if let found, found >= height { break }
-                try node.checkRunning()
-                guard watch.seconds < seconds else {
-                    let words = found.map { "\($0)" } ?? "no answer"
-                    throw Failure(
-                        "\(node.name) has \(words) instead of height \(height) after \(seconds) s")
-                }
-                // An address other than loopback may ask 50 times a second.
-                try await pause(milliseconds: 25)
-            }
+        try await (nodes ?? self.nodes).reach(height, within: seconds) {
+            await $0.api.status()?.height
         }
         return watch.milliseconds
     }

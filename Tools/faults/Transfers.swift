@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 import Synchronization
 
 /// A light stream of transfers, and of swaps where there is a pool. The program sends each, and

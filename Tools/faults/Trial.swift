@@ -7,7 +7,6 @@ struct Setup: Sendable {
     /// Among all scenarios; it decides the ports.
     let number: Int
     let program: String
-    let localnet: String
     let kills: Int
     let seed: UInt64
     let isolation: Isolation
@@ -42,9 +41,13 @@ final class Trial {
         epochLength: Int = 16, validators: Int = TestNetwork.validatorCount
     ) async throws -> TestNetwork {
         let folder = "\(Guardian.folder)/\(scenario)-\(networks.count + 1)"
-        let network = try await TestNetwork.create(
-            folder: folder, program: setup.program, localnet: setup.localnet,
-            ports: ports, epochLength: epochLength, validators: validators)
+        let nodes = try await Ceremony(program: setup.program, folder: folder).found(
+            ports: ports..<ports + validators,
+            parameters: [
+                "consensus.blockInterval=100ms", "consensus.idleInterval=200ms",
+                "consensus.epochLength=\(epochLength)",
+            ], accounts: ["alice", "bob", "carol", "dave"])
+        let network = TestNetwork(folder: folder, program: setup.program, nodes: nodes)
         networks.append(network)
         return network
     }
@@ -64,7 +67,7 @@ final class Trial {
 
     func end() async {
         for network in networks {
-            await network.remove()
+            await network.nodes.remove(with: network.folder)
         }
         networks = []
     }
@@ -89,8 +92,4 @@ final class Trial {
     func note(_ text: String) {
         FileHandle.standardError.write(Data("  \(scenario): \(text)\n".utf8))
     }
-}
-
-func pause(milliseconds: Int) async throws {
-    try await Task.sleep(for: .milliseconds(milliseconds))
 }

@@ -42,7 +42,7 @@ struct AudienceFigures {
                 "ballots delivered", Int64(100 * seen / count), "%",
                 "to the slowest client, 2 s after the last ballot")
         }
-        try await cluster.remove()
+        await cluster.remove()
     }
 }
 

@@ -25,7 +25,7 @@ struct ColdBlockFigures {
         let all = figures.payments + figures.staking + figures.governance
         let names = all.map(\.0)
         if let word = words.first(where: { word in !names.contains { $0.contains(word) } }) {
-            try await figures.chain.cluster.remove()
+            await figures.chain.cluster.remove()
             throw ValidationError(
                 "--action '\(word)' matches none of: \(names.joined(separator: ", "))")
         }
@@ -33,7 +33,7 @@ struct ColdBlockFigures {
             try await figures.chain.restart(with: program, after: barrier)
             await report.attempt { try await figures.measure(name, actions, into: &$0) }
         }
-        try await figures.chain.cluster.remove()
+        await figures.chain.cluster.remove()
     }
 
     private func measure(_ name: String, _ actions: @escaping Actions, into report: inout Report)

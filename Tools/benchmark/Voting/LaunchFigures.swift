@@ -28,6 +28,6 @@ enum LaunchFigures {
             try await cluster.waitUntilIdle()
             report.add("idle memory", (cluster.residentBytesMax ?? 0) >> 20, "MiB", "per node")
         }
-        try await cluster.remove()
+        await cluster.remove()
     }
 }

@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Harness
 import Terminal
 
 /// Disk use, restarts, queries and migration on the first node, after a vote.
@@ -39,7 +40,7 @@ struct StorageFigures {
     }
 
     private func cleanRestart(into report: inout Report) async throws {
-        try await cluster.stop(0)
+        try await cluster.nodes[0].stop()
         report.add("database after a clean stop", cluster.databaseBytes(0) >> 20, "MiB")
         try await start("clean restart", into: &report)
     }
@@ -56,7 +57,7 @@ struct StorageFigures {
         // If the chain continued meanwhile, the oldest heights would be pruned.
         try await cluster.stopAll()
         cluster.program = successor
-        for index in cluster.homes.indices.dropFirst() { try cluster.start(index) }
+        for index in cluster.homes.indices.dropFirst() { try cluster.nodes[index].start() }
         try await start("migration", into: &report)
         report.add("database after the migration", cluster.databaseBytes(0) >> 20, "MiB")
         for (path, before) in responses {

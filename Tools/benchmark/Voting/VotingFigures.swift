@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Foundation
+import Harness
 
 /// Throughput when every account signs once, so that no cache helps.
 struct VotingFigures {
@@ -52,7 +53,7 @@ struct VotingFigures {
             await StorageFigures(chain: chain, voters: count).measure(
                 migratingTo: successor, into: &report)
         }
-        try await chain.cluster.remove()
+        await chain.cluster.remove()
     }
 
     private func rate(
@@ -67,7 +68,7 @@ struct VotingFigures {
             try await chain.checkTally(ballots: batches.reduce(0) { $0 + $1.count })
         }
         // `StorageFigures` measures the recovery, so the node gets no time to settle.
-        if workload == .ballots { try await chain.cluster.stop(0, signal: SIGKILL) }
+        if workload == .ballots { try await chain.cluster.nodes[0].stop(by: SIGKILL) }
         try await chain.cluster.waitUntilIdle()
         let checks = (checksBefore + CoreFigures.verificationsPerSecond()) / 2
         let rate = perSecond(load.middle.transfers, load.middle.microseconds)

@@ -1,4 +1,5 @@
 import Foundation
+import Harness
 
 /// Wall clocks that are wrong, by the setting that only development chains accept.
 enum ClockScenarios {

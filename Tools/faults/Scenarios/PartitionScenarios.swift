@@ -97,7 +97,7 @@ struct Links {
     private func configure(_ node: TestNode, _ keys: [String]) {
         let number = node.number
         node.launcher = [Tool.nsenter.path ?? "nsenter", "--net=\(file(node))"]
-        node.api = NodeAPI(base: "http://10.98.\(number).2:7070")
+        node.address = "http://10.98.\(number).2:7070"
         let peers = network.others(than: node).map {
             "\(keys[$0.number - 1])@10.99.0.\($0.number):26656"
         }
@@ -122,11 +122,7 @@ struct Links {
         guard let nsenter = Tool.nsenter.path, let ip = Tool.ip.path else {
             throw Skip("this system has no nsenter or no ip")
         }
-        let result = try await Command.run(
-            nsenter, ["--net=\(file(node))", ip] + arguments)
-        guard result.status == 0 else {
-            throw Failure("ip \(arguments.joined(separator: " ")): \(result.errors)")
-        }
+        try await Command.output(nsenter, ["--net=\(file(node))", ip] + arguments)
     }
 
     /// These hear each other, and the others each other, but neither hears the other side.

@@ -95,13 +95,12 @@ enum SignerScenarios {
         try await pause(milliseconds: 3_000)
         try require(
             try await network.height(of: others) <= height + 1, "two of three went on alone")
-        let result = try await Command.run(
+        try await Command.output(
             network.program,
             [
                 "validator", "resume", "--node-home", node.home, "--node", others[0].api.base,
                 "--yes",
             ])
-        try require(result.status == 0, "`validator resume` ends so: \(result.errors)")
         try node.start()
         let milliseconds = try await network.reach(height + 10, within: 180)
         return "10 blocks \(milliseconds) ms after the start; "

@@ -122,7 +122,7 @@ enum TreeScenarios {
             do {
                 try await Holders.check(node, in: network, trial)
             } catch let failure as Failure {
-                throw Failure("\(fault): \(failure.why)")
+                throw Failure("\(fault): \(failure)")
             }
             let isRebuilt = try node.log(after: before).contains("Building the state tree")
             try require(

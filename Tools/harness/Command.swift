@@ -1,21 +1,35 @@
 import Foundation
-import Harness
 
 /// A program that is run to its end.
-enum Command {
-    struct Result: Sendable {
-        let status: Int32
-        let output: String
-        let errors: String
+public enum Command {
+    public struct Result: Sendable {
+        public let status: Int32
+        public let output: String
+        public let errors: String
     }
 
-    private static let launching = NSLock()
+    /// Held while a process starts. A child that starts at the same moment could inherit the socket
+    /// by which Foundation sees the other end, which would then seem to run as long as that child.
+    static let launching = NSLock()
+
+    /// Requires success, and returns the trimmed standard output.
+    @discardableResult
+    public static func output(
+        _ program: String, _ arguments: [String], environment: [String: String] = [:]
+    ) async throws -> String {
+        let result = try await run(program, arguments, environment: environment)
+        guard result.status == 0 else {
+            let line = ([program] + arguments).joined(separator: " ")
+            throw Failure("`\(line)` ended with \(result.status): \(result.errors)")
+        }
+        return result.output.trimmingCharacters(in: .whitespacesAndNewlines)
+    }
 
     /// The output goes into files and the system is asked for the end, so that neither depends on
     /// who else holds a pipe or a socket, as they do with Foundation's `Process`.
     ///
     /// - Parameter seconds: after which it is killed, and its status says so.
-    static func run(
+    public static func run(
         _ program: String, _ arguments: [String], environment: [String: String] = [:],
         seconds: Int64 = 180
     ) async throws -> Result {
@@ -61,48 +75,12 @@ enum Command {
         return id
     }
 
-    /// Starts a process while no other thread does, and has `Cleanup` end it with `signal`.
-    ///
-    /// A child that begins at the same moment could inherit the socket by which Foundation sees
-    /// this one end, and this one would seem to run as long as that child does.
-    static func launch(_ process: Process, endedBy signal: Int32 = SIGKILL) throws {
-        try launching.withLock { try process.run() }
-        Cleanup.shared.add(process: process.processIdentifier, signal: signal)
-    }
-
-    /// - Returns: the exit code of a process, or 128 and the signal that ended it.
-    static func wait(for process: Process) async -> Int32 {
-        defer { Cleanup.shared.remove(process: process.processIdentifier) }
-        while process.isRunning { await rest() }
-        let isSignal = process.terminationReason == .uncaughtSignal
-        return process.terminationStatus + (isSignal ? 128 : 0)
-    }
-
     /// A cancelled task rests too: a process is not to outlive the call that waits for it.
-    private static func rest() async {
+    static func rest() async {
         await withCheckedContinuation { waiting in
             DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(10)) {
                 waiting.resume()
             }
-        }
-    }
-}
-
-/// A program of the system that a scenario needs.
-enum Tool: String, CaseIterable {
-    case ip, mount, umount, nsenter, unshare
-
-    /// Where it is; nil if it is nowhere.
-    var path: String? {
-        ["/usr/sbin", "/sbin", "/usr/bin", "/bin"].map { "\($0)/\(rawValue)" }
-            .first { FileManager.default.isExecutableFile(atPath: $0) }
-    }
-
-    func run(_ arguments: String...) async throws {
-        guard let path else { throw Skip("this system has no \(rawValue)") }
-        let result = try await Command.run(path, arguments)
-        guard result.status == 0 else {
-            throw Failure("\(rawValue) \(arguments.joined(separator: " ")): \(result.errors)")
         }
     }
 }
