@@ -39,6 +39,7 @@ class Restart:
     height: int
     old_file: str
     without: set[str]
+    amendments: str  # Further options of `genesis continue`.
     keys: dict[str, str] = field(default_factory=dict)  # Files from `genesis replace-key`.
     file: str = ""
 
@@ -98,14 +99,21 @@ class Crew:
                 node.output(f"backup restore {self.backups[node]}")
                 node.start(wait=False)
 
-    def halt(self):
-        height = self.cluster.height() + 20
+    def halt(self, height):
         self.stop(self.nodes)
         for node in self.nodes:
             node.configure({"node.haltHeight": height})
             node.start(wait=False)
         for node in self.nodes:
             node.wait("the API", node.status)
+
+    def stop_crash_loop(self) -> None:
+        file = f"crash{next(self.numbers)}"
+        reports = [node.output(f"snapshot create {file}-{node.name}") for node in self.nodes]
+        height = max(int(json.loads(report)["height"]) for report in reports)
+        self.halt(height)
+        for node in self.nodes:
+            node.wait_height(height)
 
     # Following advice
 
@@ -303,7 +311,7 @@ class Crew:
 
     # Restarts
 
-    def restart(self, height=None):
+    def restart(self, height=None, amendments=""):
         """Restarts without the unreachable validators, or corrects a restart that has no block."""
         self.survey()
         without = {node.name for node in self.hosts.down}
@@ -325,7 +333,7 @@ class Crew:
             without = {self.reachable()[-1].name, *sorted(without)[1:]}
         old_file = self.restarts[-1].file if self.restarts else "genesis.json"
         height = int(json.loads(result.stdout)["height"])
-        self.restarts.append(Restart(snapshot, height, old_file, without))
+        self.restarts.append(Restart(snapshot, height, old_file, without, amendments))
         self.publish()
 
     def publish(self):
@@ -349,6 +357,7 @@ class Crew:
 
     def derive(self, restart, flags=""):
         file = f"restart{next(self.numbers)}.json"
+        flags += f" {restart.amendments}"
         flags += "".join(f" --without {name}" for name in sorted(restart.without))
         flags += "".join(f" --replace-key {key}" for key in restart.keys.values())
         command = f"genesis continue {restart.snapshot} --genesis {restart.old_file} {flags}"

@@ -25,10 +25,23 @@ class Round:
     long_outages: list[str] = field(default_factory=list)  # Until the others have recovered.
     clocks: dict[str, str] = field(default_factory=dict)  # "slow" or "fast".
     mistakes: list[str] = field(default_factory=list)
+    # Only the drill uses these.
+    lost_keys: list[str] = field(default_factory=list)  # Also from the backups.
+    pause: bool = False  # Whether the restart after an exploit pauses transfers.
+    halting_bug: bool = False
 
     def __str__(self):
         text = " ".join(f"{key}={value}" for key, value in vars(self).items() if value)
         return text.replace("'", "")
+
+
+# One round for each reason to restart in RecoverAChain.md. The halting bug is never fixed.
+DRILL = {
+    "validators_lost": Round(long_outages=["v3", "v4"]),
+    "keys_lost": Round(lost_keys=NAMES),
+    "exploit": Round(exploit="after", pause=True),
+    "halting_bug": Round(halting_bug=True),
+}
 
 
 def plan(seed):

@@ -1,10 +1,14 @@
 """Injects a plan's faults, and audits the chain. Only this module knows what really happened."""
 
 import shutil
+import signal
 
+import bug
+from community import DAY, Community
 from crew import Crew
 from harness.api import items
-from harness.expect import equal
+from harness.expect import equal, wait_for
+from harness.node import Node
 from health_harness import Machine
 
 ALT = 1_000_000
@@ -43,7 +47,7 @@ class Hosts:
 
 
 class World:
-    def __init__(self, cluster):
+    def __init__(self, cluster, is_drill):
         self.cluster, self.hosts = cluster, Hosts()
         self.nodes = cluster.found(
             kind="rehearsal",
@@ -55,6 +59,7 @@ class World:
         self.payments = []  # Heights and amounts that no restart may undo.
         self.crew = Crew(cluster, self.hosts)
         cluster.start()
+        self.community = Community(cluster) if is_drill else None
         self.crew.back_up(self.nodes)
 
     def named(self, names):
@@ -74,19 +79,24 @@ class World:
         for node in self.named(plan.clocks):
             hosts.break_clock(node, plan.clocks[node.name])
         if plan.exploit:
-            crew.halt()
+            crew.halt(self.cluster.height() + 20)
         for node in self.named(plan.lost_disks + plan.short_outages + plan.long_outages):
             node.kill()
             if node.name in plan.lost_disks:
                 shutil.rmtree(node.home)
             else:
                 hosts.down[node] = node.name in plan.short_outages
+        self.lose_keys(self.named(plan.lost_keys))
+        if plan.halting_bug:
+            self.survive_a_halting_bug()
 
         crew.restore_homes()
         if plan.exploit:
             self.payments = [each for each in self.payments if each[0] <= good[plan.exploit]]
-            crew.restart(good[plan.exploit])
+            crew.restart(good[plan.exploit], "--pause transfers=12h" if plan.pause else "")
         crew.recover()
+        if plan.pause:
+            self.cluster.expect_error(f"send {self.payee} 1alt --from alice --yes", "paused")
         if hosts.down:
             hosts.down = dict.fromkeys(hosts.down, True)
             for node in list(hosts.down):
@@ -94,6 +104,40 @@ class World:
             crew.recover()
         crew.renew_backups()
         self.cluster.assert_safe()
+        if self.community:
+            self.community.balance_the_books()
+
+    def lose_keys(self, nodes: list[Node]) -> None:
+        for node in nodes:
+            node.kill()
+        for node in nodes:
+            (node.home / "signer/signed-votes").unlink()
+            for home in node.home, self.crew.backups[node]:
+                (home / "signer/consensus.json").unlink()
+            node.start()
+
+    # Remedy for ALT-29.
+    def survive_a_halting_bug(self) -> None:
+        cluster, crew, community = self.cluster, self.crew, self.community
+        fatal = community.approve("create-asset gold --mintable")
+        community.pass_days_until(fatal, "queued")
+        # A dry run would also crash, so the faulty release arrives as the timelock ends.
+        crew.stop(self.nodes)
+        cluster.binary = bug.plant(cluster.binary, cluster.directory / "faulty")
+        cluster.warp(3 * DAY)
+        for _ in range(2):  # Restarting the nodes does not help.
+            for node in self.nodes:
+                node.binary = cluster.binary
+                node.start(wait=False)
+            wait_for("two crashes", lambda: len(cluster.running()) <= 2)
+            assert -signal.SIGILL in [node.stop() for node in self.nodes]
+
+        crew.stop_crash_loop()
+        crew.restart(amendments=f"--cancel {fatal}")
+        crew.recover()
+        community.pass_days(3)
+        equal((community.status(fatal), len(community.items("assets"))), ("cancelled", 1))
+        cluster.send(f"gov claim {fatal}", "v1")
 
     def pay(self):
         """Returns a height that every node has."""

@@ -43,7 +43,6 @@ class Cluster(Sandbox):
         self.accounts: dict[str, str] = {}  # Addresses by key name.
         self.hashes: dict[int, str] = {}  # The blocks that `assert_safe` has seen.
         self.clock_offset = 0
-        self.places: list[Json] = []  # Network conditions by node, from the next `warp` on.
         self.environment["ALTHING_HOME"] = str(self.directory / "wallet")
         self.environment["ALTHING_PASSWORD"] = PASSWORD
 
@@ -120,7 +119,7 @@ class Cluster(Sandbox):
         conditions = {
             "since": int(1000 * time.time()),
             "clockOffsetMilliseconds": self.clock_offset,
-            "places": self.places,
+            "places": [],
         }
         draft = self.directory / "conditions.new"
         draft.write_text(json.dumps(conditions))

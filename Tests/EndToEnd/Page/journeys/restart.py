@@ -35,7 +35,6 @@ class Member:
         script = ["--no-warnings", "--input-type=module", "-e", ADDRESSES]
         command = ["node", *script, WWW / "js/client/address.js", str(ROWS)]
         self.payees = subprocess.check_output(command, text=True).split()
-        self.payrolls = 0  # Finished ones; the drill pays several.
         browser.look(360, "light")
         downloads = {"behavior": "allow", "downloadPath": str(net.directory)}
         browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", downloads)
@@ -51,7 +50,7 @@ class Member:
         path.write_text("address,amount\n" + "".join(f"{each},1\n" for each in self.payees))
         self.browser.open(f"{self.page}/#/payroll", "Review payments")
         self.browser.driver.find_element("id", "list").send_keys(str(path))
-        self.put("memo", f"Month {self.payrolls + 1}")
+        self.put("memo", "Month 1")
         self.click("Review payments")
         self.browser.wait(result)
 
@@ -121,26 +120,21 @@ class Member:
 
     def vote(self):
         self.browser.open(f"{self.page}/#/proposals/2", "Cancelled by a chain restart")
-        self.vote_yes(1, "Lunch?")
-
-    def vote_yes(self, proposal, title):
-        self.browser.open(f"{self.page}/#/proposals/{proposal}", title)
+        self.browser.open(f"{self.page}/#/proposals/1", "Lunch?")
         self.browser.wait("Verified against block", "footer")
         assert "Could not verify" not in self.browser.text("footer")
         self.browser.press("Yes")
         self.click("Sign and send")
         self.browser.wait("Vote recorded")
 
-    def finish_the_payroll(self, is_undone=True):
-        self.choose_payroll(f"{64 if is_undone else 128} of {ROWS} rows")
-        if is_undone:
-            self.browser.wait("Undone by the chain restart")
+    def finish_the_payroll(self):
+        self.choose_payroll(f"64 of {ROWS} rows")
+        self.browser.wait("Undone by the chain restart")
         self.click("Sign and send")
         self.browser.wait(PAID)
-        self.payrolls += 1
         for payee in self.payees:
             (balance,) = self.node.get(f"accounts/{payee}")["balances"]
-            equal(int(balance["amount"]), self.payrolls * 1_000_000)
+            equal(int(balance["amount"]), 1_000_000)
 
     def redeem_the_invitation(self):
         self.browser.open(f"{self.page}/#/invitations", "Link 1")

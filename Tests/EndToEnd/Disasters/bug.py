@@ -4,6 +4,7 @@ import platform
 import re
 import shutil
 import subprocess
+from pathlib import Path
 
 # The protocol witness of `AssetCreation.perform`. Calls to it are dynamic, so never inlined.
 SYMBOL = re.compile(r"^(\w+) [tT] \S*13AssetCreationV\S*7perform\S*TW$", re.MULTILINE)
@@ -12,6 +13,8 @@ TRAPS = {"x86_64": b"\x0f\x0b", "aarch64": bytes(4)}  # ud2 and udf; both raise 
 
 def plant(binary, copy):
     """The copy crashes when a proposal creates an asset."""
+    if not shutil.which("objdump"):
+        subprocess.run([Path(__file__).parents[3] / "Tools/requirements", "binutils"], check=True)
     addresses = SYMBOL.findall(subprocess.check_output(["nm", binary], text=True))
     assert len(addresses) == 1, f"{binary} has {len(addresses)} symbols like {SYMBOL.pattern}"
     section = subprocess.check_output(["objdump", "-h", "-j", ".text", binary], text=True)
