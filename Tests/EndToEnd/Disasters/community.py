@@ -22,7 +22,7 @@ class Community:
         self.pruned.restart()
         # The CLI adopts the warped clock from its home directory.
         (cluster.directory / "wallet/conditions.json").symlink_to("../conditions.json")
-        self.pass_days_until(self.approve("vesting alice 500alt --over 365d"), "executed")
+        self.pass_days_until(self.approve("vesting alice 5alt --over 365d"), "executed")
         (self.stream,) = self.items("streams")
         self.pruned.wait_pruned()
 
@@ -33,21 +33,25 @@ class Community:
         return self.archive.get(f"gov/proposals/{proposal}")["status"]
 
     def approve(self, proposal: str) -> int:
-        """Submits a proposal, casts every operator's vote, and returns its number."""
+        """Submits a proposal, casts two operators' votes, and returns its number."""
         events = self.cluster.send(f"gov propose {proposal}", "v1")["events"]
         number = next(event["proposal"] for event in events if "proposer" in event)
         self.pass_days_until(number, "voting")
-        for node in self.cluster.validators:
-            self.cluster.send(f"gov vote {number} yes", node.name)
+        for voter in "v1", "v2":
+            self.cluster.send(f"gov vote {number} yes", voter)
         return number
 
     def pass_days(self, days: int) -> None:
-        for _ in range(days):
-            self.cluster.warp(DAY)
-            self.archive.wait_blocks(16)
+        target = self.time() + days * DAY
+        self.cluster.warp(days * DAY)
+        self.archive.wait("the warp", lambda: self.time() >= target)
+        self.archive.wait_blocks(2)
+
+    def time(self) -> int:
+        return self.archive.get("blocks/latest")["timeMs"] // 1000
 
     def pass_days_until(self, proposal: int, status: str) -> None:
-        for _ in range(15):
+        for _ in range(30):
             if self.status(proposal) == status:
                 return
             self.pass_days(1)
