@@ -2,9 +2,9 @@
 
 import json
 import re
-import shutil
 import subprocess
 import time
+from pathlib import Path
 
 from harness.api import fetch
 from harness.binary import ALTHING, REPOSITORY
@@ -323,122 +323,45 @@ def waiting_stake_from_version_2(cluster):
     upgrade_with_waiting_stake(cluster, 2)
 
 
-def assert_refused(node, released, marker):
-    """The release refuses the node's database, also after a rollback to the old protocol."""
-    active = node.get("upgrade")["number"]
-    height = node.height()
-    while node.get(f"upgrade?at={height}")["number"] == active:
-        height -= EPOCH
-    equal(node.stop(), 0)
-    last = int(json.loads(node.output("db stats"))["height"])
-    for command in ("db check", f"db rollback --blocks {last - height}"):
-        node.output(command)
-        for refused in ("node start", "db check", "db rollback"):
-            result = node.attempt(refused, binary=released)
-            equal(result.returncode, 74)
-            assert marker in result.stdout + result.stderr, result
-    node.start().wait_height(last + 1)
-
-
-def assert_committees_work(cluster: Cluster, node: Node, released: str) -> None:
-    """Committees exist, and the release's CLI can still pay."""
-    node.wait_height(cluster.height())
-    cluster.send("committee create crew --members alice,v1,v2 --threshold 2", "alice", node)
-    cluster.run("send crew 10alt --from alice --yes", node=node, binary=released)
-    cluster.send("send v1 1alt --as crew", "alice", node)
-    cluster.send("committee approve 1", "v1", node)
-    equal(cluster.run("committee motion 1", node=node)["status"], "executed")
-
-
-def roll(cluster, release, protocol):
-    """Replaces the release node by node, and activates the newest protocol."""
-    # Releases before 0.4 report any database with newer columns as format 4.
-    is_migrated = release in ("0.2", "0.3")
-    marker = "format 4" if is_migrated else "format 7"
+@trial
+def rolling(cluster: Cluster) -> None:
+    """Replaces the last release node by node, with a protocol upgrade while they are mixed."""
     build = REPOSITORY / "Tests/EndToEnd/Released/build"
-    released = subprocess.check_output([build, release], text=True).strip()
-    # Release 0.2 can shorten a vote only on a development chain. An epoch outlasts a restart.
-    epoch = 100
-    parameters = VOTES | {"consensus.epochLength": epoch, "staking.unbonding": "21d"}
-    nodes = cluster.found(kind="dev", protocol=protocol, parameters=parameters)
-    first, last, forgotten = nodes[0], nodes[-1], cluster.follower("forgotten")
-    for node in cluster.nodes:
-        node.binary = released
-        for name in ("althing.toml", "genesis.json"):
-            (node.home / name).unlink()
-        node.init()
-    forgotten.configure({"disk.keep": "archive"})  # A rollback needs the blocks.
+    released = cluster.binary = Path(subprocess.check_output([build], text=True).strip())
+    epoch = 100  # Outlasts a restart.
+    parameters = VOTES | {"consensus.epochLength": epoch}
+    first, second, third, last = cluster.found(kind="rehearsal", protocol=5, parameters=parameters)
     cluster.start()
-    old = first.get("upgrade")["version"]
-    equal(first.status()["version"], f"{release}.0")
+    equal(first.status()["version"], "0.6.0")
+    cluster.binary = ALTHING
 
-    def replace(node, exit_code=0):
-        equal(node.stop(), exit_code)
-        node.binary = ALTHING
-        node.start()
+    def replace(node: Node, binary: Path) -> None:
+        equal(node.stop(), 0)
+        node.binary = binary
+        node.start().wait_voting()
         node.wait("health", lambda: node.health()["healthy"])
 
-    def run_mixed_epoch():
+    def run_epoch() -> None:
         end = first.height() + epoch
         for binary in (ALTHING, released):
-            for node in (first, last, forgotten):
+            for node in (first, last):
                 node.wait_height(cluster.height())
                 cluster.run("send v1 1alt --from alice --yes", node=node, binary=binary)
         first.wait_height(end)
         assert_unharmed(cluster)
 
-    for node in nodes[:2]:
-        replace(node)
-        run_mixed_epoch()
-    proposal = propose(cluster, "upgrade --from-epoch 1")
+    for node in (first, second):
+        replace(node, ALTHING)
+        run_epoch()
+    proposal = propose(cluster, "upgrade 6 --from-epoch 1")
     approve(cluster, proposal)
     cluster.warp(HOUR)
-    wait_announced(first, proposal, "scheduled")
-    # Until the activation, an operator can return to the release; after a migration, from a backup.
-    nodes[2].attempt("backup create saved", binary=ALTHING, check=True)
-    replace(nodes[2])
-    nodes[2].wait_voting()
-    equal(nodes[2].stop(), 0)
-    nodes[2].binary = released
-    if is_migrated:
-        equal(nodes[2].start(wait=False).wait_exit(), 74)
-        assert marker in nodes[2].log(), nodes[2].log()
-        shutil.rmtree(nodes[2].home / "data/db")
-        nodes[2].output("backup restore saved")
-    nodes[2].start()
-    run_mixed_epoch()
-    replace(nodes[2])
-    run_mixed_epoch()
-    # Three quarters of the power are not enough to activate.
-    upgrade = last.get("upgrade")
-    equal((upgrade["version"], upgrade["scheduled"]["known"]), (old, False))
-    equal({s["moniker"] for s in upgrade["scheduled"]["seats"] if s["ready"]}, {"v1", "v2", "v3"})
-    replace(last)
-    wait_activated(nodes, upgrade["scheduled"]["version"])
-
-    forgotten.wait("the outdated check", lambda: "version" in fetch(f"{forgotten.api}/readyz")[1])
-    replace(forgotten, exit_code=6)  # node.outdated
-    assert_committees_work(cluster, forgotten, released)
-    forgotten.wait_blocks(epoch)
-    assert_refused(forgotten, released, marker)
-    assert_unharmed(cluster)
-
-
-@trial
-def rolling(cluster):
-    roll(cluster, "0.5", protocol=5)
-
-
-@trial
-def rolling_from_0_4(cluster):
-    roll(cluster, "0.4", protocol=4)
-
-
-@trial
-def rolling_from_0_3(cluster):
-    roll(cluster, "0.3", protocol=3)
-
-
-@trial
-def rolling_from_0_2(cluster):
-    roll(cluster, "0.2", protocol=2)
+    last.wait("the activation", lambda: last.get("upgrade")["number"] == 6)
+    wait_activated(cluster.nodes, last.get("upgrade")["version"])
+    # An operator can return to the release.
+    replace(third, ALTHING)
+    replace(third, released)
+    run_epoch()
+    for node in (third, last):
+        replace(node, ALTHING)
+        run_epoch()

@@ -28,23 +28,18 @@ PARAMETERS = {
 
 @dataclass
 class Session:
-    protocol: int = 0
     transcript: str = ""
     openapi: str = ""
     metrics: str = ""
 
 
-def observe(protocol: int | None = None) -> Session:
-    """The default protocol version is the newest."""
+def observe() -> Session:
     session, results, seen = Session(), {}, Counter()
     with Cluster("promises") as cluster, ExitStack() as cleanup:
         cleanup.callback(cluster.attempt, "devnet down")
         # v1 is a quorum by itself. v2 only receives a redelegation and signs a petition.
-        node, _ = cluster.found(
-            (900_000, 1_000), kind="dev", parameters=PARAMETERS, protocol=protocol
-        )
+        node, _ = cluster.found((900_000, 1_000), kind="dev", parameters=PARAMETERS)
         cluster.start(node)
-        session.protocol = node.get("upgrade")["number"]
         session.openapi = fetch(f"{node.api}/v1/openapi.json")[1]
         variables = {name: new_host() for name in ("unused", "signer_host", "signer_monitor")}
         variables["devnet_ports"] = str(lease_block())
@@ -53,9 +48,6 @@ def observe(protocol: int | None = None) -> Session:
             match command.split(maxsplit=2):
                 case [] | ["#", *_]:
                     pass
-                case ["version", needed]:
-                    if protocol and protocol < int(needed):
-                        break
                 case ["warp", minutes]:
                     cluster.warp(60 * int(minutes))
                     node.wait_blocks(5)

@@ -1,6 +1,7 @@
 // The client library and the SDK from the checkout, without packing.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { dev, main, newWallet, test, v1 } from './context.mjs';
 
@@ -27,6 +28,15 @@ test('two clients of different chains work in one process', async () => {
   );
   for (const { status, verified } of receipts)
     assert.deepEqual([status, verified], ['succeeded', true]);
+});
+
+test('without WebCrypto, connect throws crypto.missing', () => {
+  const program = `delete globalThis.crypto;
+    const { connect } = await import('althing-sdk');
+    await connect('${dev.url}', { genesisHash: '${dev.genesisHash}' })
+      .catch((error) => console.log(error.code));`;
+  const output = execFileSync(process.execPath, ['--input-type=module'], { input: program });
+  assert.equal(`${output}`, 'crypto.missing\n');
 });
 
 test('the library’s README pays, with a proof', async () => {
