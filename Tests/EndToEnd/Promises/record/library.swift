@@ -28,11 +28,6 @@ func read(from node: NodeClient, at height: Height) async throws -> Bool {
     return node.canVerify && past.mayOmitItems
 }
 
-func readDeprecated(from node: NodeClient, account: Address) async throws {
-    _ = try await node.balance(of: account)
-    _ = try await node.proven(Routes.proposal, "7")
-}
-
 func follow(_ node: NodeClient, from cursor: inout Cursor) async throws {
     for try await event in node.events(since: cursor) { cursor = event.first.cursor }
 }
