@@ -14,9 +14,6 @@ let system: [Target] = [
         name: "AlthingCurl", pkgConfig: "libcurl", providers: [.apt(["libcurl4-openssl-dev"])]),
     .systemLibrary(name: "CPrefetch"),
     .systemLibrary(name: "AlthingMalloc"),
-    // Unoptimised, it is over ten times slower than libsodium.
-    .target(
-        name: "CEd25519Lanes", cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]),
 ]
 
 /// Deterministic code: no I/O, clock, randomness, tasks or Foundation.
@@ -24,9 +21,7 @@ let core: [Target] = [
     .target(name: "Mutants"),
     .target(name: "Codec", dependencies: ["CPrefetch"]),
     .target(name: "Machine"),
-    .target(
-        name: "Cryptography",
-        dependencies: ["Mutants", "Codec", "CEd25519Lanes", "COpenSSL", "CSodium"]),
+    .target(name: "Cryptography", dependencies: ["Mutants", "Codec", "COpenSSL", "CSodium"]),
     .target(name: "StateTree", dependencies: ["Mutants", "Codec", "Cryptography"]),
     .target(name: "Chain", dependencies: ["Mutants", "Codec", "Cryptography"]),
     .target(name: "Texts", dependencies: ["Codec", "Cryptography", "Chain"]),

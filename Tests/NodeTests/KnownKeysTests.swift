@@ -77,25 +77,4 @@ import Testing
         #expect(keys.areValid(signed) == cases.map(\.1))
         #expect(keys.areValid([]) == [])
     }
-
-    private static func signed(_ expected: [Bool]) -> [SignedMessage] {
-        expected.enumerated().map { index, isValid in
-            let vote = Vote(index)
-            return SignedMessage(vote.signature, of: isValid ? Vote.message : [], by: vote.key)
-        }
-    }
-
-    @Test(arguments: [(1, 0), (7, 0), (8, 8), (9, 8), (23, 16)])
-    func `only full groups reach the lanes`(count: Int, grouped: Int) {
-        // Lanes that accept forgeries show which signatures they were given.
-        let keys = KnownKeys(lanes: { signed in signed.map { _ in true } })
-        let forgeries = Self.signed([Bool](repeating: false, count: count))
-        #expect(keys.areValid(forgeries) == (0..<count).map { $0 < grouped })
-    }
-
-    @Test func `libsodium rechecks whatever the lanes reject`() {
-        let keys = KnownKeys(lanes: { signed in signed.map { _ in false } })
-        let expected = (0..<19).map { $0 % 3 != 1 }
-        #expect(keys.areValid(Self.signed(expected)) == expected)
-    }
 }

@@ -24,6 +24,21 @@ import Testing
         #expect(copy == configuration)
     }
 
+    @Test(arguments: ["false", "\"false\"", "true"])
+    func `the retired AVX-512 setting still loads, and changes nothing`(value: String) throws {
+        var (configuration, _) = try NodeConfiguration.load(
+            toml: "[node]\navx512 = \(value)\n", environment: ["ALTHING_NODE_AVX512": "false"])
+        // As `node start --set` does.
+        #expect(configuration.set("node.avx512", to: "false") == nil)
+        #expect(configuration == NodeConfiguration())
+    }
+
+    /// Release 0.6 must still load the file after a downgrade.
+    @Test func `the retired AVX-512 setting is saved as given`() throws {
+        let toml = try NodeConfiguration.changing(toml: "[node]\n", "node.avx512", to: "false")
+        #expect(toml == "[node]\navx512 = \"false\"\n")
+    }
+
     @Test func `the versions of an upgrade are hashes, and survive the file`() throws {
         var configuration = NodeConfiguration()
         #expect(configuration.signalsReadiness && configuration.knownVersions.isEmpty)

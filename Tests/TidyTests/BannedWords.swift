@@ -50,7 +50,6 @@ extension BannedWord {
             except: [
                 "Sources/Core/Consensus/VoteCollector.swift",
                 "Sources/Server/Node/Verification/KnownKeys.swift",
-                "Sources/Server/Node/Verification/SignaturePath.swift",
             ],
             instead: "`precondition`; or name the target in `asserting` of Package.swift"),
         BannedWord(word: "unowned", instead: "a strong or weak reference"),

@@ -15,7 +15,7 @@ enum Imports {
         "Sources/Core/Mutants": [],
         "Sources/Core/Codec": ["CPrefetch"],
         "Sources/Core/Machine": [],
-        "Sources/Core/Cryptography": ["CEd25519Lanes", "Codec", "COpenSSL", "CSodium", "Mutants"],
+        "Sources/Core/Cryptography": ["Codec", "COpenSSL", "CSodium", "Mutants"],
         "Sources/Core/StateTree": pure,
         "Sources/Core/Chain": pure,
         "Sources/Core/Discovery": pure,

@@ -14,16 +14,6 @@ import Testing
         #expect(advice?.contains("draft") != true)
     }
 
-    @Test func `the signature check names the setting that turns AVX-512 off`() {
-        var settings = NodeConfiguration()
-        #expect(settings.set("node.avx512", to: "false") == nil)
-        var checkup = Checkup()
-        let check = MachineCheck(home: NodeHome("home"), settings: settings, process: nil)
-        check.checkSignatures(&checkup)
-        #expect(checkup.findings.map(\.state) == [.fine])
-        #expect(checkup.findings.first?.message == "verified without AVX-512: node.avx512 is false")
-    }
-
     @Test(arguments: [true, false])
     func `a peer port that is taken for UDP is a fault of a node that needs it`(
         needsIt: Bool

@@ -13,7 +13,6 @@ import CSodium
 /// Ed25519 implementations disagree on edge cases: libsodium's development version accepts
 /// signatures that its releases reject, which would split the chain. So libsodium verifies only if
 /// it is a release known to follow the rule. Otherwise `KeyTable` does, about a third slower.
-/// `SignatureLanes` applies the same rule to groups of signatures.
 public enum SignatureRule {
     /// A signature of `message`, and what must come out.
     struct KnownAnswer: Sendable {
@@ -21,13 +20,6 @@ public enum SignatureRule {
         let key: String
         let signature: String
         let isValid: Bool
-
-        var signed: SignedMessage {
-            guard let key = PublicKey(hex: key), let signature = Signature(hex: signature) else {
-                preconditionFailure("a known answer is hexadecimal: \(what)")
-            }
-            return SignedMessage(signature, of: SignatureRule.message, by: key)
-        }
     }
 
     static let message = Array("vote".utf8)
@@ -51,8 +43,10 @@ public enum SignatureRule {
     /// What `isValid` does against the rule with a known signature of `message`.
     static func violation(of isValid: (PublicKey, Signature) -> Bool) -> String? {
         for known in knownAnswers {
-            let signed = known.signed
-            guard isValid(signed.key, signed.signature) == known.isValid else {
+            guard let key = PublicKey(hex: known.key),
+                let signature = Signature(hex: known.signature)
+            else { preconditionFailure("a known answer is hexadecimal: \(known.what)") }
+            guard isValid(key, signature) == known.isValid else {
                 return "\(known.isValid ? "refuses" : "accepts") \(known.what)"
             }
         }

@@ -86,7 +86,7 @@ public final class Node: Service {
         network = Network(
             configuration: configuration.network(genesis, peersFile, isValidator: keys != nil),
             key: networkKey, logger: logger)
-        let verifier = Node.verifier(configuration, genesis, view, inputs, logger)
+        let verifier = Verifier(genesisHash: genesis.hash, view: view, loop: inputs, logger: logger)
         executor = Executor(
             jobs: executorJobs, loop: inputs, disk: blockJobs, verifier: verifier,
             genesisHash: genesis.hash, at: current, past: data.chain.past.map(\.hash),
@@ -127,16 +127,6 @@ public final class Node: Service {
         voteDisk = VoteDisk(
             jobs: voteJobs, loop: inputs, metrics: metrics, remote: signing.remote?.votes,
             keeper: data.chain.keeper(signer: signer, remote: signing.remoteHistory))
-    }
-
-    private static func verifier(
-        _ configuration: NodeConfiguration, _ genesis: Genesis, _ view: StateView,
-        _ inputs: Mailbox<LoopInput>, _ logger: Logger
-    ) -> Verifier {
-        let path = SignaturePath(configuration)
-        logger.log(level: path.isFault ? .warning : .debug, "Signatures are \(path.summary).")
-        return Verifier(
-            genesisHash: genesis.hash, view: view, lanes: path.lanes, loop: inputs, logger: logger)
     }
 
     /// What keeps the node from going on, which is said at once.

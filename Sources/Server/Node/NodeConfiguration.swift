@@ -247,6 +247,8 @@ extension NodeConfiguration {
             }
             clockOffsetMilliseconds = offset
         case NodeConfiguration.conditionsKey: conditions = text
+        // Retired, but settings files and service units may still name it.
+        case "node.avx512": break
         case _ where DiskSettings.keys.contains(key): return disk.set(key, to: text)
         case _ where OperationsSettings.keys.contains(key): return operations.set(key, to: text)
         case DocumentSettings.roomKey: return documents.setRoom(to: text)
@@ -364,7 +366,7 @@ extension NodeConfiguration {
     ) throws(ConfigurationError) -> String {
         var wanted = try loadToChange(toml, key, to: text)
         if let problem = wanted.set(key, to: text) { throw ConfigurationError(problems: [problem]) }
-        let value = wanted.value(of: key) ?? ""
+        let value = wanted.value(of: key) ?? text
         let changed = SettingsFile.changing(toml, key) { old in
             guard lists.contains(key) else { return SettingsFile.quoted(value) }
             return SettingsFile.list(value.split(separator: ",").map(String.init), after: old)

@@ -12,16 +12,13 @@ public struct OperationsSettings: Equatable, Sendable {
     public static let signerKey = "signer.remote"
     public static let metricsKey = "metrics.listen"
     public static let haltKey = "node.haltHeight"
-    public static let avx512Key = "node.avx512"
     static let relaysKey = "p2p.relays"
-    static let keys = [haltKey, avx512Key, metricsKey, signerKey, relaysKey] + ClientLimits.keys
+    static let keys = [haltKey, metricsKey, signerKey, relaysKey] + ClientLimits.keys
 
     public var signer: NodeConfiguration.Peer?
     public var metrics: NodeConfiguration.Endpoint?
     /// The last block that the node executes.
     public var haltHeight: Height?
-    /// Whether the node may verify signatures with AVX-512 (`SignaturePath`).
-    public var allowsAVX512 = true
     public var limits = ClientLimits()
     private(set) var relays: [IPEndpoint] = []
 
@@ -30,7 +27,6 @@ public struct OperationsSettings: Equatable, Sendable {
         case Self.signerKey: signer?.description ?? ""
         case Self.metricsKey: metrics?.description ?? ""
         case Self.haltKey: haltHeight?.description ?? "0"
-        case Self.avx512Key: String(allowsAVX512)
         case Self.relaysKey:
             relays.map { "\(PeerAddress(host: $0.address.text, port: Int($0.port)))" }.joined(
                 separator: ",")
@@ -57,9 +53,6 @@ public struct OperationsSettings: Equatable, Sendable {
                 return "\(key): expected a block height, or 0 for none, not \(text)"
             }
             haltHeight = height == 0 ? nil : Height(height)
-        case Self.avx512Key:
-            guard let isAllowed = Bool(text) else { return "\(key): \(text) is not true or false" }
-            allowsAVX512 = isAllowed
         case Self.relaysKey: return setRelays(text)
         case _ where ClientLimits.keys.contains(key): return limits.set(key, to: text)
         default: return "\(key): unknown key"

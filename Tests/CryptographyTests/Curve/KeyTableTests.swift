@@ -107,6 +107,24 @@ import Testing
         #expect((1...32).contains(validCount))
     }
 
+    /// For a canonical encoding it holds for one message in eight or more, so the order decides.
+    @Test(arguments: SignatureTests.smallOrder)
+    func `a key or an R of small order is refused although the equation holds`(hex: String) throws {
+        let small = try #require(PublicKey(hex: hex))
+        let (zero, number) = (Residue(0, modulo: .order), Self.number(7))
+        let r = try Self.key(number, small: 0).words
+        let key = try Self.key(number, small: 1)
+        let table = try #require(KeyTable(key))
+        #expect(KeyTable(small) == nil)
+        for index in 0..<64 as Range<UInt8> {
+            let bySmallKey = Self.signature(number, r, by: small, zero, [index])
+            #expect(!small.isValid(bySmallKey, for: [index]), "\(index)")
+            let withSmallR = Self.signature(zero, small.words, by: key, number, [index])
+            #expect(!key.isValid(withSmallR, for: [index]), "\(index)")
+            #expect(!table.isValid(withSmallR, for: [index]), "\(index)")
+        }
+    }
+
     /// R and S = r + k·a.
     private static func signature(
         _ nonce: Residue, _ r: Words32, by key: PublicKey, _ secret: Residue, _ message: [UInt8]

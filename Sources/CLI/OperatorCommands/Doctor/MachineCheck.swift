@@ -18,26 +18,12 @@ struct MachineCheck {
             checkup.unknown(
                 "build", "this is a development build; for a real network, " + BuildProfile.advice)
         }
-        checkSignatures(&checkup)
         checkFiles(&checkup)
         checkMemory(&checkup)
         checkSpace(&checkup)
         checkDiskSpeed(&checkup)
         checkTreeFiles(&checkup)
         checkPorts(&checkup)
-    }
-
-    // MARK: The CPU
-
-    /// The path that a node takes when it starts on this machine with these settings.
-    func checkSignatures(_ checkup: inout Checkup) {
-        guard let settings else { return }
-        let path = SignaturePath(settings)
-        guard path.isFault else { return checkup.fine("signatures", path.summary) }
-        checkup.wrong(
-            "signatures", path.summary,
-            cure: "test the CPU and report this failure; to skip the self-test, set "
-                + "\(OperationsSettings.avx512Key) to false")
     }
 
     // MARK: Files and memory

@@ -8,22 +8,14 @@ import Synchronization
 /// A key gets its table (`KeyTable`) when another signature follows a valid one, since making it
 /// costs more than it saves on one signature. Only what libsodium refuses as well is refused, so
 /// that no mistake in the tables can make this node refuse what others accept. Debug builds ask
-/// libsodium about every result of a table or a lane.
-///
-/// With AVX-512, each full group of eight goes to `SignatureLanes` instead, whatever its keys. A
-/// pass costs as much as seven signatures with tables, so fewer could make repeat senders slower.
-/// Consensus votes come singly, and never reach the lanes.
+/// libsodium about every result of a table.
 final class KnownKeys: Sendable {
-    /// A result for each signature, in order.
-    typealias Lanes = @Sendable ([SignedMessage]) -> [Bool]
-
     private struct Tables {
         var young: [PublicKey: KeyTable] = [:]
         var old: [PublicKey: KeyTable] = [:]
     }
 
     private let capacity: Int
-    private let lanes: Lanes?
     private let tables = Mutex(Tables())
     /// The keys of valid signatures that had no table. Not more of them than tables: a key that
     /// comes too seldom to keep its table would get one in vain each time.
@@ -31,9 +23,8 @@ final class KnownKeys: Sendable {
 
     /// Keeps the tables of at least the last `capacity` keys and of at most twice as many, of 12 KB
     /// each.
-    init(capacity: Int = 4_096, lanes: Lanes? = nil) {
+    init(capacity: Int = 4_096) {
         self.capacity = capacity
-        self.lanes = lanes
         seen = SignatureCache(capacity: capacity)
     }
 
@@ -54,17 +45,6 @@ final class KnownKeys: Sendable {
 
     /// An answer for each, in order.
     func areValid(_ all: [SignedMessage]) -> [Bool] {
-        let count = all.count - all.count % SignatureLanes.width
-        guard let lanes, count > 0 else { return areValidByKey(all) }
-        let grouped = Array(all[..<count])
-        // A forgery thus costs an eighth of a pass and a recheck, less than with a table.
-        let answers = zip(grouped, lanes(grouped)).map { signed, isValid in
-            isValid || signed.isValid
-        }
-        return count == all.count ? answers : answers + areValidByKey(Array(all[count...]))
-    }
-
-    private func areValidByKey(_ all: [SignedMessage]) -> [Bool] {
         var answers = [Bool](repeating: false, count: all.count)
         var (places, tables) = ([Int](), [KeyTable]())
         // Threads that took the lock for every key would keep meeting there.

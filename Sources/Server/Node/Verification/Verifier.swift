@@ -26,7 +26,7 @@ final class Verifier: Sendable {
     private let genesisHash: Digest
     private let view: StateView
     private let cache: SignatureCache
-    private let keys: KnownKeys
+    private let keys = KnownKeys()
     /// For votes and certificates, here and where blocks name votes.
     let signatures: SignatureCheck
     let violations: ViolationLog
@@ -43,14 +43,12 @@ final class Verifier: Sendable {
 
     init(
         genesisHash: Digest, view: StateView, cache: SignatureCache = SignatureCache(),
-        lanes: KnownKeys.Lanes? = nil, loop: Mailbox<LoopInput>, logger: Logger
+        loop: Mailbox<LoopInput>, logger: Logger
     ) {
         violations = ViolationLog(logger)
         self.genesisHash = genesisHash
         self.view = view
         self.cache = cache
-        let keys = KnownKeys(lanes: lanes)
-        self.keys = keys
         signatures = KnownSignatures(keys: keys).check
         self.loop = loop
         // From four cores on, half of them stay for agreement, however many transactions come.
