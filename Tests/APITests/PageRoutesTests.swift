@@ -12,15 +12,12 @@ struct PageRoutesTests {
         .deletingLastPathComponent().appendingPathComponent("../../Sources/Client/PageFiles/www")
         .standardizedFileURL
 
-    /// By their paths below the folder, in which `js/client` is a link.
+    /// By their paths below the folder, without the JavaScript client's development files.
     private static func files() throws -> [String: String] {
-        let client = folder.appendingPathComponent("js/client").resolvingSymlinksInPath()
-        let paths =
-            try FileManager.default.subpathsOfDirectory(atPath: folder.path)
-            + FileManager.default.subpathsOfDirectory(atPath: client.path)
-            .filter { $0.hasSuffix(".js") }.map { "js/client/" + $0 }
+        let unserved = ["README.md", "package.json", "types.d.ts"].map { "js/client/" + $0 }
+        let paths = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
         return try Dictionary(
-            uniqueKeysWithValues: paths.filter { $0.contains(".") }.map {
+            uniqueKeysWithValues: paths.filter { $0.contains(".") && !unserved.contains($0) }.map {
                 ($0, try String(contentsOf: folder.appendingPathComponent($0), encoding: .utf8))
             })
     }

@@ -3,12 +3,14 @@ import Testing
 
 /// The JavaScript client is a library: self-contained, without global state, with one entry point.
 @Suite struct JavaScriptTests {
-    private static let library = "Sources/Client/JavaScript"
-    /// Each has a link `client` to the library.
+    private static let library = "Sources/Client/PageFiles/www/js/client"
+    /// Each has the library's entry point as `client/index.js`.
     private static let users = ["Sources/Client/PageFiles/www/js", "Tools/sdk/src"]
 
     /// What a file does wrong, also in its type annotations.
     private static func violations(in path: String, _ text: String) -> [String] {
+        // It forwards to the library's entry point.
+        guard path != "Tools/sdk/src/client/index.js" else { return [] }
         let home = ([library] + users).first { path.hasPrefix($0 + "/") } ?? ""
         let imports = text.matches(of: /(?:from|import)[ (]+'(\.[^']*)'/).map { match in
             URL(fileURLWithPath: "/\(path)/../\(match.1)").standardized.path.dropFirst()
@@ -39,11 +41,11 @@ import Testing
 
     @Test(arguments: [
         ("Tools/sdk/src/a.js", "import { a } from './client/bytes.js';"),
-        ("Tools/sdk/src/a.js", "import { a } from '../../../Sources/Client/JavaScript/index.js';"),
+        ("Tools/sdk/src/a.js", "import { a } from '../../../\(library)/index.js';"),
         ("Sources/Client/PageFiles/www/js/screens/a.js", "await import('../client/wire.js');"),
-        ("Sources/Client/JavaScript/a.js", "import { a } from '../PageFiles/www/js/app.js';"),
-        ("Sources/Client/JavaScript/a.js", "\nexport let chain;"),
-        ("Sources/Client/JavaScript/a.js", "localStorage.getItem('chain')"),
+        ("\(library)/a.js", "import { a } from '../app.js';"),
+        ("\(library)/a.js", "\nexport let chain;"),
+        ("\(library)/a.js", "localStorage.getItem('chain')"),
     ])
     func `a planted violation is found`(path: String, text: String) {
         #expect(Self.violations(in: path, text).count == 1)

@@ -30,7 +30,6 @@ enum EmbeddedFiles {
             """
     }
 
-    /// Follows links, because `js/client` is one to the JavaScript client.
     private static func paths(in directory: URL) throws -> [String] {
         let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
         return try names.filter { !$0.hasPrefix(".") }.sorted().flatMap { name -> [String] in

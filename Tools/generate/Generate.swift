@@ -18,7 +18,7 @@ enum Generate {
     /// The generated files that are missing or different in a checkout, with their correct text.
     static func staleFiles(in root: URL) throws -> [(path: String, text: String)] {
         let web = root.appendingPathComponent("Sources/Client/PageFiles/www")
-        let table = "Sources/Client/JavaScript/definitions.js"
+        let table = "Sources/Client/PageFiles/www/js/client/definitions.js"
         return [
             (table, JavaScriptTable.text),
             ("Tools/sdk/src/action-types.d.ts", SDKTypes.text),

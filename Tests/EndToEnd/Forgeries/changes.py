@@ -20,7 +20,7 @@ RECORDS = "proof", "records"
 CLIENT_FILES = (
     "Sources/CLI/**/*.swift",
     "Sources/Client/AlthingClient/**/*.swift",
-    "Sources/Client/JavaScript/**/*.js",
+    "Sources/Client/PageFiles/www/js/client/**/*.js",
     "Sources/Client/PageFiles/www/js/model/**/*.js",
     "Tools/sdk/src/*.js",
 )

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { dev, test } from './context.mjs';
 import { devnet, until } from './fixtures.mjs';
 
-const library = await import(`${process.env.REPOSITORY}/Sources/Client/JavaScript/index.js`);
+const library = await import(
+  `${process.env.REPOSITORY}/Sources/Client/PageFiles/www/js/client/index.js`
+);
 const { Lie, Refusal, addressBytes, resultOf, toHex, votingPower } = library;
 
 const LINKS = '000005';

@@ -6,11 +6,22 @@ import assert from 'node:assert/strict';
 import { Agent, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { buffer, json } from 'node:stream/consumers';
-import { addressOfKey, addressText } from '../../../../Sources/Client/JavaScript/address.js';
-import { Reader, concat, fromHex, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
-import { keyFrom } from '../../../../Sources/Client/JavaScript/accounts/signers.js';
-import { Client } from '../../../../Sources/Client/JavaScript/client.js';
-import { Connection, sleep } from '../../../../Sources/Client/JavaScript/connection.js';
+import {
+  addressOfKey,
+  addressText,
+} from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+import {
+  Reader,
+  concat,
+  fromHex,
+  toHex,
+} from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { keyFrom } from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
+import { Client } from '../../../../Sources/Client/PageFiles/www/js/client/client.js';
+import {
+  Connection,
+  sleep,
+} from '../../../../Sources/Client/PageFiles/www/js/client/connection.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
@@ -18,7 +29,7 @@ import {
   ballotCacheMs,
 } from '../../../../Sources/Client/PageFiles/www/js/model/refresh.js';
 import { signerOf } from '../../../../Sources/Client/PageFiles/www/js/model/transactions/transaction.js';
-import * as wire from '../../../../Sources/Client/JavaScript/wire.js';
+import * as wire from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */
 /** @typedef {Record<string, Request[][]>} Screen */

@@ -5,11 +5,11 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { argumentBytes, argumentsIn, writeContent }
-  from '../../../../Sources/Client/JavaScript/transactions/actions.js';
-import { addressText } from '../../../../Sources/Client/JavaScript/address.js';
-import { Writer, toHex } from '../../../../Sources/Client/JavaScript/bytes.js';
-import { decoded } from '../../../../Sources/Client/JavaScript/codec.js';
-import { actions as writeActions } from '../../../../Sources/Client/JavaScript/wire.js';
+  from '../../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
+import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { Writer, toHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { decoded } from '../../../../Sources/Client/PageFiles/www/js/client/codec.js';
+import { actions as writeActions } from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
 
 const recorded = new Map();
 for (const file of ['GoldenVectors', 'GoldenActionVectors']) {

@@ -16,12 +16,7 @@ const MODULES_MAX = { app: 42, core: 24 };
 const PARSE = 'for (const text of JSON.parse(fs.readFileSync(0))) new vm.SourceTextModule(text)';
 
 const root = new URL('../../../../Sources/Client/PageFiles/www/js/', import.meta.url);
-const listing = (path) =>
-  readdirSync(new URL(path, root), { recursive: true }).map((name) => path + name);
-// `client` is a link, which only some versions of Node.js follow.
-const files = [...new Set([...listing(''), ...listing('client/')])].filter((name) =>
-  name.endsWith('.js'),
-);
+const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.js'));
 const layerOf = (file) => LAYERS.indexOf(file.split('/')[0]);
 const codeOf = (file) =>
   readFileSync(new URL(file, root), 'utf8').replace(/^\s*(\/\/|\/?\*).*/gm, '');

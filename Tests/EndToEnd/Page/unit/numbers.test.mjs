@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../../../Sources/Client/JavaScript/text/numbers.js';
+} from '../../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { addressText } from '../../../../Sources/Client/JavaScript/address.js';
-import { Reader, fromHex } from '../../../../Sources/Client/JavaScript/bytes.js';
+import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { Reader, fromHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));
@@ -47,9 +47,9 @@ const seal = await import('../../../../Sources/Client/PageFiles/www/js/model/lig
 const { seal: footer, sure } =
   await import('../../../../Sources/Client/PageFiles/www/js/components/verification.js');
 const { Lie, resultOf } =
-  await import('../../../../Sources/Client/JavaScript/light/result.js');
+  await import('../../../../Sources/Client/PageFiles/www/js/client/light/result.js');
 const { about, asset, holdings: account } =
-  await import('../../../../Sources/Client/JavaScript/light/answers.js');
+  await import('../../../../Sources/Client/PageFiles/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
 
