@@ -113,7 +113,6 @@ final class CurlTransfer {
         configure(
             handle, for: request.url,
             [
-                // The number is the newest protocol version whose records this client can verify.
                 (CURLOPT_USERAGENT, "althing-client"), (CURLOPT_CUSTOMREQUEST, request.httpMethod),
                 // Every encoding that libcurl can decode.
                 (CURLOPT_ACCEPT_ENCODING, ""),
