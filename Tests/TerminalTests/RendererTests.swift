@@ -127,8 +127,15 @@ import Testing
         #expect(rows(word) == rows(other).map { $0.replacing(other, with: word) })
     }
 
+    @Test func `a user's padded text cannot imitate a field inside a hint`() {
+        let padded = "althing gov vote 1 A" + String(repeating: " ", count: 30) + "Status  Executed"
+        let rows = Renderer(columns: 40).render([.sentence(padded).hint])
+        #expect(rows.allSatisfy { $0.count <= 40 && !$0.hasPrefix(" ") })
+    }
+
     @Test func `a hint is shown as it must be pasted`() {
-        let command = "althing node start --home '/srv/two  spaces'"
+        let command = "althing node start --home " + Shell.quoted("/srv/two  spaces")
+        #expect(command.hasSuffix("'/srv/two '' spaces'"))
         let rows = Renderer(columns: 30).render([.field("fix", command).hint])
         #expect(rows == ["  Fix  " + command])
     }

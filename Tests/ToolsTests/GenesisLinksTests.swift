@@ -77,6 +77,9 @@ import Testing
         #expect(try load(meant) == "list.invalid")
         #expect(try load(meant, "--replace") == "ok" && draft == genesis)
         #expect(try load(["Марія,,,30"]) == "ok" && draft.invitations.count == 6)
+        // An address replaces the invitation.
+        #expect(try load(["Łucja,,\(address),30"], "--replace") == "ok")
+        #expect(try draft.invitations.count == 5)
     }
 
     @Test func `a repeated import keeps the expiry`() throws {

@@ -73,7 +73,9 @@ struct KeyFile: Equatable, JSONConvertible {
 
     /// Reads a file and checks all that can be checked without the password.
     init(bytes: [UInt8]) throws(KeyFileError) {
-        guard let text = GivenText.decode(bytes) else { throw .corrupt("it is not UTF-8 text") }
+        guard let text = GivenText.decode(bytes) else {
+            throw .corrupt("it is not UTF-8 text; if an editor changed it, save it as UTF-8")
+        }
         guard let json = try? JSON(parsing: text) else { throw .corrupt("it is not JSON") }
         func field<Value>(
             _ name: String, _ read: (JSON) -> Value?

@@ -134,8 +134,8 @@ public struct Keystore: Sendable {
         }
         if let devnet = DevnetDirectory.containing(home: home) {
             Console.note(
-                "warning: the key \(name) is saved in the test network \(devnet). If it is for a "
-                    + "real chain, move \(path(name)) to ~/.althing/default/keys/.")
+                "warning: the key \(name) is saved in the test network \(devnet). For a real "
+                    + "chain, stop the test network and create the key again.")
         }
         return entry
     }

@@ -10,5 +10,5 @@ struct Unlisted<Command: AsyncParsableCommand>: AsyncParsableCommand {
 
     @OptionGroup var command: Command
 
-    mutating func run() async throws { try await command.run() }
+    @concurrent mutating func run() async throws { try await command.run() }
 }

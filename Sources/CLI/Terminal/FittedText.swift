@@ -101,7 +101,9 @@ public enum FittedText {
         guard word.contains(where: \.isWhitespace) else {
             return word.contains("/") || word.allSatisfy(\.isASCII)
         }
-        return isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
+        let isCommand = isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
+        // Only a user's text has wide gaps, which could imitate a field where the terminal wraps.
+        return isCommand && !word.contains(/\s\s/)
     }
 
     /// The programs that hints name.

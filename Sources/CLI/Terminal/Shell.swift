@@ -10,7 +10,9 @@ public enum Shell {
                 || "_@%+=:,./-~".unicodeScalars.contains(scalar)
         }
         guard !isPlain || word.isEmpty else { return word }
-        return "'" + word.replacingOccurrences(of: "'", with: "'\\''") + "'"
+        // Empty quotes split a run of spaces, which could imitate a field where a line wraps.
+        let escaped = word.replacingOccurrences(of: "'", with: "'\\''")
+        return "'" + escaped.replacing(/[ ](?=[ ])/, with: " ''") + "'"
     }
 
     /// What this program is called by here: its name, or where it is if no shell would find that.

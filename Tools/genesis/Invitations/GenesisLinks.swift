@@ -47,7 +47,8 @@ struct GenesisLinks {
     /// The draft's invitations for people on the list, including those who now have an address.
     func invited(_ guests: [Guest], of list: AccountList, in genesis: Genesis) -> [LinksFile.Entry]
     {
-        let people = Set(list.rows.map(list.table.person)).subtracting([""])
+        let misread = list.rows.map(list.table.identity).flatMap(MisreadNames.people)
+        let people = Set(list.rows.map(list.table.person) + misread).subtracting([""])
         let matched = Set(file.positions(of: guests).compactMap(\.self))
         let keys = Set(genesis.invitations.map(\.key))
         return file.entries.enumerated().filter { index, entry in
@@ -64,7 +65,9 @@ struct GenesisLinks {
         let keys = Set(genesis.invitations.map(\.key))
         let open = file.entries.filter { keys.contains($0.key) }
         guard !open.isEmpty else { return [] }
-        let names = Set(list.rows.map { words(list.table.label(of: $0)) }).subtracting([[]])
+        let labels = list.rows.map(list.table.label)
+        let names = Set((labels + labels.flatMap(MisreadNames.readings)).map(words))
+            .subtracting([[]])
         return open.filter { names.contains(words($0.label)) }
     }
 

@@ -8,20 +8,19 @@ package struct Guest {
     package let label: String
     package let cells: [(title: String, text: String)]
     package let amount: Amount
-    /// Empty if an e-mail address identifies the guest.
-    private let name: String
+    private let identity: String
 
     /// What an earlier release may have stored instead of `person`.
-    package var misreadPeople: [String] { MisreadNames.people(named: name) }
+    package var misreadPeople: [String] { MisreadNames.people(named: identity) }
 
     package init(number: Int, amount: Amount) {
-        (person, name, label, cells) = ("", "", "link \(number)", [])
+        (person, identity, label, cells) = ("", "", "link \(number)", [])
         self.amount = amount
     }
 
     package init(_ row: AccountList.Row, of list: AccountList, amount: Amount) {
         person = list.table.person(in: row)
-        name = person.contains("@") ? "" : list.table.label(of: row)
+        identity = list.table.identity(in: row)
         label = "line \(row.line): \(printable(list.table.label(of: row)))"
         cells = list.personalCells(of: row)
         self.amount = amount

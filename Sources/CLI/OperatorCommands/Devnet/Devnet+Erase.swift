@@ -16,9 +16,9 @@ extension Devnet {
             if let file = try devnet.addedKeyFiles().first {
                 throw CommandError(
                     "devnet.keys",
-                    "the devnet contains your key file \(printable(file)), so nothing was deleted",
-                    hint: "move that file to another home's `keys` directory, or delete it; then "
-                        + "repeat this command", exit: .refused)
+                    "nothing was deleted, because \(printable(file)) holds a key that you added",
+                    hint: "move it out of the devnet, or delete it; then repeat this command",
+                    exit: .refused)
             }
             NodeProcess.end(Array(devnet.processes().values))
             eraseFiles(devnet.path)
@@ -27,11 +27,15 @@ extension Devnet {
     }
 
     /// A name is no proof: the user may have replaced `alice` with a real key.
-    private func addedKeyFiles() throws -> [String] {
+    func addedKeyFiles() throws -> [String] {
         let faucet = Address(SigningKey(seed: DevnetFounder.faucetSeed).publicKey)
-        let funded = Set(try genesis().accounts.map(\.address) + [faucet])
+        let genesis = try genesis()
+        let funded = Set(genesis.accounts.map(\.address) + [faucet])
         let homes = [path] + Devnet.names(in: path).filter(Devnet.isOwn).map { "\(path)/\($0)" }
-        return homes.map(Keystore.init).flatMap { store in
+        let addedHomes = Devnet.names(in: path).filter {
+            DevnetNode.number(named: $0) ?? 0 > genesis.validators.count
+        }
+        let addedKeys = homes.map(Keystore.init).flatMap { store in
             Devnet.names(in: store.folder).filter { file in
                 let name = String(file.dropLast(".json".count))
                 let isGenerated =
@@ -43,6 +47,7 @@ extension Devnet {
                 return !funded.contains(address)
             }.map { "\(store.folder)/\($0)" }
         }
+        return addedKeys + addedHomes.map { "\(path)/\($0)" }
     }
 
     private static let entries: [HomeEntry] = [
@@ -66,7 +71,12 @@ extension Devnet {
     }
 
     static func eraseFiles(_ path: String) {
-        for name in names(in: path) where isOwn(name) {
+        // An interrupted deletion can be repeated while these remain.
+        let last = [
+            DevnetDirectory.localnetMarker, DevnetDirectory.conditions, DevnetDirectory.record,
+            HomeEntry.genesis.name,
+        ]
+        for name in names(in: path).filter({ isOwn($0) && !last.contains($0) }) + last {
             try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }
         rmdir(path)

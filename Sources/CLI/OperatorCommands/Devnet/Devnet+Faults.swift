@@ -93,7 +93,8 @@ extension Devnet {
             height = max(height, await node.status()?.height ?? height)
         }
         height = height.advanced(by: 1)
-        try await reach(height, on: numbers, within: DevnetWatch.healing)
+        let idle = try genesis().parameters.idleInterval
+        try await reach(height, on: numbers, within: DevnetWatch.healing + idle)
         return height
     }
 

@@ -20,6 +20,7 @@ extension Devnet {
         do {
             let (devnet, isNew) = try await inTurn {
                 let isNew = !DevnetDirectory.exists(founder.path)
+                if isNew { try founder.checkIsEmpty() }
                 if try isNew || Devnet(founder.path).processes().isEmpty {
                     lifeline = try Lifeline(devnet: founder.path, erases: isNew)
                 }

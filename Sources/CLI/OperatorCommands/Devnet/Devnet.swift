@@ -44,12 +44,9 @@ struct Devnet: Sendable {
         self.path = Devnet.resolved(path)
         try StoredLocalnet.convert(self)
         guard readsNodes else { return }
-        nodes = try Devnet.nodes(in: self.path, listen: (try? record())?.listen)
-    }
-
-    static func nodes(in path: String, listen: String?) throws -> [DevnetNode] {
-        let numbers = names(in: path).compactMap(DevnetNode.number(named:))
-        return try (1...).prefix { $0 == 1 || numbers.contains($0) }.map {
+        let (path, listen) = (self.path, (try? record())?.listen)
+        let numbers = Devnet.names(in: path).compactMap(DevnetNode.number(named:))
+        nodes = try (1...).prefix { $0 == 1 || numbers.contains($0) }.map {
             try DevnetNode(number: $0, in: path, listen: listen)
         }
     }
@@ -81,11 +78,11 @@ struct Devnet: Sendable {
         ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []).sorted()
     }
 
-    func record() throws -> Record { try Devnet.read(recordFile) }
+    func record() throws -> Record { try read(recordFile) }
 
     func genesis() throws -> Genesis { try GenesisFile.read(HomeEntry.genesis.path(in: path)) }
 
-    func conditions() throws -> DevelopmentConditions { try Devnet.read(conditionsFile) }
+    func conditions() throws -> DevelopmentConditions { try read(conditionsFile) }
 
     func change(_ body: (inout Record) -> Void) throws {
         var record = try record()
@@ -95,21 +92,24 @@ struct Devnet: Sendable {
 
     /// Changes what the nodes are told, all at one moment, and returns when it is in force.
     func tell(_ body: (inout DevelopmentConditions) -> Void) async throws {
+        try StoredLocalnet.checkIsRestarted(self)
         var conditions = try conditions()
+        let placed = conditions.places.map(\.node)
+        conditions.places += nodes.filter { !placed.contains($0.key) }.map { .init(node: $0.key) }
         body(&conditions)
         conditions.since = Timestamp.machine.advanced(by: DevelopmentConditions.noticeMilliseconds)
         try Devnet.write(conditions, to: conditionsFile)
         try await Task.sleep(for: .milliseconds(DevelopmentConditions.noticeMilliseconds + 20))
     }
 
-    static func read<Value: Decodable>(_ file: String) throws -> Value {
+    private func read<Value: Decodable>(_ file: String) throws -> Value {
         let text = try GivenText.read(file: file)
         do {
             return try JSONDecoder().decode(Value.self, from: Data(text.utf8))
         } catch {
             throw CommandError(
                 "devnet.damaged", "\(file) is corrupt",
-                hint: "recreate the devnet: " + Shell.command(["devnet", "up", "--new"]))
+                hint: "recreate the devnet: " + command("up", "--new"))
         }
     }
 

@@ -57,12 +57,7 @@ struct DevnetFounder {
     /// - Throws: with nothing left of it, if it cannot be finished.
     func found() throws {
         let manager = FileManager.default
-        // Another command may have been quicker, and a failure below deletes everything.
-        guard Devnet.names(in: path).isEmpty else {
-            throw CommandError(
-                "devnet.folder", "\(path) is not empty", hint: "choose another --home",
-                exit: .refused)
-        }
+        try checkIsEmpty()
         let isThere = manager.fileExists(atPath: path)
         do {
             try DurableFile.createDirectory(path)
@@ -76,6 +71,13 @@ struct DevnetFounder {
                 ? error
                 : CommandError("file.write", "cannot create \(path): \(Devnet.reason(error))")
         }
+    }
+
+    /// Another command may have used the directory meanwhile, and a failure deletes everything.
+    func checkIsEmpty() throws {
+        guard !Devnet.names(in: path).isEmpty else { return }
+        throw CommandError(
+            "devnet.folder", "\(path) is not empty", hint: "choose another --home", exit: .refused)
     }
 
     /// Throws what `found` would, without touching the devnet's directory.
@@ -199,6 +201,8 @@ struct DevnetFounder {
 
 /// Ports at which nobody listens, each given once.
 struct FreePorts {
+    static let searched = 1_000
+
     var peers: Int
     var apis: Int
 
@@ -209,9 +213,9 @@ struct FreePorts {
 
     mutating func next(_ path: WritableKeyPath<FreePorts, Int>) throws -> Int {
         let start = self[keyPath: path]
-        guard let port = (start..<start + 1_000).first(where: LocalPort.isFree) else {
+        guard let port = (start..<start + Self.searched).first(where: LocalPort.isFree) else {
             throw CommandError(
-                "devnet.ports", "no port is free from \(start) to \(start + 999)",
+                "devnet.ports", "no port is free from \(start) to \(start + Self.searched - 1)",
                 hint: "choose another range with --ports")
         }
         self[keyPath: path] = port + 1

@@ -53,7 +53,9 @@ extension DevnetCommand {
                 usleep(Guard.pauseMicroseconds)
                 if processes.isEmpty { break }
             }
-            if erase { Devnet.eraseFiles(home) }
+            guard erase else { return }
+            let added = try? Devnet(home, readsNodes: false).addedKeyFiles()
+            if added?.isEmpty ?? true { Devnet.eraseFiles(home) }
         }
     }
 }

@@ -19,13 +19,21 @@ enum StoredLocalnet {
         guard !FileManager.default.fileExists(atPath: devnet.recordFile) else { return }
         try restoreDefaultHome()
         try DevnetFounder.saveFaucetKey(in: devnet.path)
-        var conditions = (try? devnet.conditions()) ?? DevelopmentConditions(since: .machine)
-        conditions.places = try Devnet.nodes(in: devnet.path, listen: nil).map {
-            .init(node: $0.key)
-        }
+        let conditions = (try? devnet.conditions()) ?? DevelopmentConditions(since: .machine)
         try Devnet.write(conditions, to: devnet.conditionsFile)
         if !devnet.processes().isEmpty { try devnet.becomeDefault() }
         try Devnet.write(Devnet.Record(changed: .machine), to: devnet.recordFile)
+    }
+
+    /// - Throws: while validators that the script started run, because they ignore the conditions.
+    static func checkIsRestarted(_ devnet: Devnet) throws {
+        let running = devnet.processes()
+        guard Devnet.names(in: devnet.path).contains(DevnetDirectory.localnetMarker),
+            devnet.nodes.contains(where: { running[$0.number]?.isCurrent(for: $0) == false })
+        else { return }
+        throw CommandError(
+            "devnet.running", "the validators run an earlier build, which ignores this command",
+            hint: "restart them: " + devnet.command("up"), exit: .refused)
     }
 
     /// The script linked the default home to its network, where real keys would then be saved.
@@ -39,6 +47,9 @@ enum StoredLocalnet {
             else { return }
             let previous = try? String(
                 contentsOfFile: "\(link)/\(previousDefault)", encoding: .utf8)
+            Console.note(
+                "\(link) no longer leads to the test network. Keys that you saved through it are "
+                    + "in \(Devnet.resolved(link))/keys.")
             unlink(link)
             guard let target = previous?.split(separator: "\n").first else { return }
             try manager.createSymbolicLink(atPath: link, withDestinationPath: String(target))

@@ -5,6 +5,7 @@ import CommandSupport
 import Foundation
 import GenesisTool
 import KeyTool
+import Node
 import Terminal
 import Texts
 
@@ -161,12 +162,16 @@ extension DevnetCommand {
             var wanted = genesis
             for setting in set { try wanted.set(setting) }
             let current: RulesOption = genesis.parameters.isRehearsal ? .mainnet : .dev
-            guard !noStart, wanted.hash == genesis.hash, parametersFrom == nil,
+            let port = devnet.nodes[0].settings.listen.port
+            guard (0..<FreePorts.searched).contains(port - (ports ?? port)), !noStart,
+                wanted.hash == genesis.hash, parametersFrom == nil,
                 rules ?? current == current,
                 validators ?? devnet.nodes.count == devnet.nodes.count, try !demo || devnet.isDemo
             else {
                 throw CommandError(
-                    "devnet.exists", "a different devnet already exists in \(devnet.path)",
+                    "devnet.exists",
+                    "a devnet already exists in \(devnet.path)"
+                        + (noStart ? "" : ", with other options"),
                     hint: "`\(devnet.command("up"))` resumes it; add --new to replace it",
                     exit: .refused)
             }

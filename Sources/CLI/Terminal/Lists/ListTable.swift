@@ -97,9 +97,11 @@ public struct ListTable {
 
     /// Identifies the person in a row, also after a spreadsheet has saved it again: the e-mail
     /// address, or else the name. Empty if the row has neither.
-    public func person(in row: Row) -> String {
-        let email = row[emailColumn]
-        return (email.isEmpty ? name(in: row) : email).folded
+    public func person(in row: Row) -> String { identity(in: row).folded }
+
+    /// `person(in:)` as it is written.
+    package func identity(in row: Row) -> String {
+        row[emailColumn].isEmpty ? name(in: row) : row[emailColumn]
     }
 
     private func name(in row: Row) -> String {

@@ -11,12 +11,14 @@ package enum MisreadNames {
             String.Encoding(rawValue: 0x8000_0000 | $0)
         } + [.utf8]
 
-    /// What `ListTable.person(in:)` may have been for a row with this name and no e-mail address.
-    package static func people(named name: String) -> [String] {
-        guard !name.allSatisfy(\.isASCII) else { return [] }
-        let composed = name.precomposedStringWithCanonicalMapping
+    /// What `ListTable.person(in:)` may have been for a row with this name or e-mail address.
+    package static func people(named name: String) -> [String] { readings(of: name).map(\.folded) }
+
+    package static func readings(of text: String) -> [String] {
+        guard !text.allSatisfy(\.isASCII) else { return [] }
+        let composed = text.precomposedStringWithCanonicalMapping
         return encodings.compactMap { composed.data(using: $0) }.map { bytes in
-            bytes.map { String(bytes: [$0], encoding: .windowsCP1252) ?? "" }.joined().folded
+            bytes.map { String(bytes: [$0], encoding: .windowsCP1252) ?? "" }.joined()
         }
     }
 }
