@@ -1,6 +1,6 @@
 """The registry of trials, which `check` runs."""
 
-TRIALS = {}  # Suite name -> trial name -> (function, whether the gate runs it).
+TRIALS = {}  # Suite name -> trial name -> (function, whether it runs without --long).
 
 
 def trial(function=None, *, gate=False, name=None):

@@ -200,7 +200,7 @@ class Browser:
 
     def focus(self, name, kind=CONTROLS):
         """Presses the tabulator until something of this name has the focus."""
-        if not IS_LONG:  # Each key press renders a frame, so the gate presses only the last.
+        if not IS_LONG:  # Each key press renders a frame, so press only the last.
             wait_for(lambda: f"No “{name}”:\n{self.text()}",
                      lambda: self.run(APPROACH, name, kind, CONTROLS))
         seen = []

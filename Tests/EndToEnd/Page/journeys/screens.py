@@ -56,7 +56,7 @@ const element = Object.assign(document.createElement(tag), { textContent, style 
 return document.body.appendChild(element);
 """
 HOME_HEIGHT_MAX = 1_500  # On a phone, with five open votes.
-# The gate checks these on a desktop in dark mode too.
+# Every run checks these on a desktop in dark mode too.
 MAIN_SCREENS = "", "wallet", "treasury", f"proposals/{SPEND}", f"proposals/{ELECTION}"
 
 
