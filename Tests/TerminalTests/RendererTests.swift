@@ -101,7 +101,7 @@ import Testing
     }
 
     @Test func `a table cell that follows its row cannot imitate another field`() {
-        let title = "Rent  pays: 5 ALT " + String(repeating: "x", count: 80)
+        let title = "Rent  pays: 5 ALT " + String(repeating: "x1", count: 40)
         let table = TextTable(["id", "title", "pays"], rows: [["1", title, "900 ALT"]])
         let rows = Renderer(columns: 80).render([.table(table)])
         #expect(rows.contains { $0.contains("Rent ␣pays") })

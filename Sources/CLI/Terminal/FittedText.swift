@@ -99,7 +99,9 @@ public enum FittedText {
     /// A command, or one word such as an address, a hash, a path or a URL.
     private static func isPasted(_ word: String) -> Bool {
         guard word.contains(where: \.isWhitespace) else {
-            return word.contains("/") || word.allSatisfy(\.isASCII)
+            // No real word has so many letters, and an address or a hash also has digits.
+            let isFiller = word.count > 45 && word.allSatisfy(\.isLetter)
+            return word.contains("/") || word.allSatisfy(\.isASCII) && !isFiller
         }
         let isCommand = isProgram(String(word.drop { "(`".contains($0) }.prefix { $0 != " " }))
         // Only a user's text has wide gaps, which could imitate a field where the terminal wraps.

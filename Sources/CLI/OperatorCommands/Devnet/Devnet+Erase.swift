@@ -17,8 +17,8 @@ extension Devnet {
                 throw CommandError(
                     "devnet.keys",
                     "nothing was deleted, because \(printable(file)) holds a key that you added",
-                    hint: "move it out of the devnet, or delete it; then repeat this command",
-                    exit: .refused)
+                    hint: "move it out of the devnet, or delete it, and repeat this command; your "
+                        + "own keys belong in ~/.althing/default/keys", exit: .refused)
             }
             NodeProcess.end(Array(devnet.processes().values))
             eraseFiles(devnet.path)

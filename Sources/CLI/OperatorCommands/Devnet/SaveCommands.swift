@@ -110,8 +110,10 @@ extension Devnet {
         try? manager.removeItem(atPath: path + "/restored")
         try change { $0.listen = listen }
         // These know transactions that the chain has forgotten.
-        for entry in [HomeEntry.lastTransaction, .payments, .notify, .unconfirmed] {
-            try? manager.removeItem(atPath: entry.path(in: path))
+        for home in [path, "\(path)/\(DevnetFounder.faucet)"] {
+            for entry in [HomeEntry.lastTransaction, .payments, .notify, .unconfirmed] {
+                try? manager.removeItem(atPath: entry.path(in: home))
+            }
         }
         try start(nodes.map(\.number))
         try noteChange()
