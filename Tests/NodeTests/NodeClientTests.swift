@@ -22,13 +22,17 @@ import Testing
             signedBy: TestNetwork.userKey(0), feeLimit: Amount(feeLimit), memo: "rent")
     }
 
+    private static func balances(of account: Address, _ node: NodeClient) async throws -> [Amount] {
+        let name = account.text(prefix: node.genesis.prefix)
+        return try await node.verified(Routes.account, name).value.balances.map(\.amount)
+    }
+
     /// The name of the case that the work fails with.
     private static func failure(of work: () async throws -> Void) async -> String? {
         let error = await #expect(throws: NodeClientError.self) { try await work() }
         return error.map { String("\($0)".prefix { $0 != "(" }) }
     }
 
-    @available(*, deprecated, message: "also covers the deprecated reads")
     @Test(.timeLimit(.minutes(10)))
     func `a program pays, checks the balance, and is told why it cannot`() async throws {
         let network = try TestNetwork(validators: 1)
@@ -39,10 +43,9 @@ import Testing
             let address = "127.0.0.1:\(try await port.value())"
             let node = try await NodeClient(address, genesisHash: network.genesis.hash)
             #expect(try await Self.pay(70_000, node).status == "ok")
-            #expect(
-                try await node.balance(of: Self.friend).amount == Amount(70_000))
+            #expect(try await Self.balances(of: Self.friend, node) == [Amount(70_000)])
             let nobody = Address(TestNetwork.userKey(8).publicKey)
-            #expect(try await node.balance(of: nobody).amount == .zero)
+            #expect(try await Self.balances(of: nobody, node).isEmpty)
             #expect(try await node.get(Routes.status).height >= node.light.height)
 
             #expect(
@@ -57,7 +60,7 @@ import Testing
             let misled = try await NodeClient(
                 address, genesisHash: network.genesis.hash, light: other)
             await #expect(throws: LightClientError.self) {
-                try await misled.balance(of: Self.friend)
+                try await Self.balances(of: Self.friend, misled)
             }
             try await Self.checkGenesisDownload(address, network.genesis)
             try await Self.checkVerifiedReads(node)
