@@ -19,7 +19,8 @@ import Testing
                 at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
             try text.write(to: file, atomically: true, encoding: .utf8)
         }
-        try write("", to: "Sources/Client/PageFiles/www/index.html")
+        // This file is both generated and embedded.
+        try write("", to: "Sources/Client/PageFiles/www/js/client/definitions.js")
         let generated = try Generate.staleFiles(in: root)
         for (path, text) in generated { try write(text, to: path) }
         #expect(try Generate.staleFiles(in: root).isEmpty)
