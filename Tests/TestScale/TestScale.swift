@@ -14,8 +14,8 @@ extension Trait where Self == ConditionTrait {
     public static var slow: Self { .enabled(if: runsSlowTests, "slow; `Tools/test all` runs it") }
 }
 
-/// Chooses the size of a slow test: `quick` by default, `all` for `Tools/test all` and the gate,
-/// and `full` for `Tools/test --full`.
+/// Chooses the size of a slow test: `quick` by default, `all` for `Tools/test all`, and `full` for
+/// `Tools/test --full`.
 public func scaled<Size>(_ quick: Size, all: Size, full: Size) -> Size {
     isFullScale ? full : runsSlowTests ? all : quick
 }
