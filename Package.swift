@@ -67,7 +67,7 @@ let client: [Target] = [
             "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
             "Ledger", "StateQueries",
         ]),
-    .target(name: "PageFiles", exclude: ["www"]),
+    .target(name: "WebApp", exclude: ["www"]),
     .target(name: "ContractFiles"),
     .target(
         name: "ContractKit",
@@ -106,7 +106,7 @@ let server: [Target] = [
         name: "APIServer",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-            "PageFiles", "Discovery", "Sockets", "CZlib", "Metering", "StateQueries",
+            "WebApp", "Discovery", "Sockets", "CZlib", "Metering", "StateQueries",
             .product(name: "HTTPTypes", package: "swift-http-types"),
             .product(name: "HummingbirdCore", package: "hummingbird"),
             .product(name: "NIOCore", package: "swift-nio"),
@@ -371,7 +371,7 @@ let package = Package(
     ],
     targets: [system, core, client, server, simulator, cli, programs, tests].flatMap { $0 },
     swiftLanguageModes: [.v6],
-    // PageFiles and ContractFiles embed files.
+    // WebApp and ContractFiles embed files.
     cLanguageStandard: .c2x
 )
 

@@ -9,7 +9,7 @@ import Testing
 @Suite(.live, .timeLimit(.minutes(10)))
 struct PageRoutesTests {
     private static let folder = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().appendingPathComponent("../../Sources/Client/PageFiles/www")
+        .deletingLastPathComponent().appendingPathComponent("../../Sources/Client/WebApp/www")
         .standardizedFileURL
 
     /// By their paths below the folder, without the JavaScript client's development files.

@@ -20,16 +20,16 @@ import Testing
             try text.write(to: file, atomically: true, encoding: .utf8)
         }
         // This file is both generated and embedded.
-        try write("", to: "Sources/Client/PageFiles/www/js/client/definitions.js")
+        try write("", to: "Sources/Client/WebApp/www/js/client/definitions.js")
         let generated = try Generate.staleFiles(in: root)
         for (path, text) in generated { try write(text, to: path) }
         #expect(try Generate.staleFiles(in: root).isEmpty)
 
         try write(generated[0].text + "\n", to: generated[0].path)
-        try write("", to: "Sources/Client/PageFiles/www/js/new.js")
+        try write("", to: "Sources/Client/WebApp/www/js/new.js")
         #expect(
             try Generate.staleFiles(in: root).map(\.path) == [
-                generated[0].path, "Sources/Client/PageFiles/PageFiles.c",
+                generated[0].path, "Sources/Client/WebApp/PageFiles.c",
             ])
     }
 }

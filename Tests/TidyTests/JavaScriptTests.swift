@@ -3,9 +3,9 @@ import Testing
 
 /// The JavaScript client is a library: self-contained, without global state, with one entry point.
 @Suite struct JavaScriptTests {
-    private static let library = "Sources/Client/PageFiles/www/js/client"
+    private static let library = "Sources/Client/WebApp/www/js/client"
     /// Each has the library's entry point as `client/index.js`.
-    private static let users = ["Sources/Client/PageFiles/www/js", "Tools/sdk/src"]
+    private static let users = ["Sources/Client/WebApp/www/js", "Tools/sdk/src"]
 
     /// What a file does wrong, also in its type annotations.
     private static func violations(in path: String, _ text: String) -> [String] {
@@ -42,7 +42,7 @@ import Testing
     @Test(arguments: [
         ("Tools/sdk/src/a.js", "import { a } from './client/bytes.js';"),
         ("Tools/sdk/src/a.js", "import { a } from '../../../\(library)/index.js';"),
-        ("Sources/Client/PageFiles/www/js/screens/a.js", "await import('../client/wire.js');"),
+        ("Sources/Client/WebApp/www/js/screens/a.js", "await import('../client/wire.js');"),
         ("\(library)/a.js", "import { a } from '../app.js';"),
         ("\(library)/a.js", "\nexport let chain;"),
         ("\(library)/a.js", "localStorage.getItem('chain')"),

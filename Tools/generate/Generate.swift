@@ -17,13 +17,13 @@ enum Generate {
 
     /// The generated files that are missing or different in a checkout, with their correct text.
     static func staleFiles(in root: URL) throws -> [(path: String, text: String)] {
-        let web = root.appendingPathComponent("Sources/Client/PageFiles/www")
-        let table = "Sources/Client/PageFiles/www/js/client/definitions.js"
+        let web = root.appendingPathComponent("Sources/Client/WebApp/www")
+        let table = "Sources/Client/WebApp/www/js/client/definitions.js"
         return [
             (table, JavaScriptTable.text),
             ("Tools/sdk/src/action-types.d.ts", SDKTypes.text),
             ("Sources/Core/Ledger/Ledger.docc/ActionEncoding.md", EncodingPage.text),
-            ("Sources/Client/PageFiles/PageFiles.c", try EmbeddedFiles.text(of: web)),
+            ("Sources/Client/WebApp/PageFiles.c", try EmbeddedFiles.text(of: web)),
         ].filter { path, text in
             (try? String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)) != text
         }

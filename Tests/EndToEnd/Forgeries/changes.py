@@ -20,8 +20,8 @@ RECORDS = "proof", "records"
 CLIENT_FILES = (
     "Sources/CLI/**/*.swift",
     "Sources/Client/AlthingClient/**/*.swift",
-    "Sources/Client/PageFiles/www/js/client/**/*.js",
-    "Sources/Client/PageFiles/www/js/model/**/*.js",
+    "Sources/Client/WebApp/www/js/client/**/*.js",
+    "Sources/Client/WebApp/www/js/model/**/*.js",
     "Tools/sdk/src/*.js",
 )
 RECENT_MS = range(10**12, 10**13)

@@ -93,7 +93,7 @@ const SUBJECTS = {
   deposits: ['1', '3'],
   assets: [...world.assets, 'gold-1'],
 };
-const SCREENS = new URL('../../../Sources/Client/PageFiles/www/js/screens/', import.meta.url);
+const SCREENS = new URL('../../../Sources/Client/WebApp/www/js/screens/', import.meta.url);
 const READS_PROOFS = /\b(proven\w*|(committee|motion|profile)Of|searchProposals)\(/;
 
 const operations = {

@@ -5,7 +5,7 @@ import { dev, test } from './context.mjs';
 import { devnet, until } from './fixtures.mjs';
 
 const library = await import(
-  `${process.env.REPOSITORY}/Sources/Client/PageFiles/www/js/client/index.js`
+  `${process.env.REPOSITORY}/Sources/Client/WebApp/www/js/client/index.js`
 );
 const { Lie, Refusal, addressBytes, resultOf, toHex, votingPower } = library;
 

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { dev, main, newWallet, test, v1 } from './context.mjs';
 
-const directory = `${process.env.REPOSITORY}/Sources/Client/PageFiles/www/js/client`;
+const directory = `${process.env.REPOSITORY}/Sources/Client/WebApp/www/js/client`;
 const library = await import(`${directory}/index.js`);
 const sdk = await import(`${process.env.REPOSITORY}/Tools/sdk/src/index.js`);
 

@@ -2,7 +2,7 @@ import Cryptography
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import PageFiles
+import WebApp
 
 /// The page for people, beside the API that it uses.
 ///

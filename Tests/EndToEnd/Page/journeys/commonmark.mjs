@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { parseMarkdown } from '../../../../Sources/Client/PageFiles/www/js/model/text/markdown.js';
+import { parseMarkdown } from '../../../../Sources/Client/WebApp/www/js/model/text/markdown.js';
 
 const TEXTS = 10_000;
 const TAGS = {

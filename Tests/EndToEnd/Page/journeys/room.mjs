@@ -9,27 +9,27 @@ import { buffer, json } from 'node:stream/consumers';
 import {
   addressOfKey,
   addressText,
-} from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+} from '../../../../Sources/Client/WebApp/www/js/client/address.js';
 import {
   Reader,
   concat,
   fromHex,
   toHex,
-} from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
-import { keyFrom } from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
-import { Client } from '../../../../Sources/Client/PageFiles/www/js/client/client.js';
+} from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
+import { keyFrom } from '../../../../Sources/Client/WebApp/www/js/client/accounts/signers.js';
+import { Client } from '../../../../Sources/Client/WebApp/www/js/client/client.js';
 import {
   Connection,
   sleep,
-} from '../../../../Sources/Client/PageFiles/www/js/client/connection.js';
+} from '../../../../Sources/Client/WebApp/www/js/client/connection.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
   RefreshSchedule,
   ballotCacheMs,
-} from '../../../../Sources/Client/PageFiles/www/js/model/refresh.js';
-import { signerOf } from '../../../../Sources/Client/PageFiles/www/js/model/transactions/transaction.js';
-import * as wire from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
+} from '../../../../Sources/Client/WebApp/www/js/model/refresh.js';
+import { signerOf } from '../../../../Sources/Client/WebApp/www/js/model/transactions/transaction.js';
+import * as wire from '../../../../Sources/Client/WebApp/www/js/client/wire.js';
 
 /** @typedef {{path: string, body: string}} Request */
 /** @typedef {Record<string, Request[][]>} Screen */

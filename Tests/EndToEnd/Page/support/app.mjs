@@ -43,7 +43,7 @@ Object.defineProperty(globalThis, 'navigator', {
   configurable: true,
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/PageFiles/www/js/model/node.js')).client.node.url =
+(await import('../../../../Sources/Client/WebApp/www/js/model/node.js')).client.node.url =
   'http://node.test/';
 globalThis.fetch = async ({ pathname, searchParams }, options) => {
   const entry = responses[pathname.slice('/v1/'.length)];
@@ -60,7 +60,7 @@ globalThis.fetch = async ({ pathname, searchParams }, options) => {
 };
 
 /** @param {string} name */
-export const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
+export const module = (name) => import(`../../../../Sources/Client/WebApp/www/js/${name}.js`);
 
 // As on a second visit, because no genesis has the canned hash.
 storage.set('genesis', JSON.stringify({ ...responses.chain, lineage: [] }));

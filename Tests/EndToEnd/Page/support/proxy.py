@@ -11,7 +11,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from harness.binary import REPOSITORY
 from harness.proxy import Server
 
-WWW = REPOSITORY / "Sources/Client/PageFiles/www"
+WWW = REPOSITORY / "Sources/Client/WebApp/www"
 TYPES = {
     ".js": "text/javascript",
     ".css": "text/css",

@@ -1,6 +1,6 @@
 // Signs without sending, which the web app never does.
 
-const module = (name) => import(`../../../../Sources/Client/PageFiles/www/js/${name}.js`);
+const module = (name) => import(`../../../../Sources/Client/WebApp/www/js/${name}.js`);
 const { client } = await module('model/node');
 const { signerOf } = await module('model/transactions/transaction');
 

@@ -5,11 +5,11 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { argumentBytes, argumentsIn, writeContent }
-  from '../../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
-import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
-import { Writer, toHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
-import { decoded } from '../../../../Sources/Client/PageFiles/www/js/client/codec.js';
-import { actions as writeActions } from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/transactions/actions.js';
+import { addressText } from '../../../../Sources/Client/WebApp/www/js/client/address.js';
+import { Writer, toHex } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
+import { decoded } from '../../../../Sources/Client/WebApp/www/js/client/codec.js';
+import { actions as writeActions } from '../../../../Sources/Client/WebApp/www/js/client/wire.js';
 
 const recorded = new Map();
 for (const file of ['GoldenVectors', 'GoldenActionVectors']) {

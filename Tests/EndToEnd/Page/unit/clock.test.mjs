@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { chainNow, syncClock } from '../../../../Sources/Client/PageFiles/www/js/model/clock.js';
-import { left } from '../../../../Sources/Client/PageFiles/www/js/model/text/format.js';
+import { chainNow, syncClock } from '../../../../Sources/Client/WebApp/www/js/model/clock.js';
+import { left } from '../../../../Sources/Client/WebApp/www/js/model/text/format.js';
 
 const DAY = 86_400_000;
 let machineMs = Date.UTC(2027, 0, 1);

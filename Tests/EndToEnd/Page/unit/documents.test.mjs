@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import { contentHash, rootOf } from '../../../../Sources/Client/PageFiles/www/js/client/transactions/actions.js';
-import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
-import { utf8 } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { contentHash, rootOf } from '../../../../Sources/Client/WebApp/www/js/client/transactions/actions.js';
+import { addressText } from '../../../../Sources/Client/WebApp/www/js/client/address.js';
+import { utf8 } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
 
 test('a document has its root', async () => {
   assert.equal(await rootOf(utf8('abc')),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { proposalFile } from '../../../../Sources/Client/PageFiles/www/js/model/governance/draft.js';
+import { proposalFile } from '../../../../Sources/Client/WebApp/www/js/model/governance/draft.js';
 
 const units = [
   { symbol: 'alt', decimals: 6 },

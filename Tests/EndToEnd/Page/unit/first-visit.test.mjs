@@ -89,7 +89,7 @@ test('joining mentions proposals only if the unstaked rest covers a minimum depo
 });
 
 test('the recovery phrase is numbered across rows, so the fold hides only its end', () => {
-  const file = new URL('../../../../Sources/Client/PageFiles/www/style.css', import.meta.url);
+  const file = new URL('../../../../Sources/Client/WebApp/www/style.css', import.meta.url);
   const rules = readFileSync(file, 'utf8').match(/^ *\.words \{.*/gm);
   assert.equal(rules.length, 2);
   for (const rule of rules) {

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { date } from '../../../../Sources/Client/PageFiles/www/js/model/text/format.js';
+import { date } from '../../../../Sources/Client/WebApp/www/js/model/text/format.js';
 import {
   canCastBallot,
   eligibleVotes,
   isReopenable,
   mayGetSecondCall,
   outflowWaitEnd,
-} from '../../../../Sources/Client/PageFiles/www/js/model/governance/governance.js';
+} from '../../../../Sources/Client/WebApp/www/js/model/governance/governance.js';
 
 test('a fast-track vote is reopenable only if the node says so', () => {
   const proposal = (track, reopened, open) => ({

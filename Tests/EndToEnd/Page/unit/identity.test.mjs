@@ -9,7 +9,7 @@ import { mainText, markup, module } from '../support/app.mjs';
 const { accentOf, chainBadge, emblem } = await module('components/parts');
 
 const sheet = readFileSync(
-  new URL('../../../../Sources/Client/PageFiles/www/style.css', import.meta.url),
+  new URL('../../../../Sources/Client/WebApp/www/style.css', import.meta.url),
   'utf8',
 );
 const [light, dark] = [...sheet.matchAll(/:root \{([^}]*)\}/g)].map(([, block]) =>

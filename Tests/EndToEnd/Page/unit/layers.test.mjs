@@ -15,7 +15,7 @@ const LAYERS = ['client', 'model', 'components', 'screens', 'app.js', 'load-fail
 const MODULES_MAX = { app: 42, core: 24 };
 const PARSE = 'for (const text of JSON.parse(fs.readFileSync(0))) new vm.SourceTextModule(text)';
 
-const root = new URL('../../../../Sources/Client/PageFiles/www/js/', import.meta.url);
+const root = new URL('../../../../Sources/Client/WebApp/www/js/', import.meta.url);
 const files = readdirSync(root, { recursive: true }).filter((name) => name.endsWith('.js'));
 const layerOf = (file) => LAYERS.indexOf(file.split('/')[0]);
 const codeOf = (file) =>

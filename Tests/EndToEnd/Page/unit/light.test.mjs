@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { fromHex, toHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { fromHex, toHex } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
 import { ProvenState, Refusal, hashOf }
-  from '../../../../Sources/Client/PageFiles/www/js/client/light/blocks.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/light/blocks.js';
 import { check, follow, followBack, fromCheckpoint, isAhead, persistable }
-  from '../../../../Sources/Client/PageFiles/www/js/client/light/chain.js';
-import { factsOf } from '../../../../Sources/Client/PageFiles/www/js/client/light/genesis.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/light/chain.js';
+import { factsOf } from '../../../../Sources/Client/WebApp/www/js/client/light/genesis.js';
 
 const fromGenesis = async (bytes) => (await factsOf(bytes)).start;
 

@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { complaint, newWords, seedOf, wordsIn }
-  from '../../../../Sources/Client/PageFiles/www/js/client/mnemonic.js';
-import { wordList } from '../../../../Sources/Client/PageFiles/www/js/client/wordlist.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/mnemonic.js';
+import { wordList } from '../../../../Sources/Client/WebApp/www/js/client/wordlist.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../CryptographyTests/Vectors/bip39-english.json', import.meta.url)));

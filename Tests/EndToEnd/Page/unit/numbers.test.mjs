@@ -11,7 +11,7 @@ import {
   parseDuration,
   parseInteger,
   parseRatio,
-} from '../../../../Sources/Client/PageFiles/www/js/client/text/numbers.js';
+} from '../../../../Sources/Client/WebApp/www/js/client/text/numbers.js';
 
 const alt = { asset: 0, symbol: 'alt', decimals: 6 };
 const gold = { asset: 1, symbol: 'gold-1', decimals: 2 };
@@ -27,13 +27,13 @@ Object.defineProperty(globalThis, 'localStorage', {
   },
 });
 globalThis.location = new URL('http://node.test/');
-(await import('../../../../Sources/Client/PageFiles/www/js/model/node.js')).client.node.url =
+(await import('../../../../Sources/Client/WebApp/www/js/model/node.js')).client.node.url =
   'http://node.test/';
 globalThis.fetch = async ({ pathname }) => Response.json(responses[pathname]);
 
-const { begin } = await import('../../../../Sources/Client/PageFiles/www/js/model/session.js');
-const { read } = await import('../../../../Sources/Client/PageFiles/www/js/components/forms.js');
-const deeds = await import('../../../../Sources/Client/PageFiles/www/js/screens/deeds.js');
+const { begin } = await import('../../../../Sources/Client/WebApp/www/js/model/session.js');
+const { read } = await import('../../../../Sources/Client/WebApp/www/js/components/forms.js');
+const deeds = await import('../../../../Sources/Client/WebApp/www/js/screens/deeds.js');
 await begin();
 
 beforeEach(() => {
@@ -188,14 +188,14 @@ test('dates follow the browser’s first valid locale', async () => {
   })) {
     navigator.languages = ['en-US@posix', locale];
     const { date } = await import(
-      `../../../../Sources/Client/PageFiles/www/js/model/text/format.js?${locale}`
+      `../../../../Sources/Client/WebApp/www/js/model/text/format.js?${locale}`
     );
     assert.match(date(new Date(2020, 0, 8, 3).getTime()), expected);
   }
 });
 
 test('a German reader sees amounts that parse back, and machine formats stay', async () => {
-  const text = '../../../../Sources/Client/PageFiles/www/js/model/text';
+  const text = '../../../../Sources/Client/WebApp/www/js/model/text';
   const format = await import(`${text}/format.js`);
   const { amountCell } = await import(`${text}/export.js`);
   const { parameterWithText } = await import(`${text}/../../client/light/result.js`);

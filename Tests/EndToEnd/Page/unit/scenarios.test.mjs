@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
-import * as library from '../../../../Sources/Client/PageFiles/www/js/client/index.js';
-import { decideOutcome } from '../../../../Sources/Client/PageFiles/www/js/client/light/receipts.js';
+import * as library from '../../../../Sources/Client/WebApp/www/js/client/index.js';
+import { decideOutcome } from '../../../../Sources/Client/WebApp/www/js/client/light/receipts.js';
 
 const { Client, Reader, addressOfKey, addressText, decoded, fromHex, toHex, wire } = library;
 

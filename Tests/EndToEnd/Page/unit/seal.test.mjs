@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
-import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
-import { Reader, fromHex } from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
+import { addressText } from '../../../../Sources/Client/WebApp/www/js/client/address.js';
+import { Reader, fromHex } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));
@@ -34,7 +34,7 @@ const kept = new Map();
 Object.defineProperty(globalThis, 'localStorage', { value: {
   getItem: (name) => kept.get(name) ?? null, setItem: (name, value) => kept.set(name, value),
 } });
-const { client } = await import('../../../../Sources/Client/PageFiles/www/js/model/node.js');
+const { client } = await import('../../../../Sources/Client/WebApp/www/js/model/node.js');
 client.node.url = 'http://node.test/';
 globalThis.fetch = async ({ pathname }) => {
   const answer = node[pathname.slice(1)];
@@ -42,14 +42,14 @@ globalThis.fetch = async ({ pathname }) => {
 };
 
 const { addressNamed, begin } =
-  await import('../../../../Sources/Client/PageFiles/www/js/model/session.js');
-const seal = await import('../../../../Sources/Client/PageFiles/www/js/model/light/seal.js');
+  await import('../../../../Sources/Client/WebApp/www/js/model/session.js');
+const seal = await import('../../../../Sources/Client/WebApp/www/js/model/light/seal.js');
 const { seal: footer, sure } =
-  await import('../../../../Sources/Client/PageFiles/www/js/components/verification.js');
+  await import('../../../../Sources/Client/WebApp/www/js/components/verification.js');
 const { Lie, resultOf } =
-  await import('../../../../Sources/Client/PageFiles/www/js/client/light/result.js');
+  await import('../../../../Sources/Client/WebApp/www/js/client/light/result.js');
 const { about, asset, holdings: account } =
-  await import('../../../../Sources/Client/PageFiles/www/js/client/light/answers.js');
+  await import('../../../../Sources/Client/WebApp/www/js/client/light/answers.js');
 
 const ask = (name) => seal.proven(`accounts/${name}`, {}, account);
 
@@ -111,7 +111,7 @@ test('a token passes only with its number and its decimals', async () => {
 });
 
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
-  const { provenStream } = await import('../../../../Sources/Client/PageFiles/www/js/model/light/seal.js');
+  const { provenStream } = await import('../../../../Sources/Client/WebApp/www/js/model/light/seal.js');
   node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
   const stream = await provenStream(1);
   await until(() => seal.verdictOf(stream) !== 'pending');

@@ -4,13 +4,13 @@ import assert from 'node:assert/strict';
 import { generateKeyPairSync, sign } from 'node:crypto';
 import test from 'node:test';
 
-import { addressText } from '../../../../Sources/Client/PageFiles/www/js/client/address.js';
+import { addressText } from '../../../../Sources/Client/WebApp/www/js/client/address.js';
 import { fromBase64, fromHex, toBase64, toHex, utf8 }
-  from '../../../../Sources/Client/PageFiles/www/js/client/bytes.js';
-import { decoded, encoded } from '../../../../Sources/Client/PageFiles/www/js/client/codec.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
+import { decoded, encoded } from '../../../../Sources/Client/WebApp/www/js/client/codec.js';
 import { choose, fileText, fromDER, isGenuine, readFile, withSignatures }
-  from '../../../../Sources/Client/PageFiles/www/js/client/accounts/signers.js';
-import * as wire from '../../../../Sources/Client/PageFiles/www/js/client/wire.js';
+  from '../../../../Sources/Client/WebApp/www/js/client/accounts/signers.js';
+import * as wire from '../../../../Sources/Client/WebApp/www/js/client/wire.js';
 
 // The answers that a node asks its library for at each start.
 const message = Uint8Array.from({ length: 32 }, (_, index) => index);
