@@ -345,6 +345,14 @@ for (layer, targets) in layers {
     }
 }
 
+// These targets keep their specification, in Markdown, beside their code.
+let specified: Set = [
+    "Consensus", "Ledger", "Discovery", "API", "Networking", "Storage", "Simulator",
+]
+for target in core + client + server + simulator where specified.contains(target.name) {
+    target.exclude.append("Specification")
+}
+
 let package = Package(
     name: "Althing",
     products: [

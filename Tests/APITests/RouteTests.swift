@@ -124,7 +124,7 @@ struct RouteTests {
         let paths = try #require(try await description()["paths"] as? [String: Object])
         let page = try String(
             contentsOf: URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-                .appendingPathComponent("../../Sources/Client/API/API.docc/HTTPInterface.md"),
+                .appendingPathComponent("../../Sources/Manual/Developers/HTTPInterface.md"),
             encoding: .utf8)
         var rows = 0
         for (path, methods) in paths {

@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test func `no target may import a higher layer`() throws {
-        #expect(try Self.names(in: "Sources").sorted() == Self.layers.sorted())
+        #expect(try Self.names(in: "Sources").sorted() == (Self.layers + ["Manual"]).sorted())
         #expect(try Self.upwardImports(in: Imports.allowed) == [])
     }
 

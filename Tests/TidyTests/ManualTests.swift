@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// The pages of the manual stand in catalogs beside the code, and each cites the other: the code
-/// by `<doc:Page#Heading>`, the pages by links.
+/// The manual is in `Sources/Manual`, and the specifications are beside their code. Code cites a
+/// page as `<doc:Page#Heading>`, and pages use relative links.
 @Suite struct ManualTests {
     @Test func `every citation in the code names a page and a heading that exist`() throws {
         let manual = try Manual.read()
@@ -29,20 +29,26 @@ import Testing
         #expect(broken.isEmpty, "\(broken.joined(separator: "\n"))")
     }
 
-    @Test func `every page is found from its catalog's index`() throws {
+    @Test func `every page is found from its directory's index or the manual's`() throws {
         let manual = try Manual.read()
-        for page in manual.pages where page.isInCatalog && !page.path.hasSuffix("README.md") {
-            let catalog = URL(fileURLWithPath: page.path).deletingLastPathComponent()
-            let target = catalog.deletingPathExtension().lastPathComponent
-            let first = manual.pages.first { $0.isInCatalog && $0.name == target }
-            #expect(first?.text.contains("](\(page.name).md") ?? false, "\(page.path)")
+        let root = try #require(manual.pages.first { $0.path == "Sources/Manual/README.md" })
+        for page in manual.pages where page.isCitable && !page.path.hasSuffix("README.md") {
+            let beside = page.path.replacing("/\(page.name).md", with: "/README.md")
+            let index = manual.pages.first { $0.path == beside } ?? root
+            let isListed = ["](", "/"].contains { index.text.contains("\($0)\(page.name).md") }
+            #expect(isListed, "\(page.path)")
         }
     }
 
     @Test func `every page of the manual is named after its title`() throws {
-        let pages = try Manual.read().pages.filter { $0.path.contains("/althing.docc/") }
+        let pages = try Manual.read().pages.filter { $0.path.hasPrefix("Sources/Manual/") }
         #expect(!pages.isEmpty)
-        for page in pages where !page.path.hasSuffix("README.md") {
+        // Indexes, and pages that were named before they moved into the manual.
+        let exempt: Set = [
+            "README", "BuildTransactions", "CommitteeRoutes", "FaultTrials", "HTTPInterface",
+            "Indexer", "Responses", "WriteAContract",
+        ]
+        for page in pages where !exempt.contains(page.name) {
             let title = String(page.text.prefix { $0 != "\n" }.filter { $0.isLetter })
             #expect(title.lowercased() == page.name.lowercased(), "\(page.path)")
         }
@@ -50,7 +56,7 @@ import Testing
 
     @Test func `a planted citation of nothing is found`() {
         let manual = Manual(pages: [
-            Page(path: "Sources/A/A.docc/Rules.md", text: "# Rules\n\n## R1: Enter a view\n")
+            Page(path: "Sources/Manual/Rules.md", text: "# Rules\n\n## R1: Enter a view\n")
         ])
         #expect(manual.has("Rules"))
         #expect(manual.has("Rules#R1-Enter-a-view"))
@@ -79,7 +85,7 @@ private struct Page {
     let path: String
     let text: String
 
-    var isInCatalog: Bool { path.contains(".docc/") }
+    var isCitable: Bool { path.hasPrefix("Sources/Manual/") || path.contains("/Specification/") }
     let name: String
 
     /// The headings as links name them: hyphens for spaces, and no punctuation.
@@ -87,9 +93,9 @@ private struct Page {
 
     init(path: String, text: String) {
         (self.path, self.text) = (path, text)
-        // A catalog's index is its README, which GitHub shows. Code cites it by the catalog's name.
+        // A specification's index is its README, which code cites by the target's name.
         name =
-            URL(fileURLWithPath: path.replacing(".docc/README.md", with: ".md"))
+            URL(fileURLWithPath: path.replacing("/Specification/README.md", with: ".md"))
             .deletingPathExtension().lastPathComponent
         let headings = text.split(separator: "\n").filter { $0.hasPrefix("#") }
         anchors = Set(
@@ -122,10 +128,10 @@ private struct Manual {
         return Page(path: path, text: try String(contentsOf: url, encoding: .utf8))
     }
 
-    /// Whether a citation, `Page` or `Page#Heading`, names something of a catalog.
+    /// Whether a citation, `Page` or `Page#Heading`, names a manual or specification page.
     func has(_ citation: String) -> Bool {
         let parts = citation.split(separator: "#", maxSplits: 1).map(String.init)
-        guard let page = pages.first(where: { $0.isInCatalog && $0.name == parts.first }) else {
+        guard let page = pages.first(where: { $0.isCitable && $0.name == parts.first }) else {
             return false
         }
         return parts.count == 1 || page.anchors.contains(parts[1].lowercased())

@@ -17,13 +17,12 @@ struct DocumentedExample: Hashable {
         "NodeReference", "NotifyMembers", "OperateAValidator", "ProposeAndVote", "ProtectAnAccount",
         "RecoverAChain", "RunADevnet", "RunInAContainer", "RunInProduction", "ServeAPublicAPI",
         "StakeTokens", "UseTheCLI", "UseTokensAndSmartContracts", "WorkInACommittee",
-    ].map { "Sources/althing/althing.docc/\($0).md" }
+    ].map { "/\($0).md" }
 
     /// The examples in the READMEs, the guides and every command's help.
     static func all() throws -> [DocumentedExample] {
-        let pages = try pages().filter {
-            $0.place.contains(".docc/")
-                ? guides.contains($0.place) : $0.place.hasSuffix("README.md")
+        let pages = try pages().filter { page in
+            page.place.hasSuffix("README.md") || guides.contains { page.place.hasSuffix($0) }
         }
         return pages.flatMap { examples(in: $0.text, $0.place) }
             + CommandTree.all.flatMap { command in

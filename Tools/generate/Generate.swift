@@ -22,7 +22,7 @@ enum Generate {
         return [
             (table, JavaScriptTable.text),
             ("Tools/sdk/src/action-types.d.ts", SDKTypes.text),
-            ("Sources/Core/Ledger/Ledger.docc/ActionEncoding.md", EncodingPage.text),
+            ("Sources/Core/Ledger/Specification/ActionEncoding.md", EncodingPage.text),
             ("Sources/Client/WebApp/PageFiles.c", try EmbeddedFiles.text(of: web)),
         ].filter { path, text in
             (try? String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)) != text

@@ -1,4 +1,4 @@
-# A shell on a stopped node's volumes. See Sources/althing/althing.docc/RunInAContainer.md.
+# A shell on a stopped node's volumes. See Sources/Manual/Operators/RunInAContainer.md.
 apiVersion: v1
 kind: Pod
 metadata:

@@ -1,4 +1,4 @@
-# One Althing node. See Sources/althing/althing.docc/RunInAContainer.md.
+# One Althing node. See Sources/Manual/Operators/RunInAContainer.md.
 apiVersion: v1
 kind: Service
 metadata:

@@ -466,7 +466,7 @@ def explains_bad_settings_without_the_password(f: Fixture) -> None:
 
 
 def matches_the_manual(f: Fixture) -> None:
-    manual = (REPOSITORY / "Sources/Client/API/API.docc/Indexer.md").read_text()
+    manual = (REPOSITORY / "Sources/Manual/Developers/Indexer.md").read_text()
     for query in re.findall(r"```sql\n(.*?)```", manual, re.DOTALL):
         assert f.database.execute(query), query
     sections = {text.split()[0]: text for text in manual.split("\n### ")}

@@ -20,7 +20,7 @@ import httpx
 
 NODE = os.environ["ALTHING_NODE"]
 ACCOUNT, CONTRACT, TRANSACTION, ATTACHMENT = sys.argv[1:]
-MANUAL = Path(__file__).resolve().parents[3] / "Sources/Client/API/API.docc/HTTPInterface.md"
+MANUAL = Path(__file__).resolve().parents[3] / "Sources/Manual/Developers/HTTPInterface.md"
 COMMITTEES = httpx.get(f"{NODE}/v1/committees").json()["items"]
 # The elected one is suspended once the vote on that has ended.
 COMMITTEE = next(each["address"] for each in COMMITTEES if not each["elected"])

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from harness.binary import REPOSITORY, require
 from harness.expect import wait_for
 
-GUIDE = REPOSITORY / "Sources/althing/althing.docc/HideAValidator.md"
+GUIDE = REPOSITORY / "Sources/Manual/Operators/HideAValidator.md"
 PEER_PORT, SOCKS_PORT = 26656, 1080
 # The addresses of this process, which has one bridge for each network.
 OWN_PUBLIC, OWN_PRIVATE = "192.0.2.254", "10.0.0.254"

@@ -7,7 +7,7 @@ import { after, before, it } from 'node:test';
 import { AlthingError, connect } from 'althing-sdk';
 import { devChain, isLong, mainChain, serve, stopAll, until } from './fixtures.mjs';
 
-const page = `${process.env.REPOSITORY}/Sources/Client/API/API.docc/JavaScriptSDK.md`;
+const page = `${process.env.REPOSITORY}/Sources/Manual/Developers/JavaScriptSDK.md`;
 const manual = await readFile(page, 'utf8');
 
 /** The code block under a heading of the manual. */

@@ -1,4 +1,4 @@
--- Documented in Sources/Client/API/API.docc/Indexer.md. Unsigned 64-bit values overflow bigint, so they
+-- Documented in Sources/Manual/Developers/Indexer.md. Unsigned 64-bit values overflow bigint, so they
 -- are numeric. Hashes and addresses use the "C" collation, which makes their indexes cheaper.
 -- This is version 1, which schema2.sql extends.
 
