@@ -139,7 +139,9 @@ let simulator: [Target] = [
 /// The commands, including the genesis and key tools.
 let cli: [Target] = [
     .target(
-        name: "Terminal", dependencies: ["Cryptography", "Chain", "Texts", argumentParser]),
+        name: "Terminal", dependencies: ["Chain", "Texts", argumentParser]),
+    .target(
+        name: "ListReader", dependencies: ["Cryptography", "Chain", "Terminal", argumentParser]),
     .target(
         name: "KeyTool",
         dependencies: [
@@ -150,18 +152,19 @@ let cli: [Target] = [
         name: "GenesisTool",
         dependencies: [
             "Codec", "Cryptography", "Chain", "Texts", "Ledger", "Terminal", "KeyTool",
-            "HomeDirectory",
-            argumentParser,
+            "HomeDirectory", "ListReader", argumentParser,
         ],
         path: "Tools/genesis"),
     .target(
         name: "CommandSupport",
         dependencies: forCommands + [
-            "StateTree", "LightClient", "ContractKit", "SettingsFormat",
+            "StateTree", "LightClient", "ContractKit", "SettingsFormat", "ListReader",
         ]),
     .target(
         name: "ClientCommands",
-        dependencies: forCommands + ["CommandSupport", "APIServer", "ContractKit", "Machine"]),
+        dependencies: forCommands + [
+            "CommandSupport", "APIServer", "ContractKit", "Machine", "ListReader",
+        ]),
     .target(
         name: "OperatorCommands",
         dependencies: forCommands + [
@@ -178,7 +181,7 @@ let programs: [Target] = [
         name: "althing",
         dependencies: [
             "Cryptography", "Terminal", "KeyTool", "GenesisTool", "CommandSupport",
-            "ClientCommands", "OperatorCommands", argumentParser,
+            "ClientCommands", "OperatorCommands", "ListReader", argumentParser,
         ],
         exclude: ["README.md"]),
     .executableTarget(
@@ -315,6 +318,9 @@ let tests: [Target] = [
         name: "ContractKitTests", dependencies: ["Machine", "ContractKit"], exclude: ["probe"]),
     .testTarget(name: "HomeDirectoryTests", dependencies: ["HomeDirectory", "FileFaults"]),
     .testTarget(name: "TerminalTests", dependencies: ["Chain", "Terminal"]),
+    .testTarget(
+        name: "ListReaderTests",
+        dependencies: ["Cryptography", "Chain", "Terminal", "ListReader", argumentParser]),
     .testTarget(
         name: "ToolsTests",
         dependencies: [

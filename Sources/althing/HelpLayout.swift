@@ -3,6 +3,7 @@ import ClientCommands
 import CommandSupport
 import Foundation
 import KeyTool
+import ListReader
 import Terminal
 
 /// Rearranges the parser's help: a command's own options first, then the shared ones in groups.

@@ -12,21 +12,6 @@ import Testing
         }
     }
 
-    /// Windows-1250, Windows-1252 after a mark, UTF-16 with and without one, gzip, a surrogate.
-    @Test(
-        arguments: [
-            [0xA3, 0x75], [0xEF, 0xBB, 0xBF, 0x5A, 0xEB], [0xFF, 0xFE, 0x5A, 0], [0x5A, 0],
-            [0x1F, 0x8B, 8], [0xED, 0xA0, 0x80],
-        ] as [[UInt8]])
-    func `other bytes are refused, also in a list`(_ bytes: [UInt8]) throws {
-        let file = NSTemporaryDirectory() + "list-" + UUID().uuidString
-        try Data(bytes).write(to: URL(fileURLWithPath: file))
-        defer { try? FileManager.default.removeItem(atPath: file) }
-        let error = #expect(throws: CommandError.self) { _ = try ListFile.text(at: file) }
-        #expect(error?.code == "file.encoding")
-        #expect(error?.hint?.contains("CSV UTF-8") == true)
-    }
-
     @Test func `a gigabyte is refused by its length`() throws {
         let file = NSTemporaryDirectory() + "film-" + UUID().uuidString
         #expect(FileManager.default.createFile(atPath: file, contents: nil))

@@ -69,10 +69,10 @@ enum Imports {
         ]),
         "Sources/Server/SettingsFormat": ["Chain", "Foundation", "TOMLKit", "Texts"],
         "Sources/CLI/CommandSupport": commands.union([
-            "ContractKit", "LightClient", "SettingsFormat", "StateTree",
+            "ContractKit", "LightClient", "ListReader", "SettingsFormat", "StateTree",
         ]),
         "Sources/CLI/ClientCommands": commands.union([
-            "APIServer", "CommandSupport", "ContractKit", "Machine",
+            "APIServer", "CommandSupport", "ContractKit", "ListReader", "Machine",
         ]),
         "Sources/CLI/OperatorCommands": commands.union([
             "APIServer", "CommandSupport", "Host", "LightClient", "Logging", "Node",
@@ -82,14 +82,19 @@ enum Imports {
         "Sources/CLI/SimulatedDevnet": ["Chain", "OperatorCommands", "Simulator"],
         "Sources/althing": [
             "ArgumentParser", "ClientCommands", "CommandSupport", "Cryptography", "Foundation",
-            "GenesisTool", "KeyTool", "OperatorCommands", "SimulatedDevnet", "Terminal",
+            "GenesisTool", "KeyTool", "ListReader", "OperatorCommands", "SimulatedDevnet",
+            "Terminal",
         ],
         "Sources/CLI/Terminal": pure.union(system).union(["ArgumentParser", "Chain", "Texts"]),
+        "Sources/CLI/ListReader": [
+            "ArgumentParser", "Chain", "Cryptography", "Foundation", "Terminal",
+        ],
         "Tools/keys": pure.union(system).union([
             "ArgumentParser", "Chain", "HomeDirectory", "Terminal",
         ]),
         "Tools/genesis": pure.union(system).union([
-            "ArgumentParser", "Chain", "HomeDirectory", "KeyTool", "Ledger", "Terminal", "Texts",
+            "ArgumentParser", "Chain", "HomeDirectory", "KeyTool", "Ledger", "ListReader",
+            "Terminal", "Texts",
         ]),
         "Tools/simulate": pure.union(system).union([
             "ArgumentParser", "Chain", "Consensus", "Simulator",

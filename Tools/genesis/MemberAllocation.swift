@@ -1,6 +1,7 @@
 import Chain
 import Cryptography
 import KeyTool
+import ListReader
 import Terminal
 
 /// One member's tokens in a genesis, read from a row of a list.

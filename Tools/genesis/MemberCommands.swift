@@ -3,6 +3,7 @@ import Chain
 import Cryptography
 import HomeDirectory
 import KeyTool
+import ListReader
 import Terminal
 import Texts
 

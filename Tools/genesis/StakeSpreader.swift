@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import ListReader
 import Terminal
 
 /// Places members' stake with the genesis validators, keeping their voting power as even as their

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import ListReader
 import Terminal
 
 /// The flags and cell formats of a CSV export (RFC 4180).

@@ -83,7 +83,7 @@ public enum Console {
     }
 
     /// Writes a question without ending its line.
-    static func prompt(_ question: String) {
+    package static func prompt(_ question: String) {
         _ = writeAll(question, to: STDERR_FILENO)
     }
 

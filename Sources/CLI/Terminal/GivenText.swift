@@ -132,3 +132,7 @@ extension String {
         return String(scalars)
     }
 }
+
+extension Character {
+    package var isDigit: Bool { isASCII && isNumber }
+}

@@ -4,6 +4,7 @@ import Cryptography
 import Foundation
 import HomeDirectory
 import KeyTool
+import ListReader
 import Terminal
 import Texts
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import ListReader
 import Terminal
 
 /// The coordinator's decisions. They are saved as flags, which later flags override.

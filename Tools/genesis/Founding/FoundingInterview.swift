@@ -2,6 +2,7 @@ import ArgumentParser
 import Chain
 import Foundation
 import KeyTool
+import ListReader
 import Terminal
 import Texts
 

@@ -1,4 +1,5 @@
 import Chain
+import ListReader
 import Terminal
 import Texts
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Chain
 import Cryptography
+import ListReader
 import Terminal
 import Texts
 

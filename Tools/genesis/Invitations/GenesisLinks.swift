@@ -2,6 +2,7 @@ import Chain
 import Cryptography
 import Foundation
 import KeyTool
+import ListReader
 import Terminal
 
 /// The links file of a genesis, which holds the only copy of its invitations' secrets.

@@ -3,6 +3,7 @@ import Cryptography
 import Foundation
 import HomeDirectory
 import KeyTool
+import ListReader
 import Terminal
 
 /// The CSV file of `invite create` and `genesis add-accounts`, which records whose link is whose.

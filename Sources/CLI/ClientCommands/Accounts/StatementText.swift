@@ -2,6 +2,7 @@ import API
 import Chain
 import CommandSupport
 import Cryptography
+import ListReader
 import Terminal
 import Texts
 

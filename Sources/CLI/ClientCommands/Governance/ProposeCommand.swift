@@ -4,6 +4,7 @@ import Chain
 import CommandSupport
 import Foundation
 import Ledger
+import ListReader
 import Terminal
 import Texts
 

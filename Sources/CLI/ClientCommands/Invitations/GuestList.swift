@@ -3,6 +3,7 @@ import Chain
 import CommandSupport
 import Cryptography
 import GenesisTool
+import ListReader
 import Terminal
 
 /// The people whom `invite create` funds.

@@ -8,6 +8,7 @@ import GenesisTool
 import HomeDirectory
 import KeyTool
 import Ledger
+import ListReader
 import Terminal
 
 extension InviteCommand {

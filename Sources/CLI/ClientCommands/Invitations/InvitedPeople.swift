@@ -7,6 +7,7 @@ import Foundation
 import GenesisTool
 import HomeDirectory
 import KeyTool
+import ListReader
 import Terminal
 
 /// Whom an account has invited from this home, whichever links file holds the link.

@@ -6,6 +6,7 @@ import Cryptography
 import HomeDirectory
 import KeyTool
 import Ledger
+import ListReader
 import Terminal
 
 /// Sends a list in batches. However often it is repeated with one memo, each row is paid once.

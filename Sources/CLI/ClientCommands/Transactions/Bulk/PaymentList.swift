@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import ListReader
 import Terminal
 
 /// The `--csv` flag of commands that pay a list of accounts.

@@ -1,5 +1,5 @@
 // CSV (RFC 4180) with any separator and line ending. The modules in this directory follow the same
-// rules as the CLI's Sources/CLI/Terminal/Lists.
+// rules as the CLI's Sources/CLI/ListReader.
 
 import { fromUTF8 } from '../../client/index.js';
 

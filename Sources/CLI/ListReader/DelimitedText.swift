@@ -1,3 +1,5 @@
+import Terminal
+
 /// CSV (RFC 4180) with any separator and any line ending.
 public enum DelimitedText {
     /// In order of preference, where several fit a file equally well.

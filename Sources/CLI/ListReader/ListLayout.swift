@@ -1,3 +1,5 @@
+import Terminal
+
 /// The columns of a list: by name if it has a header, otherwise by their content.
 struct ListLayout {
     typealias Row = DelimitedText.Record

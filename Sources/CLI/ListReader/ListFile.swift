@@ -1,3 +1,5 @@
+import Terminal
+
 /// The text of a list.
 public enum ListFile {
     private static let bytesMax = 64 << 20

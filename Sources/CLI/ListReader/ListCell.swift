@@ -1,3 +1,5 @@
+import Terminal
+
 /// What the text of a cell looks like.
 extension StringProtocol {
     /// In lower case. `vestingMonths`, `vesting_months` and `Vesting months` have the same words.

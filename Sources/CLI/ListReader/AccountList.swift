@@ -1,5 +1,6 @@
 import Chain
 import Cryptography
+import Terminal
 
 /// A spreadsheet export of accounts and amounts (<doc:ListFiles>).
 ///
@@ -414,15 +415,5 @@ public final class AccountList {
                 let lines = skipped.filter { $0.reason == reason }.map(\.line)
                 return "skipped \(linesText(lines)): \(reason)"
             } + columns
-    }
-}
-
-extension [Amount] {
-    public var clampedSum: Amount { reduce(.zero) { $0.advanced(by: $1.value) } }
-
-    /// Extreme amounts reveal a misplaced decimal mark.
-    public func extremes(_ text: (Amount) -> String) -> [String] {
-        guard count > 1, let least = self.min(), let most = self.max() else { return [] }
-        return ["smallest \(text(least)), largest \(text(most))"]
     }
 }

@@ -1,3 +1,5 @@
+import Terminal
+
 /// Decides which columns hold the address, the amount and the name. Where several could, the user
 /// must choose.
 extension ListTable {

@@ -1,3 +1,5 @@
+import Terminal
+
 /// The addresses and names that would identify a list's rows if other columns were chosen. A
 /// journal or a draft would take those rows for other people.
 package struct ListAliases {

@@ -1,3 +1,5 @@
+import Terminal
+
 /// The cells that the command does not read, but that could change what the list means.
 extension AccountList {
     /// Signs that cells have slipped into another column or row.

@@ -1,4 +1,5 @@
 import Chain
+import Terminal
 
 /// An amount as a spreadsheet writes it: `1250.5`, `1.250,50`, `2.5e-01` or `40 ALT`.
 struct ListAmount {
@@ -99,7 +100,5 @@ struct ListAmount {
 }
 
 extension Character {
-    var isDigit: Bool { isASCII && isNumber }
-
     fileprivate var isMark: Bool { self == "." || self == "," }
 }

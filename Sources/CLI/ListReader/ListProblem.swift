@@ -1,3 +1,5 @@
+import Terminal
+
 /// Why a list, or one of its rows, is rejected.
 public struct ListProblem: Error, Sendable {
     public let message: String
