@@ -18,10 +18,7 @@ import {
 } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
 import { keyFrom } from '../../../../Sources/Client/WebApp/www/js/client/accounts/signers.js';
 import { Client } from '../../../../Sources/Client/WebApp/www/js/client/client.js';
-import {
-  Connection,
-  sleep,
-} from '../../../../Sources/Client/WebApp/www/js/client/connection.js';
+import { Connection, sleep } from '../../../../Sources/Client/WebApp/www/js/client/connection.js';
 import {
   CACHE_MS,
   REFRESH_INTERVAL_MS,
