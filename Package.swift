@@ -67,7 +67,8 @@ let client: [Target] = [
             "Codec", "Cryptography", "StateTree", "Chain", "LightClient", "API", "AlthingHTTP",
             "Ledger", "StateQueries",
         ]),
-    .target(name: "WebApp", exclude: ["www"]),
+    // The prefix avoids a clash with a target of a package that uses the library.
+    .target(name: "AlthingWebApp", path: "Sources/Client/WebApp", exclude: ["www"]),
     .target(name: "ContractFiles"),
     .target(
         name: "ContractKit",
@@ -106,7 +107,7 @@ let server: [Target] = [
         name: "APIServer",
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Texts", "Ledger", "API",
-            "WebApp", "Discovery", "Sockets", "CZlib", "Metering", "StateQueries",
+            "AlthingWebApp", "Discovery", "Sockets", "CZlib", "Metering", "StateQueries",
             .product(name: "HTTPTypes", package: "swift-http-types"),
             .product(name: "HummingbirdCore", package: "hummingbird"),
             .product(name: "NIOCore", package: "swift-nio"),
@@ -385,7 +386,7 @@ let package = Package(
     ],
     targets: [system, core, client, server, simulator, cli, programs, tests].flatMap { $0 },
     swiftLanguageModes: [.v6],
-    // WebApp and ContractFiles embed files.
+    // AlthingWebApp and ContractFiles embed files.
     cLanguageStandard: .c2x
 )
 

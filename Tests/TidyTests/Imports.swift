@@ -58,7 +58,7 @@ enum Imports {
         ]),
         "Sources/Server/APIServer": pure.union(system).union([
             "API", "Chain", "Discovery", "HTTPTypes", "HummingbirdCore", "Ledger", "Logging",
-            "NIOCore", "NIOHTTP1", "NIOPosix", "WebApp", "ServiceLifecycle", "Sockets",
+            "NIOCore", "NIOHTTP1", "NIOPosix", "AlthingWebApp", "ServiceLifecycle", "Sockets",
             "StateTree", "Texts", "UnixSignals", "CZlib", "Metering", "StateQueries",
         ]),
         "Sources/Server/Node": pure.union(system).union([

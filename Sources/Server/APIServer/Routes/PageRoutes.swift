@@ -1,8 +1,8 @@
+import AlthingWebApp
 import Cryptography
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
-import WebApp
 
 /// The page for people, beside the API that it uses.
 ///
