@@ -193,8 +193,7 @@ let programs: [Target] = [
         name: "simulate-devnet",
         dependencies: ["OperatorCommands", "SimulatedDevnet", "Terminal", argumentParser],
         path: "Tools/simulate-devnet", exclude: ["run"]),
-    .executableTarget(
-        name: "generate", dependencies: ["Chain"], path: "Tools/generate", exclude: ["run"]),
+    .executableTarget(name: "generate", path: "Tools/generate", exclude: ["run"]),
     .target(name: "Harness", path: "Tools/harness"),
     .executableTarget(
         name: "faults", dependencies: ["Harness", argumentParser], path: "Tools/faults"),
@@ -297,6 +296,7 @@ let tests: [Target] = [
         dependencies: [
             "Codec", "Cryptography", "StateTree", "Chain", "Ledger", "API", "APIServer",
             "ContractKit", "Discovery", "Sockets", "Metering", "StateQueries", "AlthingClient",
+            "generate",
             .product(name: "NIOCore", package: "swift-nio"),
             .product(name: "NIOPosix", package: "swift-nio"),
             lifecycle, log,

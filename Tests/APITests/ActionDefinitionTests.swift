@@ -5,8 +5,9 @@ import Foundation
 import Testing
 
 @testable import API
+@testable import generate
 
-/// Compares the table of actions with the JSON and the hand-written codecs.
+/// Compares the schema with the JSON and the codecs, some of which are hand-written.
 @Suite struct ActionDefinitionTests {
     private static let chain = ChainDescription(
         chainID: FakeChain().transfer().transaction.chainID, genesisHash: .zero, kind: "main",
@@ -21,10 +22,9 @@ import Testing
     @Test(arguments: ActionType.allCases)
     func `the decoder takes every variant at its bounds, and nothing above`(type: ActionType) throws
     {
-        let definition = type.definition
-        let isProposed = definition.places.contains(.proposal)
-        for tags in [definition.tags] + (isProposed ? [definition.proposalTags] : []) {
-            for (body, isValid) in Encodings.of(.record(definition.fields)) {
+        let row = try Encodings.row(of: type)
+        for tags in [row.leaf.tags, row.proposalTags] where !tags.isEmpty {
+            for (body, isValid) in Encodings.of(row.leaf.member.fields) {
                 let bytes = tags.map { UInt8($0) } + body
                 let action = try? Action(decoding: bytes)
                 #expect(action?.actionType == (isValid ? type : nil), "\(bytes.prefix(200))")
@@ -36,10 +36,11 @@ import Testing
     /// Fields of one type could be swapped without the decoder noticing.
     @Test(arguments: ActionType.allCases)
     func `each field has the name that the API shows`(type: ActionType) throws {
-        let fields = type.definition.fields.all
-        let encodings = fields.map { Encodings.of($0.type).filter(\.isValid).map(\.bytes) }
+        let leaf = try Encodings.row(of: type).leaf
+        let fields = Encodings.schema.flattened(leaf.member.fields)
+        let encodings = fields.map { Encodings.of($0).filter(\.isValid).map(\.bytes) }
         func shown(_ parts: [[UInt8]]) throws -> NSDictionary {
-            let bytes = type.definition.tags.map { UInt8($0) } + parts.flatMap(\.self)
+            let bytes = leaf.tags.map { UInt8($0) } + parts.flatMap(\.self)
             let json = API.json(ActionJSON(try Action(decoding: bytes), Self.chain))
             return try #require(JSONSerialization.jsonObject(with: Data(json)) as? NSDictionary)
         }
@@ -48,74 +49,24 @@ import Testing
         for (index, field) in fields.enumerated() {
             let after = try shown(encodings.indices.map { encodings[$0][$0 == index ? 1 : 0] })
             // The API lists the `keys` and `threshold` of signers directly.
-            var name = field.name == "signers" ? "keys" : field.name
-            if case .renamed(let other, _) = field.type { name = other }
+            let name = field.name == "signers" ? "keys" : field.publicName
             let values = [before, after].map { NSArray(array: [$0[name] ?? NSNull()]) }
             #expect(values[0] != values[1], "\(name) is not field \(index)")
         }
+    }
+
+    @Test(arguments: ActionSamples.all)
+    func `proposals and motions do not nest`(action: Action) {
+        let isMotion = action.actionType == .openMotion
+        let inProposal = try? Decision(decoding: action.encoded())
+        #expect((inProposal == nil) == (isMotion || action.proposalDraft != nil))
+        let motion = MotionContent(committee: FakeChain.bob.address, title: "", actions: [action])
+        #expect(((try? MotionContent(decoding: motion.encoded())) == nil) == isMotion)
     }
 
     @Test func `a misplaced decision has none of its twin's permissions`() {
         let call = ContractAction.setKeeper(FakeChain.bob.address, nil)
         #expect(Action.contract(call).isAllowedInMotion)
         #expect(!Action.misplaced(.contract(call)).isAllowedInMotion)
-    }
-}
-
-/// Encodes values from their types alone.
-private enum Encodings {
-    typealias Encoding = (bytes: [UInt8], isValid: Bool)
-
-    /// The simplest valid value, then another valid one, then those at and above every bound.
-    static func of(_ type: ActionFieldType) -> [Encoding] {
-        switch type {
-        case .u8: numbers(1)
-        case .u16: numbers(2)
-        case .u32: numbers(4)
-        case .u64: numbers(8)
-        case .address: numbers(32)
-        case .fixed(let count): numbers(count)
-        case .bytes(let max), .text(let max): lists(of: [([97], true)], max)
-        case .optional(let type): [([0], true)] + of(type).map { ([1] + $0, $1) }
-        case .list(let type, let max): lists(of: of(type), max)
-        case .choice(let names): (0...names.count).map { ([UInt8($0)], $0 < names.count) }
-        case .flags(let names): (0...names.count).map { ([1 << UInt8($0)], $0 < names.count) }
-        case .record(let fields): records(fields.all.map { of($0.type) })
-        case .variants(_, let variants):
-            variants.flatMap { variant in
-                of(.record(variant.fields)).map { (variant.tags.map { UInt8($0) } + $0, $1) }
-            }
-        case .action(let place):
-            (place == .proposal ? [[41, 0], [41, 1]] : [[6, 10], [16, 2]]).map { ($0, true) }
-        case .named(_, let type), .renamed(_, let type): of(type)
-        }
-    }
-
-    private static func numbers(_ count: Int) -> [Encoding] {
-        [2, 3].map { ([$0] + [UInt8](repeating: 0, count: count - 1), true) }
-    }
-
-    private static func lists(of items: [Encoding], _ max: Int) -> [Encoding] {
-        let full = [max, max + 1].map { count -> Encoding in
-            var writer = ByteWriter()
-            writer.writeULEB128(UInt32(count))
-            return (
-                writer.bytes + repeatElement(items[0].bytes, count: count).joined(), count == max
-            )
-        }
-        return [([0], true)] + items.map { ([1] + $0, $1) } + full
-    }
-
-    /// Varies one field at a time.
-    private static func records(_ fields: [[Encoding]]) -> [Encoding] {
-        let simplest = fields.map { $0[0].bytes }
-        return [(simplest.flatMap(\.self), true)]
-            + fields.enumerated().flatMap { index, encodings in
-                encodings.dropFirst().map { bytes, isValid -> Encoding in
-                    var parts = simplest
-                    parts[index] = bytes
-                    return (parts.flatMap(\.self), isValid)
-                }
-            }
     }
 }

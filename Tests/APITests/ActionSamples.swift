@@ -3,7 +3,13 @@ import Cryptography
 
 /// One of each action, with all that it may say.
 enum ActionSamples {
-    static let all = beforeVersionFour + ofVersionFour + ofVersionSix
+    /// The schema gives a sample of each action that has none here.
+    static let all =
+        written
+        + ActionType.allCases.filter { !written.map(\.actionType).contains($0) }
+        .compactMap { try? Encodings.sample(of: $0) }
+
+    private static let written = beforeVersionFour + ofVersionFour + ofVersionSix
 
     private static let beforeVersionFour =
         ofAccounts + ofStake.map { .staking($0) } + decisions.map { .misplaced($0) }

@@ -100,8 +100,8 @@ import Testing
         let events: [GovernanceEvent] = [
             .flagsChanged(id, [.failing, .falseGuard]), .executionFailed(id, code: "gov.paused"),
             .petitionSigned(id, .cancel, signer: Self.account, power: 9),
-            .reopened(id, end: Timestamp(3)), .pause(id, .paused(.staking, until: Timestamp(4))),
-            .pause(id, .resumed(.assets)), .pause(id, .pauseEnded(.transfers)),
+            .reopened(id, end: Timestamp(3)), .modulePaused(id, .staking, until: Timestamp(4)),
+            .moduleResumed(id, .assets), .pauseEnded(id, .transfers),
         ]
         for (index, event) in events.enumerated() {
             try check(event)

@@ -39,28 +39,19 @@ import Testing
             let draft = ProposalDraft(title: "t", body: "", decisions: [action], deposit: .zero)
             #expect(try ProposalDraft(decoding: draft.encoded()) == draft)
         }
-        let streams: [StreamEvent] = [
-            .streamCreated(
-                StreamID(1), recipient: Self.a, asset: .native, amount: Amount(5)),
-            .streamClaimed(
-                StreamID(1), recipient: Self.a, asset: .native, amount: Amount(5)),
+        let id = ProposalID(6)
+        let events: [GovernanceEvent] = [
+            .streamCreated(id, StreamID(1), recipient: Self.a, asset: .native, amount: Amount(5)),
+            .streamClaimed(id, StreamID(1), recipient: Self.a, asset: .native, amount: Amount(5)),
             .streamRecalled(
-                StreamID(1), recipient: Self.a, paid: Amount(1), returned: Amount(2)),
+                id, StreamID(1), recipient: Self.a, paid: Amount(1), returned: Amount(2)),
+            .assetCreated(id, AssetID(1), Asset(symbol: "gold", decimals: 2), supply: Amount(9)),
+            .minted(id, AssetID(1), recipient: Self.b, amount: Amount(1)),
+            .upgradeScheduled(id, Self.plan), .upgradeActivated(id, .initial),
+            .upgradePostponed(id, firstEpoch: Epoch(1), lastEpoch: Epoch(2)),
+            .upgradeDropped(id, version: Self.version),
+            .upgradeCancelled(id, version: Self.version),
         ]
-        let assets: [AssetEvent] = [
-            .assetCreated(AssetID(1), Asset(symbol: "gold", decimals: 2), supply: Amount(9)),
-            .minted(AssetID(1), recipient: Self.b, amount: Amount(1)),
-        ]
-        let upgrades: [UpgradeEvent] = [
-            .upgradeScheduled(Self.plan), .upgradeActivated(.initial),
-            .upgradePostponed(firstEpoch: Epoch(1), lastEpoch: Epoch(2)),
-            .upgradeDropped(version: Self.version),
-            .upgradeCancelled(version: Self.version),
-        ]
-        let events =
-            streams.map { GovernanceEvent.stream(ProposalID(6), $0) }
-            + assets.map { .asset(ProposalID(6), $0) }
-            + upgrades.map { .upgrade(ProposalID(6), $0) }
         for (index, event) in events.enumerated() {
             #expect(event.encoded().first == UInt8(32 + index))
             #expect(try GovernanceEvent(decoding: event.encoded()) == event)

@@ -40,3 +40,7 @@ enum StakeSamples {
         return keys
     }
 }
+
+extension StakingAction {
+    var name: String { actionType.rawValue }
+}

@@ -93,11 +93,6 @@ import Testing
         ProposalDraft(title: "t", body: "", decisions: [action], deposit: Amount(1))
     }
 
-    @Test func `names of actions and events are different`() {
-        #expect(Set(Self.events.map(\.name)).count == Self.events.count - 1)
-        #expect(Set(Self.actions.map(\.name)).count == Self.actions.count - 3)
-    }
-
     @Test func `a key of stake says what it names`() {
         for holding in StakeSamples.holdings(Self.a, Self.b) {
             let key = StateKey.staking(.position(Self.b, holding)).bytes

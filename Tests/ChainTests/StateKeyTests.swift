@@ -7,7 +7,7 @@ import Testing
     private let a = GoldenValues.address(0x11)
     private let b = GoldenValues.address(0x22)
 
-    @Test func `different keys have different bytes`() {
+    @Test func `different keys have different bytes`() throws {
         let keys: [StateKey] =
             [
                 .chainFacts, .account(a), .account(b), .lanes(a), .laneExpiry(Height(1), a),
@@ -19,7 +19,7 @@ import Testing
             ] + StakeSamples.keys(a, b).map { .staking($0) } + representation
         #expect(Set(keys.map(\.bytes)).count == keys.count)
         for key in keys {
-            #expect(Array(key.bytes.prefix(2)) == [UInt8(key.module.rawValue), 0])
+            #expect(StateModule(rawValue: try UInt16(decoding: Array(key.bytes.prefix(2)))) != nil)
             #expect(key.bytes.count <= Limits.stateKeyBytesMax)
         }
     }
@@ -49,10 +49,10 @@ import Testing
         let larger = LotSize(shares: 1 << 70, key: ShareKey(place: lot, generation: 2))
         let sizes: [RepresentationKey] = [size, larger].flatMap { size in
             [
-                .lentLot(a, .general, isCounted: true, size),
-                .lentLot(a, .general, isCounted: false, size),
-                .lentLot(b, .general, isCounted: true, size),
-                .lentLot(a, .people, isCounted: true, size),
+                .lentLot(a, .general, LotRank(size, isCounted: true)),
+                .lentLot(a, .general, LotRank(size, isCounted: false)),
+                .lentLot(b, .general, LotRank(size, isCounted: true)),
+                .lentLot(a, .people, LotRank(size, isCounted: true)),
             ]
         }
         return (keys + sizes).map { .representation($0) }
@@ -71,7 +71,8 @@ import Testing
         #expect(sizes.shuffled().sorted() == sizes)
         for isCounted in [true, false] {
             let keys = sizes.map {
-                StateKey.representation(.lentLot(a, .general, isCounted: isCounted, $0)).bytes
+                StateKey.representation(.lentLot(a, .general, LotRank($0, isCounted: isCounted)))
+                    .bytes
             }
             let sorted = keys.shuffled().sorted { $0.lexicographicallyPrecedes($1) }
             #expect(sorted == (isCounted ? keys : keys.reversed()))

@@ -69,10 +69,12 @@ extension AuditedChain {
                 \.?.proposal)
             try require(votes.allSatisfy(isUnfinished), "a committee names an ended suspension")
         }
-        for entry in records.entries(in: StateKeyRange(.governance, kind: 143), limit: .max) {
+        for entry in records.entries(in: StateKeyRange(StateKeyKind(.governance, 143)), limit: .max)
+        {
             try require(isUnfinished(ProposalID(endOf: entry.key)), "a hold outlives its vote")
         }
-        for entry in records.entries(in: StateKeyRange(.governance, kind: 141), limit: .max) {
+        for entry in records.entries(in: StateKeyRange(StateKeyKind(.governance, 141)), limit: .max)
+        {
             guard
                 case .ratification(let election) = State.decode(entry.value, as: OversightRole.self)
             else { continue }

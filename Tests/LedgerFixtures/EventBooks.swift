@@ -31,7 +31,7 @@ struct EventBooks {
         case .transferred(let from, let to, let asset, let amount):
             move(amount, asset, from: from, to: to)
         case .token(.minted(let asset, let amount, let owner)),
-            .governance(.asset(_, .minted(let asset, let owner, let amount))):
+            .governance(.minted(_, let asset, let owner, let amount)):
             move(amount, asset, from: nil, to: owner)
         case .token(.burned(let asset, let amount, let owner)):
             move(amount, asset, from: owner, to: nil)

@@ -6,7 +6,7 @@ extension Generator {
     /// An action with a sender who is likely to be entitled to it.
     typealias Move = (sender: Address, action: Action)
 
-    func action(_ kind: ActionKind) -> Move {
+    func action(_ kind: ActionType) -> Move {
         switch kind {
         case .transfer: transfer()
         case .submitProposal: (account(), .submitProposal(draft()))
@@ -19,18 +19,18 @@ extension Generator {
         case .claimDeposit: onProposal({ $0.status.isFinal }, Action.claimDeposit)
         case .executeProposal: onProposal({ $0.failure != nil }, Action.executeProposal)
         case .signPetition: (account(), petition())
-        case .representation: (account(), representation())
+        case .setRepresentatives: (account(), representation())
         case .claimStream: claimStream()
         case .createValidator: createValidator()
         case .editValidator: (validator(), .staking(.editValidator(validatorEdit())))
         case .unjail: (validator(), .staking(.unjail))
-        case .leave: (validator(), .staking(.leave))
+        case .leaveValidator: (validator(), .staking(.leave))
         case .rotateKey: rotateKey()
         case .delegate: (account(), .staking(.delegate(validator: validator(), amount: amount())))
         case .undelegate: moveStake { .undelegate(from: $0, amount: stakeAmount()) }
         case .redelegate:
             moveStake { .redelegate(from: $0, to: validator(), amount: stakeAmount()) }
-        case .setMode:
+        case .setStakeMode:
             moveStake { .setMode(validator: $0.validator, dice.pick(StakeMode.allCases)) }
         case .cancelUnbonding: cancelUnbonding()
         case .claimStake: (account(), .staking(.claim))
@@ -58,7 +58,8 @@ extension Generator {
         case .acceptInvitation: (account(), .community(.acceptInvitation(invitation().id)))
         case .setProfile: (account(), .community(.setProfile(publicProfile())))
         case .propose: (account(), proposeDraftOrChoice())
-        case .revise: onProposal({ $0.status == .draft }, { .community(.revise($0, submission())) })
+        case .reviseProposal:
+            onProposal({ $0.status == .draft }, { .community(.revise($0, submission())) })
         case .comment: (account(), comment())
         case .castRanking: (account(), castRanking())
         case .stand: stand()
@@ -73,7 +74,8 @@ extension Generator {
         case .rejectMotion: onMotion(CommitteeAction.reject)
         case .executeMotion: onMotion(CommitteeAction.execute)
         case .withdrawMotion: onMotion { id, _ in .withdraw(id) }
-        case .misplaced: (account(), .misplaced(decision(.spend)))
+        // `HostileTransactionsTests` fails if an account action ends up here.
+        default: (account(), .misplaced(decision(.spend)))
         }
     }
 

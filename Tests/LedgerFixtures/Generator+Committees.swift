@@ -51,12 +51,13 @@ extension Generator {
     // MARK: Motions
 
     func openMotion() -> Move {
-        let (content, author) = motion(dice.oneIn(2) ? .setProfile : dice.pick(ActionKind.allCases))
+        let (content, author) = motion(
+            dice.oneIn(2) ? .setProfile : dice.pick(ActionType.ofAccounts))
         return (author, .committee(.open(content, lifetime: duration() &* 4)))
     }
 
     /// A motion of the committee that is most likely to be entitled to its first action.
-    func motion(_ kind: ActionKind) -> (content: MotionContent, author: Address) {
+    func motion(_ kind: ActionType) -> (content: MotionContent, author: Address) {
         var found = kind == .dissolveCommittee ? committee(where: isUnused) : committee()
         var own = self
         own.actors = [found.address]
@@ -64,7 +65,7 @@ extension Generator {
         if let holder = committees.first(where: { $0.address == move.sender }) {
             found = (holder.address, member(of: holder.committee))
         }
-        let more = dice.oneIn(8) ? [own.action(dice.pick(ActionKind.allCases)).action] : []
+        let more = dice.oneIn(8) ? [own.action(dice.pick(ActionType.ofAccounts)).action] : []
         let content = MotionContent(
             committee: found.address, title: text(), actions: [move.action] + more)
         return (content, found.member)
@@ -89,7 +90,7 @@ extension Generator {
         let id = CommitteeQueries.lastMotion(over: state).advanced(by: 1)
         let roster = CommitteeQueries.committee(content.committee, over: state)?.committee.roster
         var opening = [Action.committee(.open(content, lifetime: Motion.defaultLifetime))]
-        if !content.actions.contains(where: { ActionKind($0).needsMotion }) {
+        if !content.actions.contains(where: { ActionType($0).needsMotion }) {
             let gift = Amount(2_000 * Community.token)
             opening.append(.transfer(to: content.committee, asset: .native, amount: gift))
         }

@@ -6,8 +6,8 @@ import Ledger
 extension Generator {
     /// A few related kinds, and transfers. Bugs hide in sequences within one feature, which uniform
     /// draws rarely produce (swarm testing).
-    func relatedKinds() -> [ActionKind] {
-        let all = ActionKind.allCases
+    func relatedKinds() -> [ActionType] {
+        let all = ActionType.ofAccounts
         return (all + all).dropFirst(dice.below(all.count)).prefix(2 + dice.below(6)) + [.transfer]
     }
 

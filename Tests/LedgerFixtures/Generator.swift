@@ -19,7 +19,7 @@ struct Generator {
     /// Returns nil if the transaction cannot be decoded, and so could never reach a node's ledger.
     func transaction(_ first: Action, from sender: Address) -> SignedTransaction? {
         var actions = [first]
-        if dice.oneIn(12) { actions.append(action(dice.pick(ActionKind.allCases)).action) }
+        if dice.oneIn(12) { actions.append(action(dice.pick(ActionType.ofAccounts)).action) }
         if dice.oneIn(12) { actions = actions.map { corrupted($0) ?? $0 } }
         let usesSession =
             addressBook != nil && State(over: state).contains(.session(sender, sessionKey))

@@ -9,7 +9,7 @@ extension RandomHistory {
     /// For a while, most actions are of a few kinds and repeat a few choices of sender and object,
     /// with other numbers. Many bugs show only when a record changes for the second time.
     private struct Theme {
-        let kinds: [ActionKind]
+        let kinds: [ActionType]
         let seeds: [UInt64]
 
         init(_ generator: Generator) {
@@ -30,8 +30,8 @@ extension RandomHistory {
     mutating func prepare() throws(AuditFailure) {
         let dice = Dice(seed: 1)
         // These would leave later steps less to do.
-        let actions = ActionKind.allCases.filter {
-            ![.leave, .closeStream, .cancelProposal, .resign].contains($0)
+        let actions = ActionType.ofAccounts.filter {
+            ![.leaveValidator, .closeStream, .cancelProposal, .resign].contains($0)
         }
         let decisions = DecisionKind.allCases.filter {
             ![.pause, .setParameter, .upgrade].contains($0)
@@ -149,7 +149,7 @@ extension RandomHistory {
             chain: chain, dice: dice, actors: everyone, addressBook: book
         )
         let kinds = dice.pick([
-            theme.kinds, ActionKind.allCases,
+            theme.kinds, ActionType.ofAccounts,
             [.setMembers, .payFromStream, .castBallot, .undelegate],
         ])
         // First in the block, where the motion's ID is predictable.
@@ -181,7 +181,7 @@ extension RandomHistory {
                 actors: everyone, addressBook: book)
             let move =
                 index % 3 == 0
-                ? generator.action(dice.pick(ActionKind.allCases))
+                ? generator.action(dice.pick(ActionType.ofAccounts))
                 : similar.action(dice.pick(theme.kinds))
             if let signed = generator.transaction(move.action, from: move.sender) {
                 all.append(signed)
@@ -245,6 +245,6 @@ extension Action {
     /// Whether its success would make many later actions fail at their first check.
     fileprivate var isDisabling: Bool {
         let decisions = proposalDraft?.decisions.map(DecisionKind.init) ?? []
-        return ActionKind(self) == .leave || decisions.contains(.pause)
+        return ActionType(self) == .leaveValidator || decisions.contains(.pause)
     }
 }

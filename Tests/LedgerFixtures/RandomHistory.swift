@@ -10,7 +10,7 @@ import Ledger
 /// step without scrambling those after it.
 struct RandomHistory {
     enum Step {
-        case act(ActionKind)
+        case act(ActionType)
         case propose(DecisionKind)
         case voteTogether, passMotion, wait, doubleSign, toggleDowntime
     }
@@ -19,20 +19,20 @@ struct RandomHistory {
     static let stepBytes = 4
 
     static let steps: [Step] =
-        ActionKind.allCases.map(Step.act) + DecisionKind.allCases.map(Step.propose)
+        ActionType.ofAccounts.map(Step.act) + DecisionKind.allCases.map(Step.propose)
         + repeatElement(.voteTogether, count: 10) + [.wait, .wait, .doubleSign, .toggleDowntime]
         + repeatElement(.passMotion, count: 3)
 
     var chain: AuditedChain
     private(set) var executedCount = 0
     var simulatedCount = 0
-    private(set) var succeededActions: Set<ActionKind> = []
-    private(set) var failedActions: Set<ActionKind> = []
+    private(set) var succeededActions: Set<ActionType> = []
+    private(set) var failedActions: Set<ActionType> = []
     private(set) var executedDecisions: Set<DecisionKind> = []
     /// The part of `succeededActions` that committees performed.
-    private(set) var succeededInMotions: Set<ActionKind> = []
+    private(set) var succeededInMotions: Set<ActionType> = []
     /// By content hash, because the ledger drops an executed motion's actions.
-    private var motions: [Digest: [ActionKind]] = [:]
+    private var motions: [Digest: [ActionType]] = [:]
 
     /// - Parameter exitPeriod: in epochs. With mainnet's 24, no stake matures in a short history.
     init(_ revision: Revision, kind: ChainKind, exitPeriod: UInt64? = nil) {
@@ -69,7 +69,7 @@ struct RandomHistory {
         case .act(.executeProposal) where chain.genesis.revision.limitsEveryAsset && dice.oneIn(8):
             try overspendAndRetry(dice)
         case .act(let kind) where kind.needsMotion && !dice.oneIn(4): try passMotion(kind, dice)
-        case .passMotion: try passMotion(dice.pick(ActionKind.allCases), dice)
+        case .passMotion: try passMotion(dice.pick(ActionType.ofAccounts), dice)
         case .act(let kind): try append(draw(dice) { $0.action(kind) })
         case .propose(let kind):
             try append(draw(dice) { ($0.account(), $0.propose(kind)) })
@@ -105,14 +105,14 @@ struct RandomHistory {
         try append([chain.signed(chain.transaction([gift, gift, retry], from: member))])
     }
 
-    private mutating func passMotion(_ kind: ActionKind, _ dice: Dice) throws(AuditFailure) {
+    private mutating func passMotion(_ kind: ActionType, _ dice: Dice) throws(AuditFailure) {
         // Only an unused committee can dissolve.
         if kind == .dissolveCommittee { try perform(.act(.createCommittee), dice) }
         try append(sequenced(passage(kind, Generator(chain: chain, dice: dice))))
     }
 
     /// Draws a few motions, and passes the first whose dry run succeeds, or else the last.
-    func passage(_ kind: ActionKind, _ generator: Generator) throws(AuditFailure)
+    func passage(_ kind: ActionType, _ generator: Generator) throws(AuditFailure)
         -> [SignedTransaction]
     {
         for attempt in 1...3 {
@@ -163,7 +163,7 @@ struct RandomHistory {
         executedCount += executed.execution.receipts.count
         for (signed, receipt) in zip(executed.block.body.transactions, executed.execution.receipts)
         {
-            let kinds = signed.transaction.actions.map(ActionKind.init)
+            let kinds = signed.transaction.actions.map(ActionType.init)
             if receipt.status.isOK {
                 succeededActions.formUnion(kinds)
                 recordMotions(in: signed.transaction)
@@ -182,7 +182,7 @@ struct RandomHistory {
 
     private mutating func recordMotions(in transaction: Transaction) {
         for case .committee(.open(let content, _)) in transaction.actions {
-            motions[content.hash] = content.actions.map(ActionKind.init)
+            motions[content.hash] = content.actions.map(ActionType.init)
         }
         for case .committee(.execute(_, let hash)) in transaction.actions {
             succeededInMotions.formUnion(motions[hash] ?? [])

@@ -64,7 +64,7 @@ import Testing
         #expect(Pauses.table(in: world.state) == .none)
         try world.perform(paid, by: world.voters[0])
         #expect(
-            world.state.events.contains(.governance(.pause(id, .pauseEnded(.transfers)))))
+            world.state.events.contains(.governance(.pauseEnded(id, .transfers))))
         #expect(!world.state.contains(.pauses))
     }
 

@@ -13,11 +13,22 @@ import Testing
     @Test func `the generator draws every kind of action and decision`() {
         let chain = RandomHistory(.newest, kind: .development).chain
         let generator = Generator(chain: chain, dice: Dice(seed: 1))
-        for kind in ActionKind.allCases {
-            #expect(ActionKind(generator.action(kind).action) == kind)
+        for kind in ActionType.ofAccounts {
+            #expect(ActionType(generator.action(kind).action) == kind)
         }
         for kind in DecisionKind.allCases {
             #expect(DecisionKind(generator.decision(kind)) == kind)
+        }
+    }
+
+    /// Voters may lose their vote if a new kind of ballot gets no reserved block space.
+    @Test func `every ballot names its proposal`() {
+        let chain = RandomHistory(.newest, kind: .development).chain
+        let generator = Generator(chain: chain, dice: Dice(seed: 1))
+        for kind in ActionType.ofAccounts {
+            let isBallot =
+                kind.definition.permission == .vote && ![.comment, .signPetition].contains(kind)
+            #expect((generator.action(kind).action.ballotProposal != nil) == isBallot, "\(kind)")
         }
     }
 
@@ -28,7 +39,7 @@ import Testing
             chain: RandomHistory(revision, kind: .development).chain, dice: Dice(seed: 1))
         // Some kinds need a newer protocol version only for some of their fields.
         var unsuccessful = Set(
-            ActionKind.allCases.filter { kind in
+            ActionType.ofAccounts.filter { kind in
                 kind != .misplaced
                     && (0..<9).contains { _ in generator.action(kind).action.revision <= revision }
             })

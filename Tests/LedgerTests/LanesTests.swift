@@ -96,7 +96,7 @@ import Testing
         #expect(table?.dueAfter == Height(8))
         try chain.append()
         try chain.append()
-        let line = StateKeyRange(.accounts, kind: 2)
+        let line = StateKeyRange(StateKeyKind(.accounts, 2))
         #expect(State(over: chain.state).firstEntry(in: line) == nil)
     }
 
@@ -115,7 +115,7 @@ import Testing
                 state.write(.laneExpiry(Height(1), address), Presence())
             }
         }
-        let line = StateKeyRange(.accounts, kind: 2)
+        let line = StateKeyRange(StateKeyKind(.accounts, 2))
         try chain.append()
         #expect(State(over: chain.state).entries(in: line, limit: 400).count == 44)
         try chain.append()

@@ -47,8 +47,8 @@ import Testing
     }
 
     private func entryCount(_ world: GovernanceWorld) -> Int {
-        let all = StateKeyRange(.governance, kind: 64)
-        let upper = StateKeyRange(.governance, kind: 95).upper
+        let all = StateKeyRange(StateKeyKind(.governance, 64))
+        let upper = StateKeyRange(StateKeyKind(.governance, 95)).upper
         var count = 0
         var lower = all.lower
         while let entry = world.state.firstEntry(from: lower, to: upper) {
@@ -183,10 +183,10 @@ import Testing
         #expect(world.treasury == treasury - seconds)
         #expect(world.balance(id.account) == 0)
         #expect(entryCount(world) == 1)
-        let event = StreamEvent.streamRecalled(
-            id, recipient: StreamsTests.alice, paid: Amount(seconds),
+        let event = GovernanceEvent.streamRecalled(
+            ProposalID(2), id, recipient: StreamsTests.alice, paid: Amount(seconds),
             returned: Amount(1_000 - seconds))
-        #expect(world.state.events.last == .governance(.stream(ProposalID(2), event)))
+        #expect(world.state.events.last == .governance(event))
         #expect(world.isSound)
     }
 

@@ -116,9 +116,15 @@ private struct Fleet {
         }
     }
 
-    var enacted: [UpgradeEvent] {
+    var enacted: [GovernanceEvent] {
         events.compactMap {
-            if case .governance(.upgrade(_, let event)) = $0 { event } else { nil }
+            guard case .governance(let event) = $0 else { return nil }
+            return switch event {
+            case .upgradeScheduled, .upgradeActivated, .upgradePostponed, .upgradeDropped,
+                .upgradeCancelled:
+                event
+            default: nil
+            }
         }
     }
 }
@@ -218,7 +224,7 @@ private struct Fleet {
         #expect(!world.state.contains(.upgrades(.upgrade)))
         #expect(
             world.state.takeEvents().contains(
-                .governance(.upgrade(id, .upgradeCancelled(version: Fleet.version)))))
+                .governance(.upgradeCancelled(id, version: Fleet.version))))
         #expect(world.dryRun(id).changes == [.upgrade(from: plan(), to: nil)])
         // The same one can be scheduled anew.
         let again = try world.submit([.upgrade(plan())])
@@ -279,8 +285,8 @@ private struct Fleet {
         let set = try #require(Queries.validatorSet(of: .zero, over: fleet.state))
         Upgrades.endEpoch(.zero, next: set, in: &changed)
         #expect(Upgrades.version(in: changed) == Fleet.initial)
-        #expect(changed.firstEntry(in: StateKeyRange(.governance, kind: 70)) == nil)
-        #expect(changed.firstEntry(in: StateKeyRange(.governance, kind: 72)) == nil)
+        #expect(changed.firstEntry(in: StateKeyRange(StateKeyKind(.governance, 70))) == nil)
+        #expect(changed.firstEntry(in: StateKeyRange(StateKeyKind(.governance, 72))) == nil)
     }
 
     // MARK: S40
@@ -299,7 +305,7 @@ private struct Fleet {
             number: Fleet.initial.number + 1, hash: Fleet.version, since: Epoch(2))
         #expect(fleet.upgrade.version == version)
         #expect(fleet.upgrade.scheduled == nil)
-        #expect(fleet.enacted == [.upgradeActivated(version)])
+        #expect(fleet.enacted == [.upgradeActivated(ProposalID(1), version)])
 
         // The old one builds nothing, and has no opinion; everybody else goes on.
         #expect(try fleet.built(by: 4) == nil)
@@ -379,18 +385,20 @@ private struct Fleet {
         }
         #expect(
             fleet.enacted == [
-                .upgradePostponed(firstEpoch: Epoch(3), lastEpoch: Epoch(4)),
-                .upgradePostponed(firstEpoch: Epoch(5), lastEpoch: Epoch(6)),
-                .upgradeDropped(version: Fleet.version),
+                .upgradePostponed(ProposalID(1), firstEpoch: Epoch(3), lastEpoch: Epoch(4)),
+                .upgradePostponed(ProposalID(1), firstEpoch: Epoch(5), lastEpoch: Epoch(6)),
+                .upgradeDropped(ProposalID(1), version: Fleet.version),
             ])
         #expect(fleet.upgrade.version == Fleet.initial)
         #expect(fleet.upgrade.scheduled == nil)
         #expect(fleet.header?.version == Fleet.initial.number && fleet.header?.extra == [])
         // Nothing of it is left.
         #expect(
-            State(over: fleet.state).firstEntry(in: StateKeyRange(.governance, kind: 70)) == nil)
+            State(over: fleet.state).firstEntry(in: StateKeyRange(StateKeyKind(.governance, 70)))
+                == nil)
         #expect(
-            State(over: fleet.state).firstEntry(in: StateKeyRange(.governance, kind: 72)) == nil)
+            State(over: fleet.state).firstEntry(in: StateKeyRange(StateKeyKind(.governance, 72)))
+                == nil)
         for leader in 0..<5 {
             #expect(try fleet.step(leader: leader).allSatisfy { $0 == .valid })
         }

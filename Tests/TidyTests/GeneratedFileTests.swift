@@ -4,32 +4,60 @@ import Testing
 @testable import generate
 
 @Suite struct GeneratedFileTests {
+    private static let schemas = SourceText.packageFolder.appending(path: "Sources/Schema")
+
     @Test func `no generated file is stale`() throws {
         let stale = try Generate.staleFiles(in: SourceText.packageFolder).map(\.path)
         #expect(stale == [], "run Tools/generate/run")
     }
 
-    @Test func `an edited file and a new web module are found`() throws {
+    @Test func `an edit, a leftover, a new module and a changed schema are found`() throws {
         let files = FileManager.default
-        let root = files.temporaryDirectory.appendingPathComponent(UUID().uuidString)
+        let root = files.temporaryDirectory.appending(path: UUID().uuidString)
         defer { try? files.removeItem(at: root) }
-        func write(_ text: String, to path: String) throws {
-            let file = root.appendingPathComponent(path)
-            try files.createDirectory(
-                at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try text.write(to: file, atomically: true, encoding: .utf8)
-        }
-        // This file is both generated and embedded.
-        try write("", to: "Sources/Client/WebApp/www/js/client/definitions.js")
-        let generated = try Generate.staleFiles(in: root)
-        for (path, text) in generated { try write(text, to: path) }
+        try files.createDirectory(
+            at: root.appending(path: "Sources/Client/WebApp/www"), withIntermediateDirectories: true)
+        try files.copyItem(at: Self.schemas, to: root.appending(path: "Sources/Schema"))
+        try Generate.update(root) { _ in }
         #expect(try Generate.staleFiles(in: root).isEmpty)
 
-        try write(generated[0].text + "\n", to: generated[0].path)
-        try write("", to: "Sources/Client/WebApp/www/js/new.js")
+        let chain = "Sources/Core/Chain/Generated/"
+        for (path, text) in [
+            (chain + "ActionType.swift", ""), (chain + "Leftover.swift", ""),
+            ("Sources/Client/WebApp/www/new.js", ""), ("Sources/Schema/New.schema", "limit A.b = 1"),
+        ] {
+            try text.write(to: root.appending(path: path), atomically: true, encoding: .utf8)
+        }
         #expect(
-            try Generate.staleFiles(in: root).map(\.path) == [
-                generated[0].path, "Sources/Client/WebApp/PageFiles.c",
-            ])
+            try Generate.staleFiles(in: root).map(\.path)
+                == ["Sources/Client/WebApp/PageFiles.c"]
+                + ["ActionType", "Leftover", "NewSchema"].map { "\(chain)\($0).swift" })
+        try Generate.update(root) { _ in }
+        #expect(try Generate.staleFiles(in: root).isEmpty)
+    }
+
+    @Test(arguments: [
+        ("4 lock | since 6 | gas 1 | isRepeatible", "unknown attribute `isRepeatible`"),
+        ("4 lock | gas 1", "lock needs `since`"),
+        ("4 lock | since 6", "lock needs `gas`"),
+        ("3 lock | since 6 | gas 1", "the tag 3 is used twice"),
+        ("128 lock | since 6 | gas 1", "the tag 128 is above 127"),
+        ("4 lock as transfer | since 6 | gas 1", "the name `transfer` is used twice"),
+        ("4 lock(note: text) | since 6 | gas 1", "`note` needs a known limit"),
+        ("4 lock(note: text <= Limits.none) | since 6 | gas 1", "`note` needs a known limit"),
+        ("4 lock(asset: AssetId) | since 6 | gas 1", "unknown type `AssetId`"),
+        ("4 lock(asset AssetID) | since 6 | gas 1", "Assets.schema:5: expected a field"),
+        ("lock | since 6 | gas 1", "Assets.schema:5: expected a case"),
+    ])
+    func `a mistake in an action is named`(line: String, message: String) throws {
+        var schema = try Schema(directory: Self.schemas)
+        schema.declarations.removeAll { $0.file == "Assets" }
+        let text = try String(contentsOf: Self.schemas.appending(path: "Assets.schema"), encoding: .utf8)
+        let planted = text.replacing(/enum TokenAction.*\n/) { "\($0.output)    \(line)\n" }
+        let error = #expect(throws: SchemaError.self) {
+            try schema.read(planted, file: "Assets")
+            try schema.check()
+        }
+        #expect(error?.description.contains(message) == true, "\(String(describing: error))")
     }
 }

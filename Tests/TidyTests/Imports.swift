@@ -102,7 +102,7 @@ enum Imports {
         "Tools/simulate-devnet": [
             "ArgumentParser", "Foundation", "OperatorCommands", "SimulatedDevnet", "Terminal",
         ],
-        "Tools/generate": ["Chain", "Foundation"],
+        "Tools/generate": ["Foundation"],
         "Tools/harness": system,
         "Tools/faults": system.union(["ArgumentParser", "FoundationNetworking", "Harness"]),
         "Tools/benchmark": pure.union(system).union([

@@ -38,7 +38,8 @@ import Testing
     }
 
     @Test func `no target may import a higher layer`() throws {
-        #expect(try Self.names(in: "Sources").sorted() == (Self.layers + ["Manual"]).sorted())
+        let others = ["Manual", "Schema"]
+        #expect(try Self.names(in: "Sources").sorted() == (Self.layers + others).sorted())
         #expect(try Self.upwardImports(in: Imports.allowed) == [])
     }
 

@@ -33,7 +33,9 @@ import Testing
         let manual = try Manual.read()
         let root = try #require(manual.pages.first { $0.path == "Sources/Manual/README.md" })
         for page in manual.pages where page.isCitable && !page.path.hasSuffix("README.md") {
-            let beside = page.path.replacing("/\(page.name).md", with: "/README.md")
+            // Generated pages belong to the index above their directory.
+            let beside = page.path.replacing("/Generated/", with: "/")
+                .replacing("/\(page.name).md", with: "/README.md")
             let index = manual.pages.first { $0.path == beside } ?? root
             let isListed = ["](", "/"].contains { index.text.contains("\($0)\(page.name).md") }
             #expect(isListed, "\(page.path)")

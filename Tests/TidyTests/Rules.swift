@@ -31,7 +31,12 @@ enum Rules {
     static let fileLinesMax = 600
     static let functionLinesMax = 70
 
-    static let all = [imports, words, openWork, commandNames, columns, fileLength, functionLength]
+    static let all =
+        [imports, words, openWork, commandNames]
+        + [columns, fileLength, functionLength].map { rule in
+            // Nobody edits generated files, so their layout is free.
+            Rule(name: rule.name) { $0.path.has("/Generated/") ? [] : rule.check($0) }
+        }
 
     static let imports = Rule(name: "a target imports what the architecture allows") { file in
         guard

@@ -31,7 +31,8 @@ enum CommunityFigures {
         var reported: Set<String> = []
         for step in steps {
             let cost = run(step, on: &chain)
-            if reported.insert(step(0).name).inserted { add(step(0).name, cost, to: &report) }
+            let name = step(0).actionType.rawValue
+            if reported.insert(name).inserted { add(name, cost, to: &report) }
         }
         measureDebate(on: &chain, into: &report)
     }

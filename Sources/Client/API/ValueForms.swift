@@ -248,6 +248,7 @@ extension PausableModule: Named {}
 extension StakeMode: Named {}
 extension JailReason: Named {}
 extension ValidatorStatus: Named {}
+extension MintAuthority: Named {}
 
 /// A value by its name.
 public struct Name<Value: Named>: TextForm, Hashable {
@@ -262,6 +263,10 @@ public struct Name<Value: Named>: TextForm, Hashable {
 
     public init(_ value: Value) {
         text = value.name
+    }
+
+    init(text: String) {
+        self.text = text
     }
 
     public init?(form text: String) {

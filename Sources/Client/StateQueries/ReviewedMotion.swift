@@ -28,9 +28,7 @@ package struct ReviewedMotion {
                     let content = CommitteeQueries.content(of: id, over: state)
                 else { continue }
                 found.append(ReviewedMotion(id: id, content: content))
-            case .create, .setMembers, .dissolve, .resign, .reject, .withdraw, .stand,
-                .withdrawCandidacy, .castAllocation:
-                continue
+            default: continue
             }
         }
         return found

@@ -17,6 +17,12 @@ static const struct PageFile files[] = {
     {"js/app.js", (const unsigned char[]){
 #embed "www/js/app.js" suffix(, 0)
     }},
+    {"js/client/Generated/actions.js", (const unsigned char[]){
+#embed "www/js/client/Generated/actions.js" suffix(, 0)
+    }},
+    {"js/client/Generated/state.js", (const unsigned char[]){
+#embed "www/js/client/Generated/state.js" suffix(, 0)
+    }},
     {"js/client/accounts/signers.js", (const unsigned char[]){
 #embed "www/js/client/accounts/signers.js" suffix(, 0)
     }},
@@ -34,9 +40,6 @@ static const struct PageFile files[] = {
     }},
     {"js/client/connection.js", (const unsigned char[]){
 #embed "www/js/client/connection.js" suffix(, 0)
-    }},
-    {"js/client/definitions.js", (const unsigned char[]){
-#embed "www/js/client/definitions.js" suffix(, 0)
     }},
     {"js/client/governance/counting.js", (const unsigned char[]){
 #embed "www/js/client/governance/counting.js" suffix(, 0)
@@ -64,9 +67,6 @@ static const struct PageFile files[] = {
     }},
     {"js/client/light/committees.js", (const unsigned char[]){
 #embed "www/js/client/light/committees.js" suffix(, 0)
-    }},
-    {"js/client/light/community.js", (const unsigned char[]){
-#embed "www/js/client/light/community.js" suffix(, 0)
     }},
     {"js/client/light/genesis-loader.js", (const unsigned char[]){
 #embed "www/js/client/light/genesis-loader.js" suffix(, 0)

@@ -12,13 +12,13 @@ public struct KeyLink: Hashable, Sendable {
     public static let linkedRanges = [
         StateKeyRange(
             lower: StateKeyRange.stakePositions.lower,
-            upper: StateKeyRange(.staking, kind: 40).upper),
-        StateKeyRange(.governance, kind: 17),
-        StateKeyRange(.governance, kind: 19),
+            upper: StateKeyRange(.lotTrace).upper),
+        StateKeyRange(.representativesTrace),
+        StateKeyRange(.receivedTrace),
     ]
 
     /// Where the links are stored.
-    public static let records = StateKeyRange(.chain, kind: 5)
+    public static let records = StateKeyRange(.keyLink)
 
     public let key: [UInt8]
     /// Empty in the first link.
@@ -33,14 +33,16 @@ public struct KeyLink: Hashable, Sendable {
         self.init(key: Array(recordKey.dropFirst(Self.records.lower.count)), previous: value)
     }
 
-    public static func recordKey(of key: [UInt8]) -> [UInt8] { records.lower + key }
+    public static func recordKey(of key: [UInt8]) -> [UInt8] { StateKey.keyLink(key).bytes }
 
     /// Every write asks this, so it compares bytes instead of searching `linkedRanges`.
     public static func isLinked(_ key: [UInt8]) -> Bool {
         guard key.count >= 3, key[1] == 0 else { return false }
         return switch StateModule(rawValue: UInt16(key[0])) {
-        case .staking: (37...40).contains(key[2])
-        case .governance: key[2] == 17 || key[2] == 19
+        case .staking: (StateKeyKind.position.number...StateKeyKind.lotTrace.number) ~= key[2]
+        case .governance:
+            key[2] == StateKeyKind.representativesTrace.number
+                || key[2] == StateKeyKind.receivedTrace.number
         case .chain, .accounts, .bank, .parameters, .contracts, nil: false
         }
     }

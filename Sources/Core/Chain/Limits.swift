@@ -1,5 +1,6 @@
 /// What only a release may change: bounds that every node must share or that keep one message, one
 /// block or one peer from using up a node. What holders may change is in `Parameters`.
+/// The schema adds the limits that are part of an action, event or record.
 public enum Limits {
     // Blocks (<doc:VotesAndCertificates#Validator-set>).
     public static let blockBytesMax = 512 * 1024
@@ -27,11 +28,8 @@ public enum Limits {
         blockBytesMax - headerBytesMax - evidenceBytesMax - participationBytesMax - 64
     public static let clockDriftMillisecondsMax: UInt64 = 500
 
-    // Transactions (<doc:StateAndEncoding#Transactions>, <doc:StateAndEncoding#Transactions>).
-    public static let transactionBytesMax = 64 * 1024
-    public static let transactionActionsMax = 64
+    // Transactions (<doc:StateAndEncoding#Transactions>).
     public static let transactionSignaturesMax = 32
-    public static let memoBytesMax = 256
     /// What no transaction uses less of, besides `transactionByteGas` for each of its bytes: that
     /// it is in a block, and one signature (the ledger's schedule).
     public static let transactionGasMin: UInt64 = 15_000
@@ -41,16 +39,11 @@ public enum Limits {
     public static func laneValidityHeightsMax(_ revision: Revision) -> UInt64 {
         revision >= .two ? 2_000_000 : 20_000
     }
-    public static let lanesPerAccountMax = 64
-    /// With those of session keys, which take none from the signers.
-    public static let allLanesMax = lanesPerAccountMax + Session.perAccountMax
 
     // State (<doc:StateAndEncoding#State-tree>).
     public static let stateKeyBytesMax = 256
-    public static let stateValueBytesMax = 64 * 1024
 
     // Validators (<doc:VotesAndCertificates#Validator-set>).
-    public static let validatorsMax = 256
     public static let totalPowerMax: UInt64 = 1 << 60
     public static let supplyMax: UInt64 = UInt64(Int64.max)
 
@@ -64,15 +57,9 @@ public enum Limits {
 
     /// What a contract may ask of the ledger (<doc:Contracts#Host-calls>).
     public enum Contract {
-        /// Of a method or an event.
-        public static let nameBytesMax = 32
-        public static let inputBytesMax = 4_096
-        public static let resultBytesMax = 4_096
         public static let refusalBytesMax = 256
         public static let keyBytesMax = 128
         public static let valueBytesMax = 4_096
-        public static let eventBytesMax = 1_024
-        public static let paymentsMax = 4
         /// Contracts that are at work at once.
         public static let framesMax = 8
         /// A transaction fails with so many: half of what a receipt can hold.

@@ -20,6 +20,15 @@ public struct ByteReader: ~Copyable, ~Escapable {
         guard remaining == 0 else { throw .trailingBytes(count: remaining) }
     }
 
+    /// Whether these bytes come next. It reads nothing.
+    public func starts(with prefix: [UInt8]) -> Bool {
+        // Safe because the first condition keeps every index within the bytes.
+        prefix.count <= remaining
+            && prefix.indices.allSatisfy {
+                bytes.unsafeLoad(fromByteOffset: offset + $0, as: UInt8.self) == prefix[$0]
+            }
+    }
+
     private mutating func advance(by count: Int) throws(DecodeError) -> Int {
         guard count <= remaining else {
             throw .truncated(needed: count, available: remaining)

@@ -157,6 +157,17 @@ extension UInt128: CanonicalCodable {
     }
 }
 
+/// In two's complement.
+extension Int64: CanonicalCodable {
+    public init(from reader: inout ByteReader) throws(DecodeError) {
+        self.init(bitPattern: try reader.readUInt64())
+    }
+
+    public func encode(into writer: inout ByteWriter) {
+        writer.write(UInt64(bitPattern: self))
+    }
+}
+
 extension Bool: CanonicalCodable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         self = try reader.readBool()

@@ -80,70 +80,23 @@ public enum GasSchedule {
 
     /// For the work of an action besides what it writes.
     public static func cost(of action: Action) -> UInt64 {
+        if case .misplaced(let decision) = action { return decision.rules.gas }
+        return action.actionType.definition.gas + sizeCost(of: action)
+    }
+
+    /// What an action's lists add to the fixed gas that the schema gives it.
+    private static func sizeCost(of action: Action) -> UInt64 {
         switch action {
-        case .transfer: 2_000
         case .submitProposal(let draft), .proposeWithDocuments(let draft, _):
-            50_000 + 5_000 * UInt64(draft.decisions.count)
-        case .addDeposit, .castBallot, .cancelProposal, .claimDeposit: 10_000
-        case .staking(let action): cost(of: action)
-        case .claimStream: 10_000
-        // Up to 17 positions are looked at; what is lent is charged by the bytes of it.
-        case .representation: 60_000
-        // All that a proposal's actions may cost besides what they write.
-        case .executeProposal: 600_000
-        case .signPetition: 20_000
-        case .contract(.store(let image)): 5_000 + Contract.storedByte * UInt64(image.count)
-        case .contract(.create), .contract(.migrate): 10_000
-        case .contract(.call): 0
-        case .token(.create): Contract.token
-        case .contract(.setKeeper), .token: 5_000
-        // Their record may be written once more when it is due.
-        case .account(.setAuthority), .account(.recover), .account(.create): 40_000
-        case .account(.stop), .account(.grant), .account(.revoke), .account(.revokeAll): 5_000
-        case .community(let action): cost(of: action)
-        case .committee(let action): cost(of: action)
-        case .misplaced(let decision): decision.rules.gas
-        }
-    }
-
-    /// From `benchmark --only community`. Creating an invitation also pays for its expiry.
-    private static func cost(of action: CommunityAction) -> UInt64 {
-        switch action {
-        case .payFromStream, .closeStream, .cancelInvitation, .acceptInvitation: 20_000
-        case .createInvitation: 40_000
-        case .delegateFromStream: 60_000
-        case .setProfile, .comment: 10_000
-        case .castRanking: 30_000
-        case .propose(let submission, _), .revise(_, let submission):
-            cost(of: .submitProposal(submission.draft)) + 25_000 * UInt64(submission.options.count)
-        }
-    }
-
-    /// From `benchmark --only committees`. Opening a motion also pays for its expiry, and executing
-    /// one pays for each of its actions as it runs.
-    private static func cost(of action: CommitteeAction) -> UInt64 {
-        switch action {
-        case .create(_, let roster), .setMembers(let roster):
-            40_000 + search * UInt64(roster.members.count)
-        case .dissolve: 200_000
-        case .open(let content, _): 120_000 + 2_000 * UInt64(content.actions.count)
-        case .approve: 30_000
-        case .resign, .reject, .execute, .withdraw: 60_000
-        case .stand, .withdrawCandidacy: 40_000
-        case .castAllocation: 20_000
-        }
-    }
-
-    /// Stake reads and writes a handful of records; a proof of possession is a signature.
-    private static func cost(of action: StakingAction) -> UInt64 {
-        switch action {
-        case .createValidator, .rotateKey: 100_000
-        case .editValidator: 60_000
-        case .unjail, .setMode: 20_000
-        // What is remembered of the account is charged as it is looked at.
-        case .delegate, .undelegate, .cancel, .redelegate, .leave, .claimReturn: 40_000
-        // Up to 17 positions are looked at.
-        case .claim: 60_000
+            5_000 * UInt64(draft.decisions.count)
+        case .community(.propose(let submission, _)), .community(.revise(_, let submission)):
+            sizeCost(of: .submitProposal(submission.draft))
+                + 25_000 * UInt64(submission.options.count)
+        case .contract(.store(let image)): Contract.storedByte * UInt64(image.count)
+        case .committee(.create(_, let roster)), .committee(.setMembers(let roster)):
+            search * UInt64(roster.members.count)
+        case .committee(.open(let content, _)): 2_000 * UInt64(content.actions.count)
+        default: 0
         }
     }
 

@@ -20,6 +20,7 @@ extension Ledger {
 
 /// Names the records that are specific to an action. It omits what admission has read, and records
 /// that many transactions share, such as pools and proposals: their first reader caches those.
+/// An action that it does not list is only slower.
 private struct Prefetch {
     /// Enough for four representatives.
     private static let firstReadsMax = 16
@@ -53,8 +54,7 @@ private struct Prefetch {
         case .contract(let action): read(for: action)
         case .community(let action): read(for: action)
         case .committee(let action): read(for: action, at: place)
-        case .submitProposal, .proposeWithDocuments, .cancelProposal, .executeProposal, .misplaced:
-            break
+        default: break
         }
     }
 
@@ -79,7 +79,7 @@ private struct Prefetch {
         case .claimReturn(let escrow):
             read(.staking(.escrowClaim(escrow, sender)))
             scan(.bucketTraces(of: sender))
-        case .createValidator, .editValidator, .unjail, .leave, .rotateKey: read(.validator(sender))
+        default: read(.validator(sender))
         }
     }
 
@@ -88,12 +88,12 @@ private struct Prefetch {
         case .setAuthority, .grant, .revoke, .revokeAll:
             read(.rights(sender))
             scan(.sessions(of: sender))
-        case .stop: read(.rights(sender))
         case .recover(let account, _): read(.rights(account))
         case .create:
             let account = place.address(of: sender)
             read(.account(account))
             read(.rights(account))
+        default: read(.rights(sender))
         }
     }
 
@@ -101,7 +101,7 @@ private struct Prefetch {
         switch action {
         case .mint(let asset, _, let recipient): readPayment(of: asset, to: recipient)
         case .burn(let asset, _), .setMinter(let asset, _): read(.contracts(.token(asset)))
-        case .create: break
+        default: break
         }
     }
 
@@ -111,7 +111,7 @@ private struct Prefetch {
         case .call(let contract, _, _, _), .migrate(let contract, _, _, _),
             .setKeeper(let contract, _):
             read(.contracts(.contract(contract)))
-        case .store, .create: break
+        default: break
         }
     }
 
@@ -133,7 +133,7 @@ private struct Prefetch {
             // The commit reads the old value, for its changeset.
             read(.community(.profile(sender)))
         case .castRanking(let cast): readBallot(on: cast.proposal)
-        case .propose, .revise, .comment: break
+        default: break
         }
     }
 
@@ -149,8 +149,7 @@ private struct Prefetch {
             read(.committees(.motion(id)))
             read(.rights(sender))
         case .castAllocation(let cast): readBallot(on: cast.proposal)
-        // The first two occur only inside motions.
-        case .setMembers, .dissolve, .stand, .withdrawCandidacy: break
+        default: break
         }
     }
 

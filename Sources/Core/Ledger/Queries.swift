@@ -63,7 +63,7 @@ public enum Queries {
     public static func forEachRights(
         over reader: some StateReader, _ body: (Address, Rights) -> Void
     ) {
-        State(over: reader).forEach(in: StateKeyRange(.accounts, kind: 3)) { key, value in
+        State(over: reader).forEach(in: StateKeyRange(.rights)) { key, value in
             body(Address(Array(key.suffix(32))), State.decode(value))
         }
     }

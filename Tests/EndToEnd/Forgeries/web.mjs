@@ -23,7 +23,7 @@ await (await module('model/session')).begin();
 const seal = await module('model/light/seal');
 const { about, representativeTable } = await module('client/light/answers');
 const { provenWeight } = await module('model/governance/proposals');
-const community = await module('client/light/community');
+const { checkInvitation } = await module('client/light/account');
 
 /** By a field that identifies a kind of result: the paths in it that no proof covers. */
 const UNVERIFIED = {
@@ -107,7 +107,7 @@ const operations = {
   },
   weight: () => provenWeight(1, world.accounts[0]),
   invitations: () =>
-    seal.provenList(`accounts/${world.accounts[0]}/invitations`, {}, 9, community.checkInvitation),
+    seal.provenList(`accounts/${world.accounts[0]}/invitations`, {}, 9, checkInvitation),
 };
 for (const file of readdirSync(SCREENS, { recursive: true }).sort()) {
   const name = file.match(/([\w-]+)\.js$/)?.[1];

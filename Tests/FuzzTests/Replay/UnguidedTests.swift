@@ -27,8 +27,8 @@ import Testing
             })
         #expect(book.committees.contains { !$0.committee.queue.isEmpty })
         #expect(book.committees.contains { $0.committee.isElected })
-        var inMotions: Set<ActionKind> = []
-        var missing = Set(ActionKind.allCases).subtracting([
+        var inMotions: Set<ActionType> = []
+        var missing = Set(ActionType.ofAccounts).subtracting([
             .misplaced, .executeProposal, .claimReturn,
         ])
         for seed in 0..<UInt8(8) where seed < 4 || !missing.isEmpty {

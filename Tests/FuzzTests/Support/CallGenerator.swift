@@ -110,7 +110,7 @@ struct CallGenerator {
     }
 
     private func body(for route: RouteDescription) -> [UInt8] {
-        let move = generator.action(dice.pick(ActionKind.allCases))
+        let move = generator.action(dice.pick(ActionType.ofAccounts))
         let stored = dice.oneIn(4) ? block.body.transactions.first : nil
         let signed = stored ?? generator.transaction(move.action, from: move.sender)
         switch route.path {
@@ -138,7 +138,7 @@ struct CallGenerator {
             ]
             return json(query)
         case Routes.motionDraftDryRun.description.path:
-            let (content, author) = generator.motion(ActionKind(move.action))
+            let (content, author) = generator.motion(ActionType(move.action))
             return json(MotionDraftJSON(content, executor: author, ChainDescription(chain.genesis)))
         case Routes.submitBatch.description.path: return [1] + (signed?.encoded() ?? [])
         default: return signed?.encoded() ?? []

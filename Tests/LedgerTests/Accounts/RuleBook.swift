@@ -231,7 +231,6 @@ struct RuleBook {
             if flaw == .stopEndsAgreement { standing.agreed = nil }
             return true
         case .recover(_, let signers): return vote(of: sender, for: signers, time, in: &standing)
-        case .create: return true
         case .grant(let session): return grant(session, time, place, in: &standing)
         case .revoke(let key):
             let count = standing.grants.count
@@ -244,6 +243,7 @@ struct RuleBook {
         case .revokeAll:
             standing.grants = []
             return true
+        default: return true
         }
     }
 

@@ -40,16 +40,16 @@ import Testing
     }
 
     @Test func `the allowlist excludes keys, validators, retries and other motions`() throws {
-        let excluded: [ActionKind] = [
+        let excluded: [ActionType] = [
             .setAuthority, .stopChange, .recoverAccount, .createAccount, .grantSession,
-            .revokeSession, .revokeAllSessions, .createValidator, .editValidator, .unjail, .leave,
-            .rotateKey,
+            .revokeSession, .revokeAllSessions, .createValidator, .editValidator, .unjail,
+            .leaveValidator, .rotateKey,
             .acceptInvitation, .executeProposal, .stand, .withdrawCandidacy, .createCommittee,
             .resign, .openMotion, .approveMotion, .rejectMotion, .executeMotion, .withdrawMotion,
             .misplaced,
         ]
         let generator = Generator(chain: net.chain, dice: Dice(seed: 1))
-        for kind in ActionKind.allCases {
+        for kind in ActionType.ofAccounts {
             let action = generator.action(kind).action
             let refusal = Rejection.committee(.actionNotAllowed(action.name))
             let failures = try [
@@ -57,7 +57,10 @@ import Testing
                     .failure,
                 net.chain.dryRun(world.content([action]), by: bob).failure,
             ]
-            #expect(failures.allSatisfy { ($0 == refusal) == excluded.contains(kind) }, "\(kind)")
+            // The list pins the released versions.
+            let isExcluded =
+                kind.definition.since <= .six ? excluded.contains(kind) : !action.isAllowedInMotion
+            #expect(failures.allSatisfy { ($0 == refusal) == isExcluded }, "\(kind)")
         }
     }
 

@@ -45,7 +45,9 @@ extension Mainnet {
     /// How many state entries the community features hold, apart from their counter.
     var communityEntries: Int {
         [112, 113, 115, 116, 117, 118, 119, 120, 121].reduce(0) { (sum, kind: UInt8) in
-            sum + state.entries(in: StateKeyRange(.governance, kind: kind), limit: .max).count
+            sum
+                + state.entries(in: StateKeyRange(StateKeyKind(.governance, kind)), limit: .max)
+                .count
         }
     }
 }

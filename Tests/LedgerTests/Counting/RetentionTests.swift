@@ -14,7 +14,7 @@ import Testing
     /// Everything that governance has stored.
     private func entries(_ world: GovernanceWorld) -> [StateEntry] {
         (0..<UInt8(64)).flatMap {
-            world.state.entries(in: StateKeyRange(.governance, kind: $0), limit: .max)
+            world.state.entries(in: StateKeyRange(StateKeyKind(.governance, $0)), limit: .max)
         }
     }
 

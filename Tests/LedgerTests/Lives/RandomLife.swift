@@ -508,13 +508,15 @@ struct RandomLife {
         // The last number, records, their index by status, and what the treasury's limit needs.
         let kept: Set<UInt8> = [0, 1, 10, 38, 40, 41, 42, 44, 45]
         for kind in 0..<96 as Range<UInt8> where !kept.contains(kind) {
-            if let entry = world.state.firstEntry(in: StateKeyRange(.governance, kind: kind)) {
+            if let entry = world.state.firstEntry(
+                in: StateKeyRange(StateKeyKind(.governance, kind)))
+            {
                 return "kind \(kind) keeps \(entry.key.count + entry.value.count) bytes"
             }
         }
         for kind in [1, 10] as [UInt8] {
             let entries = world.state.entries(
-                in: StateKeyRange(.governance, kind: kind), limit: .max)
+                in: StateKeyRange(StateKeyKind(.governance, kind)), limit: .max)
             guard entries.count == model.proposals.count else { return "\(entries.count) records" }
             for entry in entries where entry.key.count + entry.value.count > 400 {
                 return "a receipt has \(entry.key.count + entry.value.count) bytes"

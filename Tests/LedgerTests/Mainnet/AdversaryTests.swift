@@ -100,7 +100,7 @@ private final class Adversary {
     private var payouts: [(time: Timestamp, amount: UInt64)] = []
     private var eventsSeen = 0
     private var treasuryMax: UInt64 = 0
-    private(set) var succeeded: Set<ActionKind> = []
+    private(set) var succeeded: Set<ActionType> = []
 
     private var loot: UInt64 { payouts.reduce(0) { $0 + $1.amount } }
     private var state: State { State(over: net.chain.state) }
@@ -123,7 +123,7 @@ private final class Adversary {
 
     func act() throws {
         let generator = Generator(chain: net.chain, dice: dice, actors: Community.members)
-        var (sender, action) = generator.action(dice.pick(ActionKind.allCases))
+        var (sender, action) = generator.action(dice.pick(ActionType.ofAccounts))
         if dice.oneIn(40) { action = .submitProposal(generator.draft(.spend)) }
         if !Community.members.contains(sender) { sender = generator.account() }
         guard (try? Action(decoding: action.encoded())) != nil else { return }
@@ -133,7 +133,7 @@ private final class Adversary {
         let (before, hadStake) = (cash, state.contains(.staking(.account(sender))))
         let (included, bytes) = try net.measure(net.chain.signed(transaction))
         guard let receipt = included else { return }
-        if receipt.status.isOK { succeeded.insert(ActionKind(action)) }
+        if receipt.status.isOK { succeeded.insert(ActionType(action)) }
         // Locked stake pays for its owner's records, and a vote may have changed the prices.
         guard bytes > 0, !hadStake, floor == Parameters.standard.priceFloor else { return }
         var cost = max(receipt.fee.value, before - min(before, cash))

@@ -91,7 +91,7 @@ import Testing
         try net.wait(days: 28)
         try net.send(.staking(.undelegate(from: .pool(target), amount: .all)))
         let records = [63, 64, 65].map { (kind: UInt8) in
-            net.state.entries(in: StateKeyRange(.staking, kind: kind), limit: .max).count
+            net.state.entries(in: StateKeyRange(StateKeyKind(.staking, kind)), limit: .max).count
         }
         // Five validators remain, whose operators' positions have received commission.
         #expect(records == [5, 5, 0])

@@ -74,11 +74,11 @@ struct TwinLives {
     private mutating func note(_ execution: BlockExecution) {
         for event in execution.blockEvents + execution.receipts.flatMap(\.events) {
             switch event {
-            case .staking(let event): seen.insert(event.name)
+            case .staking(let event): seen.insert(String("\(event)".prefix { $0 != "(" }))
             case .governance(.statusChanged(_, let status)): seen.insert(status.name)
             case .governance(.extended): seen.insert("extended")
             case .governance(.reopened): seen.insert("reopened")
-            case .governance(.pause(_, .pauseEnded)): seen.insert("pauseEnded")
+            case .governance(.pauseEnded): seen.insert("pauseEnded")
             case .governance(.executionFailed): seen.insert("executionFailed")
             case .governance(.stakeReturned): seen.insert("stakeReturned")
             case .governance, .transferred, .validators, .contract, .token, .account, .community,

@@ -9,8 +9,8 @@ import Testing
     /// What ends a period, or comes at its end.
     private static let wanted: Set = [
         "executed", "rejected", "expired", "extended", "reopened", "pauseEnded",
-        "executionFailed", "failed", "unbonded", "stakeMerged", "commissionChanged",
-        "validatorJailed", "validatorUnjailed", "slashReleased", "stakeReturned",
+        "executionFailed", "failed", "unbonded", "merged", "commissionChanged",
+        "jailed", "unjailed", "escrowReleased", "stakeReturned",
     ]
 
     @Test func `a standstill changes nothing on the chain's own clock`() throws {

@@ -81,7 +81,7 @@ async function requiredDeposit(account, action, options) {
   const base = BigInt(parameters.get(DEPOSIT_BASE_ID));
   ensure(
     [...parameters].some(
-      ([id, factor]) => id >= FIRST_TRACK_ID && id % 16 === 0 && base * factor === required,
+      ([id, factor]) => id >= FIRST_TRACK_ID && id % 16 === 0 && base * BigInt(factor) === required,
     ),
     `No track requires the deposit of ${required} base units that the node reports. Pass deposit.`,
     'node.bad_response',

@@ -1,6 +1,6 @@
 // The public interface. `pack` generates api.d.ts from the node's OpenAPI description.
 
-import type { ProposalActionType, WalletActionType } from './action-types.js';
+import type { ProposalActionType, WalletActionType } from './Generated/action-types.js';
 import type * as API from './api.js';
 
 export type { API };

@@ -9,8 +9,8 @@ import {
   addressBytes,
   fromHex,
   persistable,
+  provenParameters,
   readHeader,
-  readParameters,
   resultOf,
 } from './client/index.js';
 import { AlthingError, LAPSED, ensure, fromNode, isTransient, rethrow } from './errors.js';
@@ -20,7 +20,6 @@ import { AlthingError, LAPSED, ensure, fromNode, isTransient, rethrow } from './
 
 const INVALID = 'proof.invalid';
 const AGE_MAX_MS = 600_000;
-const PARAMETERS_KEY = '030000';
 
 /** @type {(error: any) => AlthingError} */
 function rejection(error) {
@@ -128,7 +127,7 @@ export class Verifier {
   async refresh() {
     const { client } = this;
     const { proven, reported } = await this.read('chain', {}, async (response, state) => {
-      const proven = await state.read(PARAMETERS_KEY, readParameters);
+      const proven = await provenParameters(state);
       const { parameters, protocolVersion } = response;
       return { proven: () => proven, reported: () => ({ parameters, protocolVersion }) };
     });

@@ -16,7 +16,7 @@ extension NoticeSource {
     func committeeMoment(for event: EventJSON, _ known: inout Memberships) async throws
         -> CommitteeMoment?
     {
-        if case .motionOpened(let id, let committee, let author, let title, _, _, let end) = event {
+        if case .motionOpened(let id, let committee, let author, _, _, let end, let title) = event {
             remember([author], in: committee, &known)
             guard try await follows(committee, &known) else { return nil }
             return .opening(id, of: committee, title: title, expiry: end)

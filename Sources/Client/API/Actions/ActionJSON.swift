@@ -58,49 +58,6 @@ public indirect enum ActionJSON: Codable, Sendable {
         if case .community(let action) = self { return action.proposed }
         return nil
     }
-
-    public init(_ action: Action, _ chain: ChainDescription) {
-        switch action {
-        case .transfer(let to, let asset, let amount):
-            self = .account(.transfer(to: chain.text(to), asset: asset, amount: amount))
-        case .submitProposal(let draft):
-            self = .account(
-                .submitProposal(
-                    title: draft.title, body: draft.body,
-                    actions: draft.decisions.map { ActionJSON($0, chain) },
-                    conditions: draft.conditions.map { ConditionJSON($0) }, deposit: draft.deposit))
-        case .proposeWithDocuments(let draft, let documents):
-            self = .account(
-                .proposeWithDocuments(
-                    title: draft.title, body: draft.body,
-                    actions: draft.decisions.map { ActionJSON($0, chain) },
-                    conditions: draft.conditions.map { ConditionJSON($0) }, deposit: draft.deposit,
-                    documents: documents.map { DocumentJSON($0) }))
-        case .addDeposit(let id, let sum): self = .account(.addDeposit(proposal: id, amount: sum))
-        case .castBallot(let ballot):
-            self = .account(
-                .castBallot(
-                    proposal: ballot.proposal, contentHash: ballot.contentHash,
-                    weights: WeightsJSON(ballot.weights), reason: ballot.reason))
-        case .cancelProposal(let id): self = .account(.cancelProposal(proposal: id))
-        case .claimDeposit(let id): self = .account(.claimDeposit(proposal: id))
-        case .claimStream(let id): self = .account(.claimStream(stream: id))
-        case .representation(let action):
-            self = .account(
-                .setRepresentatives(
-                    topic: Name(action.group), representatives: chain.list(action.representatives)))
-        case .executeProposal(let id): self = .account(.executeProposal(proposal: id))
-        case .signPetition(let signature):
-            self = .account(.signPetition(proposal: signature.proposal, kind: Name(signature.kind)))
-        case .account(let action): self = .rights(RightsActionJSON(action, chain))
-        case .staking(let action): self = .stake(StakeActionJSON(action, chain))
-        case .contract(let action): self = .contract(ContractActionJSON(action, chain))
-        case .token(let action): self = .token(TokenActionJSON(action, chain))
-        case .community(let action): self = .community(CommunityActionJSON(action, chain))
-        case .committee(let action): self = .committee(CommitteeActionJSON(action, chain))
-        case .misplaced(let decision): self.init(decision, chain)
-        }
-    }
 }
 
 extension Action {
@@ -151,13 +108,6 @@ extension ChainDescription {
                 place,
                 "invalid address: expected the prefix \(addressPrefix)1 and a valid checksum")
         }
-    }
-
-    func address(
-        _ json: Nullable<AddressJSON>, _ place: String
-    ) throws(IntentProblem) -> Address? {
-        guard let json = json.wrappedValue else { return nil }
-        return try address(json, place)
     }
 }
 

@@ -11,7 +11,7 @@ public enum ConditionJSON: Codable, Sendable {
         case treasuryAtLeast, heightAtMost, executed, unknown = "*"
     }
 
-    init(_ condition: ProposalCondition) {
+    init(_ condition: ProposalCondition, _ chain: ChainDescription) {
         switch condition {
         case .treasuryAtLeast(let asset, let amount):
             self = .treasuryAtLeast(asset: asset, amount: amount)
@@ -34,7 +34,7 @@ extension Encoder {
 }
 
 extension ProposalCondition {
-    init(_ json: ConditionJSON) throws(IntentProblem) {
+    init(_ json: ConditionJSON, _ chain: ChainDescription) throws(IntentProblem) {
         switch json {
         case .treasuryAtLeast(let asset, let amount):
             self = .treasuryAtLeast(asset: asset, amount: amount)

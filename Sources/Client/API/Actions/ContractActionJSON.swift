@@ -2,68 +2,7 @@ import Chain
 import Cryptography
 import Texts
 
-/// What an account asks for about contracts; in a proposal the treasury asks for it.
-public enum ContractActionJSON: Codable, Sendable {
-    case storeCode(image: BytesJSON)
-    case createContract(
-        code: Digest, keeper: Nullable<AddressJSON>, arguments: BytesJSON,
-        payments: [CallPaymentJSON], depositMax: Amount)
-    case callContract(
-        contract: AddressJSON, code: Nullable<Digest>, method: String, arguments: BytesJSON,
-        payments: [CallPaymentJSON], depositMax: Amount)
-    case migrateContract(
-        contract: AddressJSON, code: Digest, arguments: BytesJSON, depositMax: Amount)
-    case setKeeper(contract: AddressJSON, keeper: Nullable<AddressJSON>)
-
-    enum CodingKeys: String, CodingKey, CaseIterable {
-        case storeCode, createContract, callContract, migrateContract, setKeeper
-    }
-
-    init(_ action: ContractAction, _ chain: ChainDescription) {
-        let text = chain.text(_:)
-        switch action {
-        case .store(let image): self = .storeCode(image: BytesJSON(image))
-        case .create(let code, let keeper, let terms):
-            self = .createContract(
-                code: code, keeper: Nullable(keeper.map(text)),
-                arguments: BytesJSON(terms.arguments),
-                payments: terms.payments.map { CallPaymentJSON($0) }, depositMax: terms.depositMax)
-        case .call(let contract, let code, let method, let terms):
-            self = .callContract(
-                contract: text(contract), code: Nullable(code), method: method,
-                arguments: BytesJSON(terms.arguments),
-                payments: terms.payments.map { CallPaymentJSON($0) }, depositMax: terms.depositMax)
-        case .migrate(let contract, let code, let arguments, let depositMax):
-            self = .migrateContract(
-                contract: text(contract), code: code, arguments: BytesJSON(arguments),
-                depositMax: depositMax)
-        case .setKeeper(let contract, let keeper):
-            self = .setKeeper(contract: text(contract), keeper: Nullable(keeper.map(text)))
-        }
-    }
-
-    func value(_ chain: ChainDescription) throws(IntentProblem) -> ContractAction {
-        switch self {
-        case .storeCode(let image): .store(image: image.bytes)
-        case .createContract(let code, let keeper, let arguments, let payments, let most):
-            .create(
-                code: code, keeper: try chain.address(keeper, "keeper"),
-                CallTerms(
-                    arguments: arguments.bytes, payments: payments.map(\.value), depositMax: most))
-        case .callContract(let to, let code, let method, let arguments, let payments, let most):
-            .call(
-                try chain.address(to, "contract"), code: code.wrappedValue, method: method,
-                CallTerms(
-                    arguments: arguments.bytes, payments: payments.map(\.value), depositMax: most))
-        case .migrateContract(let contract, let code, let arguments, let depositMax):
-            .migrate(
-                try chain.address(contract, "contract"), code: code, arguments: arguments.bytes,
-                depositMax: depositMax)
-        case .setKeeper(let contract, let keeper):
-            .setKeeper(try chain.address(contract, "contract"), try chain.address(keeper, "keeper"))
-        }
-    }
-
+extension ContractActionJSON {
     /// What it runs, where it names the code.
     public var run: (code: Digest, method: String, arguments: [UInt8])? {
         switch self {
@@ -73,7 +12,7 @@ public enum ContractActionJSON: Codable, Sendable {
             (code, ContractInterface.migrateName, arguments.bytes)
         case .callContract(_, let code, let method, let arguments, _, _):
             code.wrappedValue.map { ($0, method, arguments.bytes) }
-        case .storeCode, .setKeeper: nil
+        default: nil
         }
     }
 }

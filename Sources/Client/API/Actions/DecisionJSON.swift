@@ -2,116 +2,7 @@ import Chain
 import Cryptography
 import Texts
 
-/// What only a proposal decides. All that the API says of a decision is in this file, but for its
-/// row in `GovernanceKinds`.
-public enum DecisionJSON: Codable, Sendable {
-    /// What is expected is null if it does not matter what the value replaces.
-    case setParameter(
-        name: String, value: ParameterValueJSON, expected: Nullable<ParameterValueJSON>,
-        text: String, expectedText: Nullable<String>)
-    case spend(payments: [PaymentJSON])
-    case stream(recipient: AddressJSON, asset: AssetID, schedule: ScheduleJSON)
-    case recallStream(stream: StreamID)
-    case createAsset(
-        name: String, symbol: String, decimals: UInt8, mintAuthority: String,
-        supply: [AllotmentJSON])
-    case mint(asset: AssetID, amount: Amount, recipient: AddressJSON)
-    case returnStake(escrow: EscrowID)
-    /// With both epochs 0, the window opens at execution and is measured in time.
-    case upgrade(name: String, version: Digest, firstEpoch: Epoch, lastEpoch: Epoch)
-    case cancelUpgrade(version: Digest)
-    /// The duration is in milliseconds.
-    case pause(module: Name<PausableModule>, duration: Number)
-    case resume(module: Name<PausableModule>)
-    case cancelQueued(proposal: ProposalID)
-    case pauseContract(contract: AddressJSON, duration: Number)
-    case resumeContract(contract: AddressJSON)
-    /// Here and in the next two cases, durations are milliseconds from execution.
-    case budget(manager: AddressJSON, asset: AssetID, amount: Amount, over: Number, expires: Number)
-    case grant(
-        recipient: AddressJSON, reviewer: AddressJSON, milestones: [MilestoneJSON], expires: Number)
-    case vesting(recipient: AddressJSON, amount: Amount, cliff: Number, over: Number)
-    case describe(name: String, statement: String, link: String)
-    /// A `term` is in milliseconds from the seating; 0 for no limit.
-    case appointCommittee(name: String, members: [AddressJSON], threshold: UInt8, term: Number)
-    case electCommittee(name: String, seats: UInt8, threshold: UInt8, term: Number)
-    case suspendCommittee(name: String)
-
-    enum CodingKeys: String, CodingKey, CaseIterable {
-        case setParameter, spend, stream, recallStream, createAsset, mint, returnStake, upgrade
-        case cancelUpgrade, pause, resume, cancelQueued, pauseContract, resumeContract
-        case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
-    }
-
-    func value(_ chain: ChainDescription) throws(IntentProblem) -> Decision {
-        switch self {
-        case .setParameter(let name, let value, let expected, _, _):
-            return .setParameter(
-                ParameterChange(
-                    name: name, value: ParameterValue(value),
-                    expected: expected.wrappedValue.map { ParameterValue($0) }))
-        case .spend(let payments): return .spend(try chain.spend(payments))
-        case .stream(let recipient, let asset, let schedule):
-            let recipient = try chain.address(recipient, "recipient")
-            let times = try at("schedule") { () throws(IntentProblem) in
-                try StreamSchedule(schedule)
-            }
-            return .stream(
-                schedule.isRelative
-                    ? StreamPlan(recipient: recipient, asset: asset, afterExecution: times)
-                    : StreamPlan(recipient: recipient, asset: asset, schedule: times))
-        case .recallStream(let stream): return .recallStream(stream)
-        case .createAsset(let name, let symbol, let decimals, let authority, let supply):
-            return .createAsset(
-                AssetCreation(
-                    name: name, asset: Asset(symbol: symbol, decimals: decimals),
-                    mintAuthority: try MintAuthority(named: authority),
-                    allotments: try chain.allotments(supply)))
-        case .mint(let asset, let amount, let recipient):
-            let recipient = try chain.address(recipient, "recipient")
-            return .mint(AssetMint(asset: asset, amount: amount, recipient: recipient))
-        case .returnStake(let escrow): return .returnStake(escrow)
-        case .upgrade(let name, let version, let first, let last):
-            return .upgrade(
-                UpgradePlan(name: name, version: version, firstEpoch: first, lastEpoch: last))
-        case .cancelUpgrade(let version): return .cancelUpgrade(version)
-        case .pause(let module, let duration):
-            return .pause(ModulePause(module: try module.known("module"), duration: duration.value))
-        case .resume(let module): return .resume(try module.known("module"))
-        case .cancelQueued(let proposal): return .cancelQueued(proposal)
-        case .pauseContract(let contract, let duration):
-            return .pauseContract(try chain.address(contract, "contract"), duration: duration.value)
-        case .resumeContract(let contract):
-            return .resumeContract(try chain.address(contract, "contract"))
-        case .budget(let manager, let asset, let amount, let over, let expires):
-            return .community(
-                .budget(
-                    manager: try chain.address(manager, "manager"),
-                    AssetBalance(asset: asset, amount: amount), over: over.value,
-                    lifetime: expires.value))
-        case .grant(let recipient, let reviewer, let milestones, let expires):
-            return .community(
-                .grant(
-                    recipient: try chain.address(recipient, "recipient"),
-                    reviewer: try chain.address(reviewer, "reviewer"), milestones.map(\.value),
-                    lifetime: expires.value))
-        case .vesting(let recipient, let amount, let cliff, let over):
-            let plan = VestingPlan(
-                recipient: try chain.address(recipient, "recipient"), amount: amount,
-                cliff: cliff.value, over: over.value)
-            return .community(.vesting(plan))
-        case .describe(let name, let text, let link):
-            return .community(.describe(PublicProfile(name: name, statement: text, link: link)))
-        case .appointCommittee(let name, let members, let threshold, let term):
-            let roster = try chain.roster(members, threshold)
-            return .committee(.appoint(Appointment(name: name, roster: roster, term: term.value)))
-        case .electCommittee(let name, let seats, let needed, let term):
-            let plan = ElectionPlan(name: name, seats: seats, threshold: needed, term: term.value)
-            return .committee(.elect(plan))
-        case .suspendCommittee(let name): return .committee(.suspend(name: name))
-        }
-    }
-
+extension DecisionJSON {
     /// Whether the stake that votes on it must have been there for a while.
     public var concernsTreasury: Bool {
         switch self {
@@ -122,64 +13,6 @@ public enum DecisionJSON: Codable, Sendable {
             .electCommittee, .suspendCommittee:
             false
         }
-    }
-}
-
-extension ActionJSON {
-    public init(_ decision: Decision, _ chain: ChainDescription) {
-        let json: DecisionJSON
-        switch decision {
-        case .setParameter(let change):
-            let id = ParameterID(name: change.name)
-            json = .setParameter(
-                name: change.name, value: ParameterValueJSON(change.value, id),
-                expected: Nullable(change.expected.map { ParameterValueJSON($0, id) }),
-                text: chain.text(of: change.value, id),
-                expectedText: Nullable(change.expected.map { chain.text(of: $0, id) }))
-        case .spend(let spend):
-            json = .spend(
-                payments: spend.payments.map {
-                    PaymentJSON(
-                        recipient: chain.text($0.recipient), asset: $0.asset, amount: $0.amount)
-                })
-        case .stream(let plan):
-            json = .stream(
-                recipient: chain.text(plan.recipient), asset: plan.asset,
-                schedule: ScheduleJSON(plan))
-        case .recallStream(let id): json = .recallStream(stream: id)
-        case .createAsset(let creation):
-            json = .createAsset(
-                name: creation.name, symbol: creation.asset.symbol,
-                decimals: creation.asset.decimals, mintAuthority: creation.mintAuthority.name,
-                supply: creation.allotments.map {
-                    AllotmentJSON(recipient: chain.text($0.recipient), amount: $0.amount)
-                })
-        case .mint(let mint):
-            json = .mint(
-                asset: mint.asset, amount: mint.amount, recipient: chain.text(mint.recipient))
-        case .upgrade(let plan):
-            json = .upgrade(
-                name: plan.name, version: plan.version, firstEpoch: plan.firstEpoch,
-                lastEpoch: plan.lastEpoch)
-        case .pause(let pause):
-            json = .pause(module: Name(pause.module), duration: Number(pause.duration))
-        case .resume(let module): json = .resume(module: Name(module))
-        case .cancelQueued(let id): json = .cancelQueued(proposal: id)
-        case .cancelUpgrade(let version): json = .cancelUpgrade(version: version)
-        case .returnStake(let escrow): json = .returnStake(escrow: escrow)
-        case .pauseContract(let contract, let duration):
-            json = .pauseContract(contract: chain.text(contract), duration: Number(duration))
-        case .resumeContract(let contract): json = .resumeContract(contract: chain.text(contract))
-        case .community(let decision): json = DecisionJSON(decision, chain)
-        case .committee(let decision): json = DecisionJSON(decision, chain)
-        case .contract(let action):
-            self = .contract(ContractActionJSON(action, chain))
-            return
-        case .misplaced(let action):
-            self = ActionJSON(action, chain)
-            return
-        }
-        self = .decision(json)
     }
 }
 
@@ -284,42 +117,25 @@ extension ActionSentences {
         }
     }
 
+    private func list(_ milestones: [MilestoneJSON]) -> String {
+        milestones.map {
+            "\(amount($0.amount, $0.asset)) for “\(line($0.label))”"
+                + ($0.after.value == 0 ? "" : " (not before \(period($0.after)))")
+        }.joined(separator: ", ")
+    }
+
+    /// Voters could read `24m` as months.
+    func period(_ span: Number) -> String {
+        let text = DurationText.print(span.value)
+        return text.hasSuffix("m") ? text + "in" : text
+    }
+
+    private func expiry(after lifetime: Number) -> String {
+        "Unspent funds return to the treasury after \(period(lifetime))."
+    }
+
     private func moment(after span: Number) -> String {
         span.value == 0 ? "execution" : "\(DurationText.print(span.value)) after execution"
-    }
-}
-
-// MARK: Parts
-
-public struct PaymentJSON: Codable, Sendable {
-    public let recipient: AddressJSON
-    public let asset: AssetID
-    public let amount: Amount
-}
-
-/// What an account gets of a new asset.
-public struct AllotmentJSON: Codable, Sendable {
-    public let recipient: AddressJSON
-    public let amount: Amount
-}
-
-extension ChainDescription {
-    fileprivate func spend(_ payments: [PaymentJSON]) throws(IntentProblem) -> TreasurySpend {
-        TreasurySpend(
-            payments: try payments.reading("payments") { json throws(IntentProblem) in
-                TreasuryPayment(
-                    recipient: try address(json.recipient, "recipient"), asset: json.asset,
-                    amount: json.amount)
-            })
-    }
-
-    fileprivate func allotments(
-        _ supply: [AllotmentJSON]
-    ) throws(IntentProblem) -> [AssetAllotment] {
-        try supply.reading("supply") { json throws(IntentProblem) in
-            AssetAllotment(
-                recipient: try address(json.recipient, "recipient"), amount: json.amount)
-        }
     }
 }
 
@@ -335,7 +151,7 @@ extension ScheduleJSON {
         }
     }
 
-    fileprivate var isRelative: Bool {
+    var isRelative: Bool {
         switch self {
         case .relativeLinear, .relativeTranches: true
         case .linear, .tranches, .unknown: false
@@ -360,29 +176,6 @@ extension StreamSchedule {
             )
         case .unknown(let fields):
             throw IntentProblem("kind", "unknown schedule `\(fields["kind"]?.plain ?? "")`")
-        }
-    }
-}
-
-extension MintAuthority {
-    fileprivate init(named name: String) throws(IntentProblem) {
-        let all = [MintAuthority.none, .governance]
-        guard let authority = all.first(where: { $0.name == name }) else {
-            throw IntentProblem(
-                "mintAuthority",
-                "`\(name)` is not one of " + all.map(\.name).joined(separator: ", "))
-        }
-        self = authority
-    }
-}
-
-extension ParameterValue {
-    fileprivate init(_ json: ParameterValueJSON) {
-        switch json {
-        case .number(let number): self = .integer(number.value)
-        case .digits(let digits): self = .integer(digits.value)
-        case .ratio(let ratio):
-            self = .ratio(numerator: ratio.numerator, denominator: ratio.denominator)
         }
     }
 }

@@ -1,104 +1,6 @@
 import Chain
 import Cryptography
 
-/// What an account asks for about stake and validators; commissions are in basis points. Release
-/// 0.1 left out the proofs that the secrets of consensus keys are known.
-public indirect enum StakeActionJSON: Codable, Sendable {
-    case createValidator(
-        consensusKey: PublicKey, proof: Nullable<Signature>, profile: ProfileJSON,
-        commission: UInt16, selfBond: Amount)
-    /// null leaves it.
-    case editValidator(profile: Nullable<ProfileJSON>, commission: Nullable<UInt16>)
-    case unjail
-    case leaveValidator
-    case rotateKey(consensusKey: PublicKey, proof: Nullable<Signature>)
-    case delegate(validator: AddressJSON, amount: Amount)
-    case undelegate(from: PlaceJSON, amount: StakeAmountJSON)
-    case cancelUnbonding(
-        validator: AddressJSON, exitEpoch: Epoch, origin: Nullable<OriginJSON>,
-        amount: StakeAmountJSON)
-    case redelegate(from: PlaceJSON, to: AddressJSON, amount: StakeAmountJSON)
-    case setStakeMode(validator: AddressJSON, mode: Name<StakeMode>)
-    case claimStake
-    case claimReturn(escrow: EscrowID)
-
-    enum CodingKeys: String, CodingKey, CaseIterable {
-        case createValidator, editValidator, unjail, leaveValidator, rotateKey, delegate, undelegate
-        case cancelUnbonding, redelegate, setStakeMode, claimStake, claimReturn
-    }
-
-    init(_ action: StakingAction, _ chain: ChainDescription) {
-        switch action {
-        case .createValidator(let draft):
-            self = .createValidator(
-                consensusKey: draft.consensusKey.key, proof: Nullable(draft.consensusKey.proof),
-                profile: ProfileJSON(draft.profile),
-                commission: draft.commission, selfBond: draft.selfBond)
-        case .editValidator(let edit):
-            self = .editValidator(
-                profile: Nullable(edit.profile.map { ProfileJSON($0) }),
-                commission: Nullable(edit.commission))
-        case .unjail: self = .unjail
-        case .leave: self = .leaveValidator
-        case .claim: self = .claimStake
-        case .claimReturn(let escrow): self = .claimReturn(escrow: escrow)
-        case .rotateKey(let key):
-            self = .rotateKey(consensusKey: key.key, proof: Nullable(key.proof))
-        case .delegate(let validator, let amount):
-            self = .delegate(validator: chain.text(validator), amount: amount)
-        case .undelegate(let place, let amount):
-            self = .undelegate(from: PlaceJSON(place, chain), amount: StakeAmountJSON(amount))
-        case .cancel(let bucket, let amount):
-            self = .cancelUnbonding(
-                validator: chain.text(bucket.validator), exitEpoch: bucket.exit,
-                origin: Nullable(bucket.origin.map { OriginJSON($0, chain) }),
-                amount: StakeAmountJSON(amount))
-        case .redelegate(let place, let validator, let amount):
-            self = .redelegate(
-                from: PlaceJSON(place, chain), to: chain.text(validator),
-                amount: StakeAmountJSON(amount))
-        case .setMode(let validator, let mode):
-            self = .setStakeMode(validator: chain.text(validator), mode: Name(mode))
-        }
-    }
-
-    func value(_ chain: ChainDescription) throws(IntentProblem) -> StakingAction {
-        switch self {
-        case .createValidator(let key, let proof, let profile, let commission, let selfBond):
-            return .createValidator(
-                ValidatorDraft(
-                    consensusKey: try ProvenKey(key, proof), profile: ValidatorProfile(profile),
-                    commission: commission, selfBond: selfBond))
-        case .editValidator(let profile, let commission):
-            return .editValidator(
-                ValidatorEdit(
-                    profile: profile.wrappedValue.map { ValidatorProfile($0) },
-                    commission: commission.wrappedValue))
-        case .unjail: return .unjail
-        case .leaveValidator: return .leave
-        case .rotateKey(let key, let proof): return .rotateKey(try ProvenKey(key, proof))
-        case .delegate(let validator, let amount):
-            return .delegate(validator: try chain.address(validator, "validator"), amount: amount)
-        case .undelegate(let place, let amount):
-            return .undelegate(from: try chain.place(place, "from"), amount: StakeAmount(amount))
-        case .cancelUnbonding(let validator, let exit, let origin, let amount):
-            let bucket = BucketID(
-                validator: try chain.address(validator, "validator"), exit: exit,
-                origin: try chain.origin(origin.wrappedValue, "origin"))
-            return .cancel(bucket, amount: StakeAmount(amount))
-        case .redelegate(let place, let validator, let amount):
-            return .redelegate(
-                from: try chain.place(place, "from"), to: try chain.address(validator, "to"),
-                amount: StakeAmount(amount))
-        case .setStakeMode(let validator, let mode):
-            return .setMode(
-                validator: try chain.address(validator, "validator"), try mode.known("mode"))
-        case .claimStake: return .claim
-        case .claimReturn(let escrow): return .claimReturn(escrow)
-        }
-    }
-}
-
 extension ActionSentences {
     func sentence(_ action: StakeActionJSON) -> String {
         switch action {
@@ -170,16 +72,6 @@ public struct PlaceJSON: Codable, Sendable {
     }
 }
 
-public struct OriginJSON: Codable, Sendable {
-    public let validator: AddressJSON
-    public let exitEpoch: Epoch
-
-    init(_ origin: StakeOrigin, _ chain: ChainDescription) {
-        validator = chain.text(origin.validator)
-        exitEpoch = origin.exit
-    }
-}
-
 /// A number of base units, or `all`.
 public struct StakeAmountJSON: TextForm, Hashable {
     public static var form: String { "an amount, or all" }
@@ -188,7 +80,7 @@ public struct StakeAmountJSON: TextForm, Hashable {
     /// nil for all.
     public let tokens: Amount?
 
-    init(_ amount: StakeAmount) {
+    init(_ amount: StakeAmount, _ chain: ChainDescription) {
         switch amount {
         case .all: tokens = nil
         case .tokens(let amount): tokens = amount
@@ -203,64 +95,18 @@ public struct StakeAmountJSON: TextForm, Hashable {
     public var formText: String { tokens?.formText ?? "all" }
 }
 
-public struct ProfileJSON: Codable, Sendable {
-    public let networkKey: PublicKey
-    public let endpoint: String
-    public let moniker: String
-    public let website: String
-    public let contact: String
-
-    init(_ profile: ValidatorProfile) {
-        networkKey = profile.networkKey
-        endpoint = profile.endpoint
-        moniker = profile.moniker
-        website = profile.website
-        contact = profile.contact
-    }
-}
-
-extension ChainDescription {
-    fileprivate func place(
-        _ json: PlaceJSON, _ place: String
-    ) throws(IntentProblem) -> StakePlace {
-        try at(place) { () throws(IntentProblem) in
-            let validator = try address(json.validator, "validator")
-            return try origin(json.origin, "origin").map {
-                .lot(LotID(validator: validator, origin: $0))
-            } ?? .pool(validator)
+extension StakePlace {
+    init(_ json: PlaceJSON, _ chain: ChainDescription) throws(IntentProblem) {
+        let validator = try chain.address(json.validator, "validator")
+        let origin = try at("origin") { () throws(IntentProblem) in
+            try json.origin.map { json throws(IntentProblem) in try StakeOrigin(json, chain) }
         }
-    }
-
-    fileprivate func origin(
-        _ json: OriginJSON?, _ place: String
-    ) throws(IntentProblem) -> StakeOrigin? {
-        guard let json else { return nil }
-        return try at(place) { () throws(IntentProblem) in
-            StakeOrigin(validator: try address(json.validator, "validator"), exit: json.exitEpoch)
-        }
-    }
-}
-
-extension ProvenKey {
-    fileprivate init(_ key: PublicKey, _ proof: Nullable<Signature>) throws(IntentProblem) {
-        guard let proof = proof.wrappedValue else {
-            throw IntentProblem(
-                "proof", "the field is missing: a proof of possession signed by the key")
-        }
-        self.init(key: key, proof: proof)
-    }
-}
-
-extension ValidatorProfile {
-    fileprivate init(_ json: ProfileJSON) {
-        self.init(
-            networkKey: json.networkKey, endpoint: json.endpoint, moniker: json.moniker,
-            website: json.website, contact: json.contact)
+        self = origin.map { .lot(LotID(validator: validator, origin: $0)) } ?? .pool(validator)
     }
 }
 
 extension StakeAmount {
-    fileprivate init(_ json: StakeAmountJSON) {
+    init(_ json: StakeAmountJSON, _ chain: ChainDescription) throws(IntentProblem) {
         self = json.tokens.map { .tokens($0) } ?? .all
     }
 }

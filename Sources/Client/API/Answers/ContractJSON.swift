@@ -93,19 +93,6 @@ public struct StorageEntryJSON: Codable, Sendable {
     }
 }
 
-/// Tokens that travel with a call.
-public struct CallPaymentJSON: Codable, Sendable {
-    public let asset: AssetID
-    public let amount: Amount
-
-    public init(_ payment: AssetBalance) {
-        asset = payment.asset
-        amount = payment.amount
-    }
-
-    public var value: AssetBalance { AssetBalance(asset: asset, amount: amount) }
-}
-
 /// A call of which the node keeps nothing.
 public struct ContractQueryJSON: Codable, Sendable {
     public static let bytesMax = 32 * 1_024

@@ -99,7 +99,7 @@ public struct RevisionJSON: Codable, Sendable {
         (time, timeMs) = revision.time.told
         (proposer, title, body) = (chain.text(content.proposer), content.title, content.body)
         actions = content.decisions.map { ActionJSON($0, chain) }
-        conditions = content.conditions.map { ConditionJSON($0) }
+        conditions = content.conditions.map { ConditionJSON($0, chain) }
         documents = revision.documents.map { DocumentJSON($0) }
         options = content.options.map { OptionJSON($0) }
     }

@@ -1,22 +1,6 @@
 import Chain
 import Cryptography
 
-/// A document of a proposal, as the chain knows it.
-public struct DocumentJSON: Codable, Hashable, Sendable {
-    public let name: String
-    /// In bytes.
-    public let length: UInt32
-    public let root: Digest
-
-    public init(_ document: Document) {
-        name = document.name
-        length = document.length
-        root = document.root
-    }
-
-    public var value: Document { Document(name: name, length: length, root: root) }
-}
-
 /// What all nodes are asked to keep; the deposit of new documents follows from it.
 public struct DocumentBytesJSON: Codable, Sendable {
     public let bytes: Number

@@ -93,13 +93,6 @@ public struct ElectionJSON: Codable, Sendable {
     }
 }
 
-/// A candidate's part of a ballot.
-public struct VoteShareJSON: Codable, Hashable, Sendable {
-    public let candidate: AddressJSON
-    /// In basis points.
-    public let weight: UInt16
-}
-
 extension ElectionTally {
     fileprivate func tied(withLastOf winners: [Int]) -> [Int] {
         guard let last = winners.last ?? leaders.last else { return [] }

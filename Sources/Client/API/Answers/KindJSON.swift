@@ -383,7 +383,7 @@ enum GovernanceKinds {
         case .contract(.setKeeper): "set-keeper"
         case .pauseContract: "pause-contract"
         case .resumeContract: "resume-contract"
-        case .community(let decision): decision.name
+        case .community(let decision): decision.actionType.rawValue
         case .committee(.appoint): "appoint"
         case .committee(.elect): "election"
         case .committee(.suspend): "suspend"

@@ -2,21 +2,6 @@ import Chain
 import Cryptography
 import Ledger
 
-/// Power by answer.
-public struct AmountsJSON: Codable, Sendable {
-    public let yes: Amount
-    public let no: Amount
-    public let abstain: Amount
-    public let veto: Amount
-
-    init(_ amounts: BallotAmounts) {
-        yes = Amount(amounts.yes)
-        no = Amount(amounts.no)
-        abstain = Amount(amounts.abstain)
-        veto = Amount(amounts.veto)
-    }
-}
-
 /// A threshold with whether it is reached.
 public struct ThresholdJSON: Codable, Hashable, Sendable {
     public let numerator: UInt32
@@ -224,7 +209,7 @@ public struct ProposalJSON: Codable, Sendable {
         totalPower = view.totalPower > 0 ? Amount(view.totalPower) : nil
         tally = TallyJSON(view)
         rules = RowJSON(view.row, endsEarly: proposal.vote?.endsEarly)
-        conditions = (content?.conditions ?? []).map { ConditionJSON($0) }
+        conditions = (content?.conditions ?? []).map { ConditionJSON($0, chain) }
         dryRun = view.dryRun.map { DryRunJSON($0, chain, dates) }
         petitions = PetitionsJSON(view)
         failure = proposal.failure.map { FailureJSON($0, chain, dates) }

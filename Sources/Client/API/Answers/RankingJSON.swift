@@ -1,19 +1,6 @@
 import Chain
 import Ledger
 
-/// An option of a ranked proposal.
-public struct OptionJSON: Codable, Sendable {
-    public let label: String
-    /// The option owns this many of the proposal's actions, after those of earlier options.
-    public let actionCount: UInt8
-
-    init(_ option: ProposalOption) {
-        (label, actionCount) = (option.label, option.actionCount)
-    }
-
-    public var value: ProposalOption { ProposalOption(label, actionCount: actionCount) }
-}
-
 /// The count of a ranked vote. Options are identified by their index, counted from 0.
 public struct RankedTallyJSON: Codable, Hashable, Sendable {
     /// The power that prefers the row to the column. The last row and column are `none`.

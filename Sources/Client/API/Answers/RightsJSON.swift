@@ -12,26 +12,6 @@ public struct WeightedKeyJSON: Codable, Sendable {
     public let weight: UInt32
 }
 
-public struct GuardiansJSON: Codable, Sendable {
-    public let accounts: [AddressJSON]
-    /// How many must agree.
-    public let needed: UInt8
-    public let delayMs: Number
-
-    init(_ guardians: Guardians, _ chain: ChainDescription) {
-        accounts = guardians.accounts.map(chain.text)
-        needed = guardians.needed
-        delayMs = Number(guardians.delay)
-    }
-
-    public func value(_ chain: ChainDescription) throws(IntentProblem) -> Guardians {
-        Guardians(
-            accounts: try accounts.reading("guardians.accounts") { text throws(IntentProblem) in
-                try chain.address(text, "")
-            }, needed: needed, delay: delayMs.value)
-    }
-}
-
 /// What the signers have planned without the guardians.
 public struct PlannedChangeJSON: Codable, Sendable {
     public let authority: AuthorityJSON

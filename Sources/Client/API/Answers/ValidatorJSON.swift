@@ -194,13 +194,3 @@ public struct EpochJSON: Codable, Sendable {
         self.endTime = endTime.map { TimeJSON($0) }
     }
 }
-
-extension VoteKind {
-    fileprivate var name: String {
-        switch self {
-        case .notarize: "notarize"
-        case .nullify: "nullify"
-        case .finalize: "finalize"
-        }
-    }
-}

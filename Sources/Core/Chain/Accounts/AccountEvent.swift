@@ -29,8 +29,7 @@ public struct AccountEvent: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         let tag = try reader.readULEB128()
         account = try reader.read()
-        guardians = try reader.readList(
-            limit: 2 * Guardians.counts.upperBound, minimumElementSize: 32)
+        guardians = try reader.readList(limit: Self.guardiansMax, minimumElementSize: 32)
         switch tag {
         case 0: step = .created(by: try reader.read())
         case 1: step = .planned(at: try reader.read())

@@ -1,14 +1,7 @@
 import Codec
 import Cryptography
 
-/// A key that may sign for an account. Keys are ordered as their encodings are.
-public enum AccountKey: CanonicalCodable, Hashable, Comparable, Sendable {
-    case ed25519(PublicKey)
-    /// Signs the sign bytes themselves, as a smart card does.
-    case p256(P256Key)
-    /// Signs them as the challenge of WebAuthn.
-    case passkey(P256Key)
-
+extension AccountKey: Comparable {
     public enum Kind: UInt8, CaseIterable, Sendable {
         case ed25519, p256, passkey
 
@@ -21,20 +14,11 @@ public enum AccountKey: CanonicalCodable, Hashable, Comparable, Sendable {
         }
     }
 
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        switch try reader.readULEB128() {
-        case 0: self = .ed25519(try reader.read())
-        case 1: self = .p256(try reader.read())
-        case 2: self = .passkey(try reader.read())
-        case let tag: throw .unknownTag(type: "AccountKey", tag: UInt64(tag))
-        }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .ed25519(let key): writer.write(Tag(0), key)
-        case .p256(let key): writer.write(Tag(1), key)
-        case .passkey(let key): writer.write(Tag(2), key)
+    public static func < (a: AccountKey, b: AccountKey) -> Bool {
+        switch (a, b) {
+        case (.ed25519(let a), .ed25519(let b)): a < b
+        case (.p256(let a), .p256(let b)), (.passkey(let a), .passkey(let b)): a < b
+        default: a.kind.rawValue < b.kind.rawValue
         }
     }
 

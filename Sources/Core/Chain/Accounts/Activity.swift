@@ -28,28 +28,13 @@ extension Event {
             .staking(.rewardsPaid):
             .rewards
         case .staking: .stake
-        case .governance(.stream), .governance(.asset): .transfers
+        case .governance(.streamCreated), .governance(.streamClaimed), .governance(.streamRecalled),
+            .governance(.assetCreated), .governance(.minted):
+            .transfers
         case .governance, .community(.profileChanged), .community(.commented), .community(.revised),
             .community(.optionWon), .committee:
             .votes
         case .community: .transfers
-        }
-    }
-}
-
-extension Action {
-    /// What its sender meant to do, whether or not it came to that.
-    public var activity: Activity {
-        switch self {
-        case .transfer, .claimStream, .contract, .token: .transfers
-        case .account: [.transfers, .keys]
-        case .community(let action): action.activity
-        case .staking(.claim): .rewards
-        case .staking: .stake
-        case .submitProposal, .addDeposit, .castBallot, .cancelProposal, .claimDeposit,
-            .representation, .executeProposal, .signPetition, .proposeWithDocuments, .committee,
-            .misplaced:
-            .votes
         }
     }
 }

@@ -1,31 +1,8 @@
 import Codec
 import Cryptography
 
-/// Accounts that can together give another one new signers (<doc:Accounts#Guardians>).
-public struct Guardians: CanonicalCodable, Hashable, Sendable {
-    public static let counts = 2...8
-
-    /// Ascending.
-    public let accounts: [Address]
-    public let needed: UInt8
-    /// In milliseconds of the chain's own time.
-    public let delay: UInt64
-
-    public init(accounts: [Address], needed: UInt8, delay: UInt64) {
-        self.accounts = accounts
-        self.needed = needed
-        self.delay = delay
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        accounts = try reader.readList(limit: Self.counts.upperBound, minimumElementSize: 32)
-        (needed, delay) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(accounts)
-        writer.write(needed, delay)
-    }
+extension Guardians {
+    public static let counts = 2...countMax
 
     /// Long enough for an owner to look, and short enough for one who has lost everything to wait.
     public static func delays(on kind: ChainKind) -> ClosedRange<UInt64> {
@@ -40,94 +17,13 @@ public struct Guardians: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// Who signs for an account, and who can bring it back.
-public struct Custody: CanonicalCodable, Hashable, Sendable {
-    public let signers: SignerSet
-    public let guardians: Guardians?
-
-    public init(_ signers: SignerSet, guardians: Guardians? = nil) {
-        self.signers = signers
-        self.guardians = guardians
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (signers, guardians) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(signers, guardians)
-    }
-
+extension Custody {
     /// A passkey ends with its domain, so that something else has to be there.
     public var hasPasskeysAlone: Bool { guardians == nil && signers.needsPasskey }
 }
 
 /// What the state keeps of an account that has changed its keys. Its times are the chain's own.
 public struct Rights: CanonicalCodable, Hashable, Sendable {
-    /// What the signers want without the guardians.
-    public struct Plan: CanonicalCodable, Hashable, Sendable {
-        public let custody: Custody
-        public let at: Timestamp
-
-        public init(_ custody: Custody, at: Timestamp) {
-            self.custody = custody
-            self.at = at
-        }
-
-        public init(from reader: inout ByteReader) throws(DecodeError) {
-            (custody, at) = try reader.read()
-        }
-
-        public func encode(into writer: inout ByteWriter) {
-            writer.write(custody, at)
-        }
-    }
-
-    /// What one guardian wants.
-    public struct Vote: CanonicalCodable, Hashable, Sendable {
-        public let guardian: Address
-        /// `SignerSet.hash`.
-        public let signers: Digest
-        /// It counts before this time.
-        public let until: Timestamp
-
-        public init(guardian: Address, signers: Digest, until: Timestamp) {
-            self.guardian = guardian
-            self.signers = signers
-            self.until = until
-        }
-
-        public init(from reader: inout ByteReader) throws(DecodeError) {
-            (guardian, signers, until) = try reader.read()
-        }
-
-        public func encode(into writer: inout ByteWriter) {
-            writer.write(guardian, signers, until)
-        }
-    }
-
-    /// What enough guardians want.
-    public struct Agreement: CanonicalCodable, Hashable, Sendable {
-        public let signers: SignerSet
-        public let at: Timestamp
-        /// It ends at its time instead of taking effect. Until then the signers can still take it.
-        public var isStopped: Bool
-
-        public init(_ signers: SignerSet, at: Timestamp, isStopped: Bool = false) {
-            self.signers = signers
-            self.at = at
-            self.isStopped = isStopped
-        }
-
-        public init(from reader: inout ByteReader) throws(DecodeError) {
-            (signers, at, isStopped) = try reader.read()
-        }
-
-        public func encode(into writer: inout ByteWriter) {
-            writer.write(signers, at, isStopped)
-        }
-    }
-
     public let custody: Custody
     public var planned: Plan?
     /// Ascending by guardian.

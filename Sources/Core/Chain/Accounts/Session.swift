@@ -3,9 +3,6 @@ import Cryptography
 
 /// A key that may do a few things for an account, for a while (<doc:Accounts#Session-keys>).
 public struct Session: CanonicalCodable, Hashable, Sendable {
-    public static let perAccountMax = 8
-    public static let assetsMax = 4
-
     /// A kind of action; its value is its bit in `may`.
     public enum Permission: UInt8, CaseIterable, Sendable {
         case vote = 1
@@ -70,29 +67,9 @@ public struct Session: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// What the state keeps of a session key.
-public struct SessionRecord: CanonicalCodable, Hashable, Sendable {
-    public var session: Session
-    /// Since 1970, in UTC.
-    private var day: UInt64 = 0
-    /// What left the account on that day, ascending by asset.
-    private var spent: [AssetBalance] = []
-
-    /// A grant can exchange the assets, and the day's count of the earlier ones stays.
-    private static let spentMax = 4 * Session.assetsMax
-
+extension SessionRecord {
     public init(_ session: Session) {
         self.session = session
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (session, day) = try reader.read()
-        spent = try reader.readList(limit: Self.spentMax, minimumElementSize: 16)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(session, day)
-        writer.writeList(spent)
     }
 
     /// What may still leave on the day of a time.

@@ -1,35 +1,7 @@
 import Codec
 import Cryptography
 
-/// One key of a set, and what its signature weighs.
-public struct Signer: CanonicalCodable, Hashable, Sendable {
-    public let key: AccountKey
-    public let weight: UInt32
-
-    public init(key: AccountKey, weight: UInt32 = 1) {
-        self.key = key
-        self.weight = weight
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (key, weight) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(key, weight)
-    }
-}
-
-/// Keys with weights, of which a threshold must sign (<doc:Accounts#Signers-and-multisig>).
-public struct SignerSet: CanonicalCodable, Hashable, Sendable {
-    public let keys: [Signer]
-    public let threshold: UInt32
-
-    public init(keys: [Signer], threshold: UInt32) {
-        self.keys = keys
-        self.threshold = threshold
-    }
-
+extension SignerSet {
     public init(_ key: AccountKey) {
         self.init(keys: [Signer(key: key)], threshold: 1)
     }
@@ -42,16 +14,6 @@ public struct SignerSet: CanonicalCodable, Hashable, Sendable {
     public init(_ keys: [WeightedKey], threshold: UInt32) {
         let signers = keys.map { Signer(key: .ed25519($0.key), weight: $0.weight) }
         self.init(keys: signers, threshold: threshold)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        keys = try reader.readList(limit: Authority.keysMax, minimumElementSize: 37)
-        threshold = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(keys)
-        writer.write(threshold)
     }
 
     /// What a guardian's vote remembers of the signers that it is for.

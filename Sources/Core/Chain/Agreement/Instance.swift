@@ -56,27 +56,3 @@ public struct Instance: Hashable, Sendable {
         return hasher.finalize()
     }
 }
-
-/// What the next block needs to know about its parent.
-public struct BlockSummary: CanonicalCodable, Hashable, Sendable {
-    public let hash: Digest
-    public let height: Height
-    /// The view in which the block was first proposed; zero for the block an epoch starts from.
-    public let view: View
-    public let timestamp: Timestamp
-
-    public init(hash: Digest, height: Height, view: View, timestamp: Timestamp) {
-        self.hash = hash
-        self.height = height
-        self.view = view
-        self.timestamp = timestamp
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (hash, height, view, timestamp) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(hash, height, view, timestamp)
-    }
-}

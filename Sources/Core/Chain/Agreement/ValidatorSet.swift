@@ -2,26 +2,6 @@ import Codec
 import Cryptography
 import Mutants
 
-/// One seat of a validator set.
-public struct Validator: CanonicalCodable, Hashable, Sendable {
-    public let key: PublicKey
-    /// At least 1.
-    public let power: UInt64
-
-    public init(key: PublicKey, power: UInt64) {
-        self.key = key
-        self.power = power
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (key, power) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(key, power)
-    }
-}
-
 /// Why a list of validators is not a set.
 public enum ValidatorSetError: Error, Equatable, Sendable {
     case empty

@@ -1,11 +1,7 @@
 import Codec
 import Cryptography
 
-public enum VoteKind: UInt8, CanonicalCodable, CaseIterable, Comparable, Sendable {
-    case notarize = 1
-    case nullify = 2
-    case finalize = 3
-
+extension VoteKind: Comparable {
     public static func < (a: VoteKind, b: VoteKind) -> Bool { a.rawValue < b.rawValue }
 }
 

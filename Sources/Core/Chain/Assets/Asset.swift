@@ -1,29 +1,7 @@
 import Codec
 
-/// What an asset is called and how its base units are shown.
-public struct Asset: CanonicalCodable, Hashable, Sendable {
-    public static let symbolBytesMax = 12
+extension Asset {
     public static let decimalsMax: UInt8 = 9
-
-    /// A letter and then letters or digits, all lower-case, 2 to 12 of them.
-    public let symbol: String
-    /// How many decimal places a whole token has; at most 9.
-    public let decimals: UInt8
-
-    public init(symbol: String, decimals: UInt8) {
-        self.symbol = symbol
-        self.decimals = decimals
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        symbol = try reader.readString(limit: Asset.symbolBytesMax)
-        decimals = try reader.readUInt8()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeString(symbol)
-        writer.write(decimals)
-    }
 
     /// What is wrong with the symbol or the decimals, or nil.
     public var problem: String? {

@@ -1,8 +1,6 @@
 import Codec
 
-/// An elected committee's waiting motions and suspensions (<doc:Committees#Oversight>). All times
-/// are in chain time.
-public struct CommitteeOversight: CanonicalCodable, Hashable, Sendable {
+extension CommitteeOversight {
     /// The share of all voting power that holds motions, or demands a ratification.
     public static let objectionShare = Ratio(3, 100)
     public static let suspensionLength = 60 * Milliseconds.day
@@ -11,33 +9,6 @@ public struct CommitteeOversight: CanonicalCodable, Hashable, Sendable {
 
     /// Suspensions that open within this time count as one for objectors.
     private static let rallyPeriod = Milliseconds.day
-    /// One for each day of the longest wait, and for the days on which it begins and ends.
-    private static let ralliesMax = 16
-
-    /// At most one for each open motion, oldest first.
-    public var waits: [MotionWait] = []
-    /// Of the suspensions that hold motions, the one that opened first.
-    public var hold: SuspensionVote?
-    /// The unfinished suspensions that objectors join, oldest first and at least a day apart.
-    public var rallies: [SuspensionVote] = []
-    public var suspendedUntil: Timestamp?
-
-    public init() {}
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        waits = try reader.readList(limit: Committee.queueMax, minimumElementSize: 32)
-        hold = try reader.readOptional()
-        rallies = try reader.readList(limit: Self.ralliesMax, minimumElementSize: 16)
-        suspendedUntil = try reader.readOptional()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(waits)
-        writer.writeOptional(hold)
-        writer.writeList(rallies)
-        writer.writeOptional(suspendedUntil)
-    }
-
     /// The voting power that reaches `objectionShare`; at least 1.
     public static func objectionPower(of totalPower: UInt64) -> UInt64 {
         let share = objectionShare
@@ -92,26 +63,11 @@ public struct CommitteeOversight: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// The time in which holders can object to an approved motion.
-public struct MotionWait: CanonicalCodable, Hashable, Sendable {
-    public let motion: MotionID
-    public let start: Timestamp
-    public let end: Timestamp
-    /// From when the motion needs a new wait, unless it is held.
-    public private(set) var lapse: Timestamp
-
+extension MotionWait {
     /// - Parameter delay: in milliseconds.
     public init(_ motion: MotionID, start: Timestamp, delay: UInt64) {
         (self.motion, self.start, end) = (motion, start, start.advanced(by: delay))
         lapse = end.advanced(by: delay)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (motion, start, end, lapse) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(motion, start, end, lapse)
     }
 
     /// Leaves the members one delay after a hold to run the motion.
@@ -120,23 +76,7 @@ public struct MotionWait: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// A vote on suspending a committee.
-public struct SuspensionVote: CanonicalCodable, Hashable, Sendable {
-    public let proposal: ProposalID
-    public let openedAt: Timestamp
-
-    public init(proposal: ProposalID, openedAt: Timestamp) {
-        (self.proposal, self.openedAt) = (proposal, openedAt)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (proposal, openedAt) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(proposal, openedAt)
-    }
-
+extension SuspensionVote {
     /// Whether enough Yes votes hold the motion. A later vote cannot, so holds do not add up.
     public func covers(_ wait: MotionWait) -> Bool { openedAt < wait.end }
 }

@@ -3,9 +3,6 @@ import Cryptography
 
 /// What members review, approve by its hash, and execute.
 public struct MotionContent: CanonicalCodable, Hashable, Sendable {
-    /// Clients use the title as the memo of the transaction that executes the motion.
-    public static let titleBytesMax = Limits.memoBytesMax
-
     public let committee: Address
     public let title: String
     public let actions: [Action]
@@ -19,7 +16,8 @@ public struct MotionContent: CanonicalCodable, Hashable, Sendable {
         title = try reader.readString(limit: Self.titleBytesMax)
         var actions: [Action] = []
         for _ in 0..<(try reader.readLength(limit: Limits.transactionActionsMax)) {
-            actions.append(try Action(from: &reader, mayOpenMotion: false))
+            try reader.refuse(ActionType.withActions)
+            actions.append(try Action(from: &reader))
         }
         self.actions = actions
     }

@@ -1,37 +1,7 @@
 import Codec
 import Cryptography
 
-/// The part that a vote plays in the oversight of committees, decided when it opens. It has its own
-/// record, because released clients must still decode the proposal.
-public enum OversightRole: CanonicalCodable, Hashable, Sendable {
-    case appointment
-    case election(isRegular: Bool, ratification: ProposalID?)
-    case ratification(election: ProposalID)
-    case suspension(committee: Address)
-    /// It only recalls streams of suspended committees.
-    case recall
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        switch try reader.readULEB128() {
-        case 0: self = .appointment
-        case 1: self = .election(isRegular: try reader.read(), ratification: try reader.read())
-        case 2: self = .ratification(election: try reader.read())
-        case 3: self = .suspension(committee: try reader.read())
-        case 4: self = .recall
-        case let tag: throw .unknownTag(type: "OversightRole", tag: UInt64(tag))
-        }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .appointment: writer.write(Tag(0))
-        case .election(let isRegular, let id): writer.write(Tag(1), isRegular, id)
-        case .ratification(let election): writer.write(Tag(2), election)
-        case .suspension(let committee): writer.write(Tag(3), committee)
-        case .recall: writer.write(Tag(4))
-        }
-    }
-
+extension OversightRole {
     /// A third of the votes must not keep a captured committee or its budget, or turn an objection
     /// to a regular election into a veto.
     public func countsVetoAsNo(in proposal: Proposal) -> Bool {

@@ -1,42 +1,15 @@
 import Codec
 import Cryptography
 
-/// An invitation's number, counted from 1 and never reused.
-public struct InvitationID: Quantity {
+extension InvitationID {
     public static let moduleID: UInt16 = 9
-
-    public let value: UInt64
-
-    public init(_ value: UInt64) {
-        self.value = value
-    }
 
     /// Holds the funds, and pays the fee of the transaction that accepts them.
     public var account: Address { Address(module: Self.moduleID, number: value) }
 }
 
-/// Tokens that the holder of a one-time key can move to an account of their choice.
-public struct Invitation: CanonicalCodable, Hashable, Sendable {
+extension Invitation {
     public static let lifetimeMax = 180 * Milliseconds.day
-
-    public let funder: Address
-    public let key: PublicKey
-    /// In chain time.
-    public let expiry: Timestamp
-
-    public init(funder: Address, key: PublicKey, expiry: Timestamp) {
-        self.funder = funder
-        self.key = key
-        self.expiry = expiry
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (funder, key, expiry) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(funder, key, expiry)
-    }
 }
 
 extension Transaction {

@@ -1,31 +1,6 @@
 import Codec
 
-/// How an account or the community describes itself. Names are labels, not identifiers.
-public struct PublicProfile: CanonicalCodable, Hashable, Sendable {
-    public static let nameBytesMax = 64
-    public static let statementBytesMax = 1_024
-    public static let linkBytesMax = 128
-
-    public var name: String
-    public var statement: String
-    public var link: String
-
-    public init(name: String = "", statement: String = "", link: String = "") {
-        self.name = name
-        self.statement = statement
-        self.link = link
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        name = try reader.readString(limit: Self.nameBytesMax)
-        statement = try reader.readString(limit: Self.statementBytesMax)
-        link = try reader.readString(limit: Self.linkBytesMax)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        for text in [name, statement, link] { writer.writeString(text) }
-    }
-
+extension PublicProfile {
     public var isEmpty: Bool { name.isEmpty && statement.isEmpty && link.isEmpty }
 
     /// The first invalid field, and what it must be.

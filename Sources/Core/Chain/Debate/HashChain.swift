@@ -10,28 +10,11 @@ public protocol HashChainEntry: CanonicalCodable, Hashable, Sendable {
     var hash: Digest { get }
 }
 
-/// The length of a list and the hash of its last entry, which authenticate the whole list.
-public struct HashChain: CanonicalCodable, Hashable, Sendable {
-    public let count: UInt64
-    public let hash: Digest
-
+extension HashChain {
     public static let empty = HashChain(count: 0, hash: .zero)
-
-    public init(count: UInt64, hash: Digest) {
-        self.count = count
-        self.hash = hash
-    }
 
     public init(through entry: some HashChainEntry) {
         self.init(count: entry.number, hash: entry.hash)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (count, hash) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(count, hash)
     }
 
     /// Whether these are the list's latest entries, newest first, unaltered and without gaps.

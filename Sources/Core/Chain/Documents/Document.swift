@@ -1,39 +1,11 @@
 import Codec
 import Cryptography
 
-/// A file that belongs to a proposal, as the chain knows it (<doc:Governance#Documents>).
-///
-/// The chain never has its bytes and never asks whether anybody has them, so that nothing about a
-/// document can stop or split it.
-public struct Document: CanonicalCodable, Hashable, Sendable {
-    public static let nameBytesMax = 64
-    /// Of one proposal.
-    public static let countMax = 8
+extension Document {
     /// Of all documents of one proposal together.
     public static let bytesMax: UInt64 = 10 * 1024 * 1024
     /// Of each chunk but the last, which has what is left.
     public static let chunkBytes = 256 * 1024
-
-    public let name: String
-    public let length: UInt32
-    /// The Merkle root over the digests of its chunks.
-    public let root: Digest
-
-    public init(name: String, length: UInt32, root: Digest) {
-        self.name = name
-        self.length = length
-        self.root = root
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        name = try reader.readString(limit: Document.nameBytesMax)
-        (length, root) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeString(name)
-        writer.write(length, root)
-    }
 
     public var chunkCount: UInt32 {
         UInt32((UInt64(length) + UInt64(Document.chunkBytes) - 1) / UInt64(Document.chunkBytes))
@@ -81,28 +53,6 @@ extension [Document] {
             guard document.length > 0 else { throw .documentEmpty(document.name) }
         }
         guard bytes <= Document.bytesMax else { throw .documentsTooLarge(bytes: bytes) }
-    }
-}
-
-/// The documents of a proposal, as the state keeps them.
-public struct ProposalDocuments: CanonicalCodable, Hashable, Sendable {
-    public let documents: [Document]
-    /// What they added to the required deposit when they were submitted.
-    public let deposit: Amount
-
-    public init(documents: [Document], deposit: Amount) {
-        self.documents = documents
-        self.deposit = deposit
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        documents = try .read(from: &reader)
-        deposit = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(documents)
-        writer.write(deposit)
     }
 }
 

@@ -24,22 +24,7 @@ public struct VoteShare<Identifier: CanonicalCodable & Hashable & Sendable>: Can
     }
 }
 
-/// How a ballot divides its power among candidates.
-public struct Allocation: CanonicalCodable, Hashable, Sendable {
-    public let shares: [VoteShare<UInt8>]
-
-    public init(_ shares: [VoteShare<UInt8>]) {
-        self.shares = shares
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        shares = try reader.readList(limit: Roster.membersMax, minimumElementSize: 3)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(shares)
-    }
-
+extension Allocation {
     /// Whether it divides 10,000 basis points among distinct candidates, at most one per seat.
     public func fits(_ tally: ElectionTally) -> Bool {
         shares.count <= tally.seats && Set(shares.map(\.candidate)).count == shares.count
@@ -58,35 +43,5 @@ public struct Allocation: CanonicalCodable, Hashable, Sendable {
         let weights = shares.map(\.weight)
         if let largest = weights.max().flatMap(weights.firstIndex) { parts[largest] += rest }
         return parts
-    }
-}
-
-/// A ballot for candidates, which counts as Yes. No, Abstain and Veto use `BallotCast`.
-public struct AllocationCast: CanonicalCodable, Hashable, Sendable {
-    public let proposal: ProposalID
-    public let contentHash: Digest
-    /// The hash of the final `CandidateList`.
-    public let candidatesHash: Digest
-    public let shares: [VoteShare<Address>]
-    public let reason: String
-
-    public init(
-        proposal: ProposalID, contentHash: Digest, candidatesHash: Digest,
-        shares: [VoteShare<Address>], reason: String = ""
-    ) {
-        (self.proposal, self.contentHash) = (proposal, contentHash)
-        (self.candidatesHash, self.shares, self.reason) = (candidatesHash, shares, reason)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (proposal, contentHash, candidatesHash) = try reader.read()
-        shares = try reader.readList(limit: Roster.membersMax, minimumElementSize: 34)
-        reason = try reader.readString(limit: BallotCast.reasonBytesMax)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(proposal, contentHash, candidatesHash)
-        writer.writeList(shares)
-        writer.writeString(reason)
     }
 }

@@ -15,25 +15,6 @@ public struct GenesisProblem: Error, Hashable, Sendable, CustomStringConvertible
     public var description: String { path.isEmpty ? message : "\(path): \(message)" }
 }
 
-/// An amount of one asset.
-public struct AssetBalance: CanonicalCodable, Hashable, Sendable {
-    public let asset: AssetID
-    public let amount: Amount
-
-    public init(asset: AssetID = .native, amount: Amount) {
-        self.asset = asset
-        self.amount = amount
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (asset, amount) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(asset, amount)
-    }
-}
-
 /// An account that has something from the first block on.
 public struct GenesisAccount: CanonicalCodable, Hashable, Sendable {
     public static let nameBytesMax = 32
@@ -114,7 +95,6 @@ public struct GenesisDelegation: CanonicalCodable, Hashable, Sendable {
 ///
 /// A decoded or parsed genesis has the right form and nothing more: `check` says what is wrong.
 public struct Genesis: CanonicalCodable, Hashable, Sendable {
-    public static let prefixBytesMax = 16
     /// 100,000 members, and room for operators and committees. Invitations count as accounts.
     public static let accountsMax = 101_000
     public static let delegationsMax = 100_000

@@ -5,8 +5,6 @@ import Cryptography
 /// strangers can exchange. Its signatures bind the chain's name, since the genesis hash is not
 /// known yet.
 public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
-    public static let endpointBytesMax = 128
-    public static let monikerBytesMax = 64
     public static let commissionMax: UInt16 = 10_000
     /// So many times the self-bond count in elections, the bond itself among them.
     public static let backingMax: UInt64 = 20

@@ -1,29 +1,8 @@
 import Codec
 import Cryptography
 
-/// Power by answer: of one ballot, or of all ballots of a proposal.
-public struct BallotAmounts: CanonicalCodable, Hashable, Sendable {
-    public var yes: UInt64
-    public var no: UInt64
-    public var abstain: UInt64
-    public var veto: UInt64
-
-    public init(yes: UInt64 = 0, no: UInt64 = 0, abstain: UInt64 = 0, veto: UInt64 = 0) {
-        self.yes = yes
-        self.no = no
-        self.abstain = abstain
-        self.veto = veto
-    }
-
+extension BallotAmounts {
     public static let zero = BallotAmounts()
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (yes, no, abstain, veto) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(yes, no, abstain, veto)
-    }
 
     /// Y + N + A + V.
     public var cast: UInt128 { nonAbstaining + UInt128(abstain) }
@@ -80,60 +59,8 @@ public struct Ballot: CanonicalCodable, Hashable, Sendable {
     public var power: UInt64 { own + received }
 }
 
-/// How a ballot splits its power, in basis points that sum to 10,000.
-public struct BallotWeights: CanonicalCodable, Hashable, Sendable {
-    public let yes: UInt16
-    public let no: UInt16
-    public let abstain: UInt16
-    public let veto: UInt16
-
-    public init(yes: UInt16 = 0, no: UInt16 = 0, abstain: UInt16 = 0, veto: UInt16 = 0) {
-        self.yes = yes
-        self.no = no
-        self.abstain = abstain
-        self.veto = veto
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (yes, no, abstain, veto) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(yes, no, abstain, veto)
-    }
-
+extension BallotWeights {
     public var sum: UInt32 { UInt32(yes) + UInt32(no) + UInt32(abstain) + UInt32(veto) }
 
     public var isComplete: Bool { sum == 10_000 }
-}
-
-/// A holder's answer to a proposal; the latest one of an account counts.
-public struct BallotCast: CanonicalCodable, Hashable, Sendable {
-    /// 280 characters of at most four UTF-8 bytes.
-    public static let reasonBytesMax = 1_120
-
-    public let proposal: ProposalID
-    /// The hash of what the voter read.
-    public let contentHash: Digest
-    public let weights: BallotWeights
-    public let reason: String
-
-    public init(
-        proposal: ProposalID, contentHash: Digest, weights: BallotWeights, reason: String = ""
-    ) {
-        self.proposal = proposal
-        self.contentHash = contentHash
-        self.weights = weights
-        self.reason = reason
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (proposal, contentHash, weights) = try reader.read()
-        reason = try reader.readString(limit: BallotCast.reasonBytesMax)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(proposal, contentHash, weights)
-        writer.writeString(reason)
-    }
 }

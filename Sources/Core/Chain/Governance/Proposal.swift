@@ -1,36 +1,7 @@
 import Codec
 import Cryptography
 
-/// Where a proposal stands, as people are told (<doc:Governance#Proposal-lifecycle>).
-///
-/// (draft →) deposit → voting → queued → executed; the others are ends too.
-public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable {
-    case deposit = 0
-    case voting = 1
-    case queued = 2
-    case executed = 3
-    case expired = 4
-    case rejected = 5
-    case vetoed = 6
-    case failed = 7
-    case cancelled = 8
-    case draft = 9
-
-    public var name: String {
-        switch self {
-        case .draft: "draft"
-        case .deposit: "deposit"
-        case .voting: "voting"
-        case .queued: "queued"
-        case .executed: "executed"
-        case .expired: "expired"
-        case .rejected: "rejected"
-        case .vetoed: "vetoed"
-        case .failed: "failed"
-        case .cancelled: "cancelled"
-        }
-    }
-
+extension ProposalStatus {
     public init?(name: String) {
         guard let status = ProposalStatus.allCases.first(where: { $0.name == name }) else {
             return nil
@@ -46,40 +17,7 @@ public enum ProposalStatus: UInt8, CanonicalCodable, CaseIterable, Hashable, Sen
     }
 }
 
-/// What the decisions of a proposal are about; a proposal has one group.
-public enum TopicGroup: UInt8, CanonicalCodable, CaseIterable, Hashable, Sendable {
-    case general = 0
-    case treasury = 1
-    case `protocol` = 2
-    case people = 3
-
-    public var name: String {
-        switch self {
-        case .general: "default"
-        case .treasury: "treasury"
-        case .protocol: "protocol"
-        case .people: "people"
-        }
-    }
-}
-
-/// Where a proposal stands, with what is true only there. The deposit stage has two phases:
-/// money is missing, or a place is.
-public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
-    /// Next: `collecting` or `waiting` at `until`; cancelled.
-    case draft(revisableUntil: Timestamp, until: Timestamp)
-    /// Next: `waiting` when the deposit is met; expired at `until`; cancelled.
-    case collecting(until: Timestamp)
-    /// Next: `voting`; `collecting` if the deposit rose; expired at `until`; cancelled.
-    case waiting(until: Timestamp)
-    /// Next: `queued`, rejected or vetoed at the vote's end; cancelled.
-    case voting
-    /// Next: executed or expired in the first block at or after `eta`, or later if the execution
-    /// fails at first; failed if it goes on failing; `voting` or cancelled by a petition; cancelled
-    /// by another decision.
-    case queued(eta: Timestamp)
-    case ended(ProposalStatus)
-
+extension ProposalPhase {
     public var status: ProposalStatus {
         switch self {
         case .draft: .draft
@@ -89,72 +27,9 @@ public enum ProposalPhase: CanonicalCodable, Hashable, Sendable {
         case .ended(let status): status
         }
     }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        switch try reader.readULEB128() {
-        case 0: self = .collecting(until: try reader.read())
-        case 1: self = .waiting(until: try reader.read())
-        case 2: self = .voting
-        case 3: self = .queued(eta: try reader.read())
-        case 4: self = .ended(try reader.read())
-        case 5: self = try reader.read(Self.draft)
-        case let tag: throw .unknownTag(type: "ProposalPhase", tag: UInt64(tag))
-        }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .collecting(let until): writer.write(Tag(0), until)
-        case .waiting(let until): writer.write(Tag(1), until)
-        case .voting: writer.writeULEB128(2)
-        case .queued(let eta): writer.write(Tag(3), eta)
-        case .ended(let status): writer.write(Tag(4), status)
-        case .draft(let revisable, let until): writer.write(Tag(5), revisable, until)
-        }
-    }
 }
 
-/// What a depositor may get back.
-public enum DepositRefund: UInt8, CanonicalCodable, Hashable, Sendable {
-    /// Nothing yet: the proposal lives.
-    case held = 0
-    case all = 1
-    /// A fifth went to the treasury, because the quorum was not met or a draft was withdrawn.
-    case fourFifths = 2
-    /// Nothing ever: the deposits were destroyed.
-    case none = 3
-}
-
-/// The money behind a proposal; each depositor's part is a record of its own.
-public struct ProposalDeposit: CanonicalCodable, Hashable, Sendable {
-    public var required: Amount
-    /// What was deposited, whatever became of it.
-    public var sum: Amount
-    /// What of it is still in the escrow.
-    public var escrowed: Amount
-    /// How many records of depositors there are.
-    public var depositors: UInt16
-    public var refund: DepositRefund
-
-    public init(
-        required: Amount, sum: Amount, escrowed: Amount, depositors: UInt16,
-        refund: DepositRefund = .held
-    ) {
-        self.required = required
-        self.sum = sum
-        self.escrowed = escrowed
-        self.depositors = depositors
-        self.refund = refund
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (required, sum, escrowed, depositors, refund) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(required, sum, escrowed, depositors, refund)
-    }
-
+extension ProposalDeposit {
     public var missing: Amount { required.subtracting(sum) ?? .zero }
 }
 
@@ -306,29 +181,8 @@ public struct ProposalStep: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// What is left of a vote once its ballots are gone.
-public struct ProposalOutcome: CanonicalCodable, Hashable, Sendable {
-    public let tally: BallotAmounts
-    public let totalPower: UInt64
-
-    public init(tally: BallotAmounts, totalPower: UInt64) {
-        self.tally = tally
-        self.totalPower = totalPower
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (tally, totalPower) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(tally, totalPower)
-    }
-}
-
 /// The record of a proposal; its content and its deposits and ballots have records of their own.
 public struct Proposal: CanonicalCodable, Hashable, Sendable {
-    public static let stepsMax = 16
-
     public let id: ProposalID
     public let proposer: Address
     public var contentHash: Digest

@@ -1,50 +1,10 @@
 import Codec
 import Cryptography
 
-/// Who votes with a part of somebody's stake while that somebody does not vote.
-public struct Representative: CanonicalCodable, Hashable, Sendable {
-    public let account: Address
-    /// In basis points of the stake.
-    public let weight: UInt16
-
-    public init(account: Address, weight: UInt16) {
-        self.account = account
-        self.weight = weight
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (account, weight) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(account, weight)
-    }
-}
-
-/// The representatives of one account for one group of topics. What their weights leave of 10,000
-/// stays with the account.
-public struct RepresentativeList: CanonicalCodable, Hashable, Sendable {
+extension RepresentativeList {
     /// What an account may name.
     public static let countMax = 4
     public static let weightMax: UInt32 = 10_000
-    /// What decodes, so that a list that is somewhat too long is refused with a reason.
-    static let decodedMax = 64
-
-    public let entries: [Representative]
-
-    public init(_ entries: [Representative] = []) {
-        self.entries = entries
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        entries = try reader.readList(
-            limit: RepresentativeList.decodedMax, minimumElementSize: 34)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(entries)
-    }
-
     /// The sum of the weights.
     public var sum: UInt32 { entries.reduce(0) { $0 + UInt32($1.weight) } }
 
@@ -53,24 +13,10 @@ public struct RepresentativeList: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// Names the representatives of the sender for a group of topics, in place of those before.
-///
-/// An empty list names none.
-public struct RepresentationAction: CanonicalCodable, Hashable, Sendable {
-    public let group: TopicGroup
-    public let representatives: RepresentativeList
-
+extension RepresentationAction {
     public init(group: TopicGroup, representatives: [Representative]) {
         self.group = group
         self.representatives = RepresentativeList(representatives)
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (group, representatives) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(group, representatives)
     }
 }
 
@@ -104,25 +50,6 @@ public struct RepresentativeTable: CanonicalCodable, Hashable, Sendable {
     public var isEmpty: Bool { lists.allSatisfy { $0.entries.isEmpty } }
 }
 
-/// A place in one of its generations: what shares are counted by.
-public struct ShareKey: CanonicalCodable, Hashable, Sendable {
-    public let place: StakePlace
-    public let generation: UInt64
-
-    public init(place: StakePlace, generation: UInt64) {
-        self.place = place
-        self.generation = generation
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (place, generation) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(place, generation)
-    }
-}
-
 /// The shares of one place that a representative was lent, by all who named it.
 public struct ReceivedShares: CanonicalCodable, Hashable, Sendable {
     public var shares: UInt128
@@ -142,25 +69,6 @@ public struct ReceivedShares: CanonicalCodable, Hashable, Sendable {
 
     public func encode(into writer: inout ByteWriter) {
         writer.write(shares, slot ?? .max)
-    }
-}
-
-/// What a slot of a representative had at some height; no shares if it was empty.
-public struct ReceivedTrace: CanonicalCodable, Hashable, Sendable {
-    public let key: ShareKey
-    public let shares: UInt128
-
-    public init(key: ShareKey, shares: UInt128) {
-        self.key = key
-        self.shares = shares
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (key, shares) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(key, shares)
     }
 }
 

@@ -1,34 +1,7 @@
 import Codec
 
-/// The row of rules under which a proposal is decided, by rank: the proposal's track is that of its
-/// highest-ranked action (<doc:Governance#Tracks>).
-public enum Track: UInt8, CanonicalCodable, CaseIterable, Comparable, Hashable, Sendable {
-    case text = 0
-    case fast = 1
-    case spendSmall = 2
-    case spendMedium = 3
-    case spendLarge = 4
-    case parameter = 5
-    case people = 6
-    case `protocol` = 7
-    case constitution = 8
-
+extension Track: Comparable {
     public static func < (a: Track, b: Track) -> Bool { a.rawValue < b.rawValue }
-
-    /// As people read it: `spend-S`.
-    public var name: String {
-        switch self {
-        case .text: "text"
-        case .fast: "fast"
-        case .spendSmall: "spend-S"
-        case .spendMedium: "spend-M"
-        case .spendLarge: "spend-L"
-        case .parameter: "param"
-        case .people: "people"
-        case .protocol: "protocol"
-        case .constitution: "constitution"
-        }
-    }
 
     /// As the names of its parameters begin: `gov.spendSmallDelay`.
     public var parameterPrefix: String {
@@ -80,46 +53,7 @@ public enum TrackComponent: UInt8, CaseIterable, Hashable, Sendable {
     }
 }
 
-/// A row of the table of tracks with the values that hold now. A proposal freezes its own at
-/// opening.
-public struct TrackRow: CanonicalCodable, Hashable, Sendable {
-    /// In multiples of the base.
-    public var deposit: UInt64
-    /// Milliseconds.
-    public var period: UInt64
-    /// Milliseconds.
-    public var confirm: UInt64
-    public var quorum: Ratio
-    public var approve: Ratio
-    public var minYes: Ratio
-    /// Milliseconds.
-    public var delay: UInt64
-    public var places: UInt64
-
-    public init(
-        deposit: UInt64, period: UInt64, confirm: UInt64, quorum: Ratio, approve: Ratio,
-        minYes: Ratio, delay: UInt64, places: UInt64
-    ) {
-        self.deposit = deposit
-        self.period = period
-        self.confirm = confirm
-        self.quorum = quorum
-        self.approve = approve
-        self.minYes = minYes
-        self.delay = delay
-        self.places = places
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (deposit, period, confirm, quorum) = try reader.read()
-        (approve, minYes, delay, places) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(deposit, period, confirm, quorum)
-        writer.write(approve, minYes, delay, places)
-    }
-
+extension TrackRow {
     /// The strictest of two rows, component by component.
     public func strictest(_ other: TrackRow) -> TrackRow {
         TrackRow(

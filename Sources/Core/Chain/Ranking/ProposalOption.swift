@@ -1,29 +1,8 @@
 import Codec
 
-/// An option of a ranked proposal (<doc:Community#Ranked-proposals>).
-public struct ProposalOption: CanonicalCodable, Hashable, Sendable {
-    public static let counts = 2...8
-    public static let labelBytesMax = 64
+extension ProposalOption {
+    public static let counts = 2...countMax
     private static let reserved = ["none", "rest"] + (1...counts.upperBound).map { "#\($0)" }
-
-    public let label: String
-    /// Each option owns this many of the proposal's decisions, after those of earlier options.
-    public let actionCount: UInt8
-
-    public init(_ label: String, actionCount: UInt8 = 0) {
-        self.label = label
-        self.actionCount = actionCount
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        label = try reader.readString(limit: Self.labelBytesMax)
-        actionCount = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeString(label)
-        writer.write(actionCount)
-    }
 
     /// Only ASCII is folded, because Unicode tables change between library versions.
     fileprivate var foldedLabel: [UInt8] {

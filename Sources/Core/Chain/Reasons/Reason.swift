@@ -6,7 +6,6 @@ import Codec
 /// those of another language, and no word that is chosen otherwise splits a chain. The words are in
 /// the target `Texts`, in `Sentences`.
 public struct Reason: CanonicalCodable, Hashable, Sendable {
-    public static let codeBytesMax = 64
     public static let factsMax = 8
 
     /// The area and what is wrong there, as in `bank.insufficient_funds`. It never changes.

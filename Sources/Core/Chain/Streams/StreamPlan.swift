@@ -1,14 +1,7 @@
 import Codec
 import Cryptography
 
-/// A stream's number, counted from 1.
-public struct StreamID: Quantity {
-    public let value: UInt64
-
-    public init(_ value: UInt64) {
-        self.value = value
-    }
-
+extension StreamID {
     /// The account that holds what the stream has not paid yet: no key signs for it, and nothing
     /// but claims and a recall moves what it has.
     public var account: Address { Address(module: StreamID.moduleID, number: value) }
@@ -17,60 +10,9 @@ public struct StreamID: Quantity {
     public static let moduleID: UInt16 = 6
 }
 
-/// A part of a stream that is due from a time on.
-public struct StreamTranche: CanonicalCodable, Hashable, Sendable {
-    public let time: Timestamp
-    public let amount: Amount
-
-    public init(time: Timestamp, amount: Amount) {
-        self.time = time
-        self.amount = amount
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (time, amount) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(time, amount)
-    }
-}
-
-/// How much of a stream is due when.
-public enum StreamSchedule: CanonicalCodable, Hashable, Sendable {
-    /// In proportion to the time from `start` to `end`, and nothing before `cliff`.
-    case linear(amount: Amount, start: Timestamp, cliff: Timestamp, end: Timestamp)
-    /// Each from its own time on, in ascending order of times.
-    case tranches([StreamTranche])
-
-    public static let tranchesMax = 16
+extension StreamSchedule {
     /// How far from now its times may lie, before and after: ten years.
     public static let spanMax = 3_653 * Milliseconds.day
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        try self.init(tag: reader.readULEB128(), from: &reader)
-    }
-
-    fileprivate init(tag: UInt32, from reader: inout ByteReader) throws(DecodeError) {
-        switch tag {
-        case 0: self = try reader.read(Self.linear)
-        case 1:
-            self = .tranches(
-                try reader.readList(limit: StreamSchedule.tranchesMax, minimumElementSize: 16))
-        case let tag:
-            throw .unknownTag(type: "StreamSchedule", tag: UInt64(tag))
-        }
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        switch self {
-        case .linear(let amount, let start, let cliff, let end):
-            writer.write(Tag(0), amount, start, cliff, end)
-        case .tranches(let tranches):
-            writer.writeULEB128(1)
-            writer.writeList(tranches)
-        }
-    }
 
     fileprivate func delayed(by span: UInt64) -> StreamSchedule {
         switch self {

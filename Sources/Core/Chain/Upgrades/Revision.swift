@@ -2,7 +2,7 @@ import Codec
 import Cryptography
 
 /// The rules that a block follows, in the order in which they came. Each new rule is a named
-/// predicate in `Revision+Rules.swift`.
+/// predicate in `Rules.schema`.
 ///
 /// A chain has the rules of its genesis until holders decide about newer ones (`UpgradePlan`), so
 /// that every block of it can be executed again with the rules that it was made under.
@@ -51,44 +51,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     public static func < (a: Revision, b: Revision) -> Bool { a.rawValue < b.rawValue }
 }
 
-/// From which epoch on a chain has the rules of which revision, the oldest first. A chain without
-/// this record has those of revision one.
-public struct RevisionHistory: CanonicalCodable, Hashable, Sendable {
-    public struct Change: CanonicalCodable, Hashable, Sendable {
-        public let version: Digest
-        public let since: Epoch
-
-        public init(version: Digest, since: Epoch) {
-            self.version = version
-            self.since = since
-        }
-
-        public init(from reader: inout ByteReader) throws(DecodeError) {
-            (version, since) = try reader.read()
-        }
-
-        public func encode(into writer: inout ByteWriter) {
-            writer.write(version, since)
-        }
-    }
-
-    /// More than one release a month for two centuries.
-    private static let changesMax = 4_096
-
-    public private(set) var changes: [Change]
-
-    public init(_ changes: [Change] = []) {
-        self.changes = changes
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        changes = try reader.readList(limit: RevisionHistory.changesMax, minimumElementSize: 40)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(changes)
-    }
-
+extension RevisionHistory {
     public mutating func append(_ revision: Revision, since epoch: Epoch) {
         changes.append(Change(version: revision.version, since: epoch))
     }

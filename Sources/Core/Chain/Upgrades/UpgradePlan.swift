@@ -1,27 +1,11 @@
 import Codec
 import Cryptography
 
-/// New rules that validators are to run, from the start of one of the epochs of a window on.
-public struct UpgradePlan: CanonicalCodable, Hashable, Sendable {
-    public static let nameBytesMax = 64
+extension UpgradePlan {
     /// Epochs of a window.
     public static let windowMax: UInt64 = 1_000
     /// How far ahead a window may begin, in epochs.
     public static let aheadMax: UInt64 = 10_000
-
-    /// For people.
-    public let name: String
-    /// What names the version: validators signal it in their blocks.
-    public let version: Digest
-    public let firstEpoch: Epoch
-    public let lastEpoch: Epoch
-
-    public init(name: String, version: Digest, firstEpoch: Epoch, lastEpoch: Epoch) {
-        self.name = name
-        self.version = version
-        self.firstEpoch = firstEpoch
-        self.lastEpoch = lastEpoch
-    }
 
     /// A plan whose window opens at execution and lasts for `gov.executionWindow`. It is encoded
     /// with both epochs 0, which no window of epochs can have.
@@ -31,16 +15,6 @@ public struct UpgradePlan: CanonicalCodable, Hashable, Sendable {
 
     /// Whether the window is measured in chain time instead of epochs.
     public var isTimed: Bool { firstEpoch == .zero && lastEpoch == .zero }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        name = try reader.readString(limit: UpgradePlan.nameBytesMax)
-        (version, firstEpoch, lastEpoch) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeString(name)
-        writer.write(version, firstEpoch, lastEpoch)
-    }
 }
 
 /// The upgrade that waits for the readiness of the validators; a chain has at most one.
@@ -77,28 +51,7 @@ public struct ScheduledUpgrade: CanonicalCodable, Hashable, Sendable {
     }
 }
 
-/// The version of the rules that blocks follow.
-public struct ProtocolVersion: CanonicalCodable, Hashable, Sendable {
-    /// What headers carry: 1 at genesis, and one more with each upgrade.
-    public let number: UInt16
-    public let hash: Digest
-    /// The first epoch under these rules.
-    public let since: Epoch
-
-    public init(number: UInt16, hash: Digest, since: Epoch) {
-        self.number = number
-        self.hash = hash
-        self.since = since
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (number, hash, since) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(number, hash, since)
-    }
-
+extension ProtocolVersion {
     /// What names a version: `H("alt.version.v1", name)`.
     public static func hash(of name: String) -> Digest {
         Digest(.version, Array(name.utf8))
@@ -135,40 +88,9 @@ public struct SoftwareVersions: Hashable, Sendable {
     public func knows(_ version: Digest) -> Bool { known.contains(version) }
 }
 
-/// What a seat of an epoch's set last signalled.
-public struct ReadinessSignal: CanonicalCodable, Hashable, Sendable {
-    public let seat: UInt16
-    public let version: Digest
-
-    public init(seat: UInt16, version: Digest) {
-        self.seat = seat
-        self.version = version
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        (seat, version) = try reader.read()
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.write(seat, version)
-    }
-}
-
-/// What all seats of an epoch's set last signalled, by ascending seat; those that signalled nothing
-/// are absent.
-public struct ReadinessTable: CanonicalCodable, Hashable, Sendable {
-    public private(set) var signals: [ReadinessSignal]
-
+extension ReadinessTable {
     public init(signals: [ReadinessSignal] = []) {
         self.signals = signals.sorted { $0.seat < $1.seat }
-    }
-
-    public init(from reader: inout ByteReader) throws(DecodeError) {
-        signals = try reader.readList(limit: Limits.validatorsMax, minimumElementSize: 34)
-    }
-
-    public func encode(into writer: inout ByteWriter) {
-        writer.writeList(signals)
     }
 
     public func version(of seat: UInt16) -> Digest? {

@@ -3,52 +3,7 @@ import Codec
 import Cryptography
 import StateTree
 
-/// A lane other than 0 that is in use.
-struct Lane: CanonicalCodable, Hashable, Sendable {
-    let number: UInt16
-    var nextSequence: UInt64
-    /// The highest `validUntil` seen: above it every transaction of the lane is expired, so that
-    /// forgetting the lane lets none of them return.
-    var validUntil: Height
-
-    init(number: UInt16, nextSequence: UInt64, validUntil: Height) {
-        self.number = number
-        self.nextSequence = nextSequence
-        self.validUntil = validUntil
-    }
-
-    init(from reader: inout ByteReader) throws(DecodeError) {
-        (number, nextSequence, validUntil) = try reader.read()
-    }
-
-    func encode(into writer: inout ByteWriter) {
-        writer.write(number, nextSequence, validUntil)
-    }
-}
-
-/// The lanes of an account other than 0 (<doc:StateAndEncoding#Sequences-and-lanes>). An expired
-/// lane counts as never used, whether it was swept or not.
-struct LaneTable: CanonicalCodable, Hashable, Sendable {
-    /// The height after which the sweep looks at the account.
-    var dueAfter: Height
-    /// Ascending by number, at most 64 of them live besides those of session keys.
-    var lanes: [Lane]
-
-    init(dueAfter: Height, lanes: [Lane]) {
-        self.dueAfter = dueAfter
-        self.lanes = lanes
-    }
-
-    init(from reader: inout ByteReader) throws(DecodeError) {
-        dueAfter = try Height(from: &reader)
-        lanes = try reader.readList(limit: Limits.allLanesMax, minimumElementSize: 18)
-    }
-
-    func encode(into writer: inout ByteWriter) {
-        writer.write(dueAfter)
-        writer.writeList(lanes)
-    }
-
+extension LaneTable {
     /// The lane's next sequence in a block of `height`, or nil if it is not live.
     func nextSequence(of number: UInt16, at height: Height) -> UInt64? {
         for lane in lanes where lane.number == number && lane.validUntil >= height {
@@ -136,11 +91,11 @@ public enum Lanes {
     /// Forgets lanes whose transactions have all expired. Each account that is looked at leaves, or
     /// goes back into the line at the height of its next expiry.
     static func sweep(_ state: inout State, at height: Height) {
-        let lower = StateKeyRange(.accounts, kind: 2).lower
-        var upper = StateKeyWriter(.accounts)
-        upper.kind(2, height)
+        let (lower, upper) = (
+            StateKeyRange(.laneExpiry).lower, StateKeyRange(.laneExpiry, height).lower
+        )
         for _ in 0..<sweptPerBlockMax {
-            guard let entry = state.firstEntry(from: lower, to: upper.bytes) else { return }
+            guard let entry = state.firstEntry(from: lower, to: upper) else { return }
             // Module, kind and height come before the address.
             let account = Address(Array(entry.key.suffix(32)))
             guard var table = state.read(.lanes(account), as: LaneTable.self) else {

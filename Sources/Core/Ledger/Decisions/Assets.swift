@@ -123,13 +123,12 @@ enum Assets {
         }
         state.emit(
             .governance(
-                .asset(proposal, .assetCreated(id, creation.asset, supply: supply))))
+                .assetCreated(proposal, id, creation.asset, supply: supply)))
         for allotment in creation.allotments {
             state.emit(
                 .governance(
-                    .asset(
-                        proposal,
-                        .minted(id, recipient: allotment.recipient, amount: allotment.amount))))
+                    .minted(proposal, id, recipient: allotment.recipient, amount: allotment.amount))
+            )
         }
     }
 
@@ -142,9 +141,7 @@ enum Assets {
         state.write(.supply(mint.asset), supply)
         state.emit(
             .governance(
-                .asset(
-                    proposal,
-                    .minted(mint.asset, recipient: mint.recipient, amount: mint.amount))))
+                .minted(proposal, mint.asset, recipient: mint.recipient, amount: mint.amount)))
     }
 }
 

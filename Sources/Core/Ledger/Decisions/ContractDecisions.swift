@@ -5,7 +5,7 @@ import Cryptography
 extension ContractAction: DecisionRules {
     func need() throws(Rejection) -> DecisionNeed {
         switch self {
-        case .store: throw .governance(.actionNotAllowed(name))
+        case .store: throw .governance(.actionNotAllowed(actionType.rawValue))
         case .create, .call: DecisionNeed(group: .treasury, track: .parameter)
         // Another keeper could migrate.
         case .migrate, .setKeeper: DecisionNeed(group: .treasury, track: .protocol)

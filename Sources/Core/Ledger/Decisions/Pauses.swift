@@ -51,7 +51,7 @@ enum Pauses {
         guard !ended.isEmpty else { return }
         for entry in ended {
             table.remove(entry.module)
-            state.emit(.governance(.pause(entry.proposal, .pauseEnded(entry.module))))
+            state.emit(.governance(.pauseEnded(entry.proposal, entry.module)))
         }
         write(table, at: block, in: &state)
     }
@@ -100,7 +100,7 @@ extension ModulePause: DecisionRules {
         if module == .contracts {
             Pauses.stopContractClock(for: nil, until: until, at: context.block, in: &state)
         }
-        state.emit(.governance(.pause(context.proposal, .paused(module, until: until))))
+        state.emit(.governance(.modulePaused(context.proposal, module, until: until)))
     }
 }
 
@@ -130,7 +130,7 @@ struct ModuleResumption: DecisionRules {
             Pauses.stopContractClock(
                 for: nil, until: context.block.now, at: context.block, in: &state)
         }
-        state.emit(.governance(.pause(context.proposal, .resumed(module))))
+        state.emit(.governance(.moduleResumed(context.proposal, module)))
     }
 }
 

@@ -92,10 +92,8 @@ public enum Streams {
         let id = insert(record, in: &state)
         state.emit(
             .governance(
-                .stream(
-                    proposal,
-                    .streamCreated(
-                        id, recipient: plan.recipient, asset: plan.asset, amount: total))))
+                .streamCreated(
+                    proposal, id, recipient: plan.recipient, asset: plan.asset, amount: total)))
     }
 
     static func insert(_ record: StreamRecord, in state: inout State) -> StreamID {
@@ -147,11 +145,9 @@ public enum Streams {
         }
         state.emit(
             .governance(
-                .stream(
-                    record.proposal,
-                    .streamClaimed(
-                        id, recipient: record.plan.recipient, asset: record.plan.asset,
-                        amount: amount))))
+                .streamClaimed(
+                    record.proposal, id, recipient: record.plan.recipient, asset: record.plan.asset,
+                    amount: amount)))
     }
 
     /// Pays what is due to the recipient, and the rest back to the treasury.
@@ -171,10 +167,8 @@ public enum Streams {
         remove(id, record, block.revision, in: &state)
         state.emit(
             .governance(
-                .stream(
-                    proposal,
-                    .streamRecalled(
-                        id, recipient: record.plan.recipient, paid: due, returned: rest))))
+                .streamRecalled(
+                    proposal, id, recipient: record.plan.recipient, paid: due, returned: rest)))
     }
 
     static func pay(

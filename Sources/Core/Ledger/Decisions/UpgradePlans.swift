@@ -43,7 +43,7 @@ extension Upgrades {
         var upgrade = ScheduledUpgrade(plan: plan, proposal: proposal)
         if plan.isTimed { openWindow(&upgrade, after: Epochs.current(in: state), now, in: state) }
         state.write(.upgrades(.upgrade), upgrade)
-        state.emit(.governance(.upgrade(proposal, .upgradeScheduled(plan))))
+        state.emit(.governance(.upgradeScheduled(proposal, plan)))
     }
 
     /// Starts a window of the plan's length with the next epoch.
@@ -73,7 +73,7 @@ extension Upgrades {
             throw .upgrade(.upgradeNotScheduled(version: version))
         }
         state.remove(.upgrades(.upgrade))
-        state.emit(.governance(.upgrade(proposal, .upgradeCancelled(version: version))))
+        state.emit(.governance(.upgradeCancelled(proposal, version: version)))
     }
 }
 

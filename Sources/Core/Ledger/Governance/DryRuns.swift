@@ -219,18 +219,3 @@ enum DryRuns {
         bytes.map { State.decode($0) }
     }
 }
-
-extension StateModule {
-    /// As people are told; dry runs are in the state, and blocks commit to it.
-    var name: String {
-        switch self {
-        case .chain: "chain"
-        case .accounts: "accounts"
-        case .bank: "bank"
-        case .parameters: "parameters"
-        case .staking: "staking"
-        case .governance: "governance"
-        case .contracts: "contracts"
-        }
-    }
-}

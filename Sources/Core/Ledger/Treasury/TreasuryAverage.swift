@@ -45,7 +45,7 @@ enum TreasuryAverage {
     }
 
     private static func samples(of asset: AssetID) -> StateKeyRange {
-        StateKeyRange(.governance, kind: 42, asset)
+        StateKeyRange(.treasurySample, asset)
     }
 
     // MARK: Epoch starts

@@ -138,7 +138,7 @@ public enum Upgrades {
                 hash: upgrade.plan.version, since: epoch)
             state.write(.upgrades(.version), version)
             state.remove(.upgrades(.upgrade))
-            state.emit(.governance(.upgrade(upgrade.proposal, .upgradeActivated(version))))
+            state.emit(.governance(.upgradeActivated(upgrade.proposal, version)))
             return true
         }
         let now = Staking.start(of: epoch, in: state)
@@ -147,7 +147,7 @@ public enum Upgrades {
             state.remove(.upgrades(.upgrade))
             state.emit(
                 .governance(
-                    .upgrade(upgrade.proposal, .upgradeDropped(version: upgrade.plan.version))))
+                    .upgradeDropped(upgrade.proposal, version: upgrade.plan.version)))
             return true
         }
         upgrade.postponements += 1
@@ -155,10 +155,9 @@ public enum Upgrades {
         state.write(.upgrades(.upgrade), upgrade)
         state.emit(
             .governance(
-                .upgrade(
-                    upgrade.proposal,
-                    .upgradePostponed(
-                        firstEpoch: upgrade.firstEpoch, lastEpoch: upgrade.lastEpoch))))
+                .upgradePostponed(
+                    upgrade.proposal, firstEpoch: upgrade.firstEpoch, lastEpoch: upgrade.lastEpoch))
+        )
         return false
     }
 }

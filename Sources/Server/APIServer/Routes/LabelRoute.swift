@@ -106,7 +106,7 @@ extension Decision {
         if case .stream = self { return "stream" }
         guard case .community(let decision) = self else { return nil }
         switch decision {
-        case .budget, .grant, .vesting: return decision.name
+        case .budget, .grant, .vesting: return decision.actionType.rawValue
         case .describe: return nil
         }
     }

@@ -30,13 +30,8 @@ extension TransactionRoutes {
 extension Action {
     fileprivate var mayRunContracts: Bool {
         switch self {
-        case .contract, .submitProposal, .proposeWithDocuments, .executeProposal,
-            .committee(.execute):
-            true
-        case .community(let action): action.submission != nil
-        case .transfer, .addDeposit, .castBallot, .cancelProposal, .claimDeposit, .staking,
-            .claimStream, .representation, .signPetition, .token, .account, .committee, .misplaced:
-            false
+        case .contract, .executeProposal, .committee(.execute): true
+        default: proposalDraft != nil
         }
     }
 }

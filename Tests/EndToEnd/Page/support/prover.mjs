@@ -56,7 +56,7 @@ async function recordProof(key, value, absent, height) {
 /** The proof of a state whose only record is an account's sequence in lane 0. */
 export function accountProof(address, { sequence = 0, height } = {}) {
   const [key, lanes] = ['010000', '010001'].map((kind) => kind + digits(address));
-  return recordProof(key, toHex(integer(sequence, 8)), lanes, height);
+  return recordProof(key, `${toHex(integer(sequence, 8))}00${ZERO}`, lanes, height);
 }
 
 /** The proof of a protocol version, with the number 4, as after an upgrade from version 3. */

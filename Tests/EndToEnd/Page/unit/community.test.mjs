@@ -10,7 +10,7 @@ const { date } = await module('model/text/format');
 const { invitationURL, parseInvitation } = await module('model/accounts/invitations');
 const { Lie, resultOf } = await module('client/light/result');
 const { checkProfile } = await module('client/light/answers');
-const { checkInvitation, checkStream } = await module('client/light/community');
+const { checkInvitation, checkStream } = await module('client/light/account');
 const { chain } = await module('model/session');
 const { short } = await module('client/address');
 const { validatorsWithCapacity } = await module('model/accounts/staking');
@@ -106,8 +106,8 @@ const u64s = (...values) => concat(...values.map((value) => integer(value, 8)));
 /** Accepts `honest` against a record, a balance of 30 and a stall of 4 ms, and refuses each lie. */
 async function assertVerifies(check, record, honest, lies) {
   const state = Object.assign((await module('model/node')).client.light.stateOf('', []), {
-    bytes: () => record,
-    amount: (key) => (key === '000003' ? 4n : 30n),
+    bytes: (key) => (key === '000003' ? u64s(4) : record),
+    amount: () => 30n,
   });
   await resultOf(check, honest, state, { time: 5 });
   for (const lie of lies)

@@ -12,7 +12,7 @@ const { commentCharge, defaultAllowance, depositTopUp } = await module(
 const { textDiff } = await module('model/text/diff');
 const { Lie } = await module('client/light/result');
 const { loadArchive } = await module('model/governance/thread');
-const { readProposal } = await module('client/light/proposals');
+const { Proposal } = await module('client/Generated/state');
 const { chain } = await module('model/session');
 const { Thread, interleaved } = await module('model/governance/thread');
 const { discussion } = await module('components/comments');
@@ -80,7 +80,7 @@ test('the hash chains are found after a failure and steps with every kind of fac
   const failure = [1, 1, 0, ...reason.bytes, ...new Uint8Array(16)];
   const steps = [1, 0x82, ...new Uint8Array(16), ...reason.bytes];
   const { bytes } = new Writer().raw(record.slice(0, 121), failure, steps, record.slice(-81));
-  assert.deepEqual(readProposal(new Reader(bytes)).comments, draft.comments);
+  assert.deepEqual(Proposal.read(new Reader(bytes, 'alth')).comments, draft.comments);
 });
 
 test('an omitted, repeated or reordered comment fails verification', async () => {

@@ -84,8 +84,22 @@ test('every imported name and every protocol rule exists', async () => {
       for (const [name] of names.matchAll(/(?<!as )\b(?!as\b)\w+/g))
         assert.ok(name in client, name);
     for (const [, rule] of codeOf(file).matchAll(/hasRule\([\w.]+, '(\w+)'/g))
-      assert.ok(rule in client.RULES, `${file}: add ${rule} to Tools/generate`);
+      assert.ok(rule in client.RULES, `${file}: mark ${rule} with js in Sources/Schema`);
   }
+});
+
+/** A literal that starts with a module's two bytes, or a read that bypasses a generated key. */
+const HAND_WRITTEN_KEY = /['"`]0[0-9a-f]00|\b(state|records)\.(bytes\(|(keys|get|amount)\(['"`])/;
+
+test('only generated code spells a state key', () => {
+  const sdk = new URL('../../../../Tools/sdk/src/', import.meta.url);
+  const sdkFiles = readdirSync(sdk).filter((name) => name.endsWith('.js'));
+  for (const file of [...files, ...sdkFiles.map((name) => new URL(name, sdk).href)]) {
+    const isGenerated = file === 'client/Generated/state.js';
+    assert.equal(HAND_WRITTEN_KEY.test(codeOf(file)), isGenerated, file);
+  }
+  for (const planted of ["'030000'", '`0400$'.concat('{name}`'), 'state.bytes(prefix + owner)'])
+    assert.match(planted, HAND_WRITTEN_KEY);
 });
 
 test('no line of a template looks like a comment, which nodes would not serve', () => {

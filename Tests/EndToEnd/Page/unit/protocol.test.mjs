@@ -192,7 +192,7 @@ async function verify(alter, flags = 6) {
   const records = Object.entries({
     '050001': concat(head, [3], u64s(0), [1], vote, zeros(4)),
     '050002': contentBytes(queued()),
-    '050020': concat(zeros(59), [1, 4], u64s(7), [2, 8]),
+    '050020': concat(zeros(59), [1, 4], u64s(7), [2, 8], zeros(4)),
   }).map(([kind, bytes]) => ({
     key: `${kind}0000000000000001`,
     value: toHex(bytes),

@@ -158,12 +158,15 @@ test('a pause that a restart has set names no proposal', () => {
 
 // MARK: Payments
 
+/** With the authority of a zero key. */
+const accountRecord = (sequence) => new Writer().u64(sequence).raw(new Uint8Array(33)).bytes;
+
 /** A state whose only record is the sender's account, or else its lane table. */
 async function stateWith({ sequence, lane }) {
   const keys = ['010000', '010001'].map((kind) => kind + digits(sender));
   const writer = new Writer();
   if (lane) writer.u64(0).count(1).u16(9).u64(lane.next).u64(lane.validUntil);
-  else writer.u64(sequence);
+  else writer.raw(accountRecord(sequence));
   const [key, value] = [keys[lane ? 1 : 0], writer.bytes];
   const leaf = [await digest('alt.key.v1', fromHex(key)), await digest('alt.value.v1', value)];
   const proof = `0001${leaf.map(toHex).join('')}`;
@@ -272,7 +275,7 @@ test('without the records, a verified current sequence can prove a batch undone'
   const id = await open();
   await pay(id, [0, 1]);
   await restart(B, { sequence: 1 }, null);
-  t.mock.method(ProvenState.prototype, 'bytes', async () => new Writer().u64(1).bytes);
+  t.mock.method(ProvenState.prototype, 'bytes', async () => accountRecord(1));
   assert.deepEqual(await stagesOf(id), ['blocked', 'unsigned', 'unsigned']);
 });
 

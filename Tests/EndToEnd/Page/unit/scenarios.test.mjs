@@ -26,7 +26,7 @@ function plan(context, { sender, payer, actions, keys, blockLimit = 60_000_000, 
   const client = new Client({ url: 'http://node.test/' });
   // The scenarios are about later steps, so any proof shows an empty state.
   client.light.blockOf = async () => ({ header: { height: 1, time: 0 }, known: {} });
-  client.light.stateOf = () => ({ bytes: async () => null });
+  client.light.stateOf = () => ({ get: async () => null });
   const parameters = [
     { name: 'fees.priceFloor', value: { numerator: 1, denominator: 1_000 } },
     { name: 'block.gasLimit', value: `${blockLimit}` },

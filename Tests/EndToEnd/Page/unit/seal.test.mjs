@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import test from 'node:test';
 
 import { addressText } from '../../../../Sources/Client/WebApp/www/js/client/address.js';
-import { Reader, fromHex } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
+import { fromHex } from '../../../../Sources/Client/WebApp/www/js/client/bytes.js';
 
 const vectors = JSON.parse(readFileSync(
   new URL('../../../LightClientTests/Vectors/proofs.json', import.meta.url)));
@@ -97,11 +97,13 @@ test('a node that shows another number is caught, with both', { timeout: 60_000 
 
 test('a token passes only with its number and its decimals', async () => {
   const shown = (symbol, decimals, isToken) => resultOf(asset,
-    { asset: 17, supply: '5', symbol, decimals }, {
-      read: (key, read) => read(new Reader(fromHex('04676f6c6402'))),
-      bytes: (key) => (isToken && key === '0600050000000000000011' ? Uint8Array.of(0) : null),
-      amount: () => 5n,
-    });
+    { asset: 17, supply: '5', symbol, decimals }, Object.assign(client.light.stateOf('', []), {
+      bytes: (key) => ({
+        '0200010000000000000011': fromHex('04676f6c6402'),
+        '0200020000000000000011': fromHex('0500000000000000'),
+        '0600050000000000000011': isToken ? new Uint8Array(42) : null,
+      })[key],
+    }));
   await shown('gold-17', 2, true);
   await shown('gold', 2, false);
   await assert.rejects(shown('gold', 2, true), Lie);

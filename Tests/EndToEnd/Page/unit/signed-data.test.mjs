@@ -85,7 +85,7 @@ test('an expired batch is signed again only if its sequence is proven unused', a
     actions: [{ type: 'claimStake' }],
   };
   // The next sequence is 1 in block 11.
-  context.mock.method(ProvenState.prototype, 'bytes', () => fromHex('0100000000000000'));
+  context.mock.method(ProvenState.prototype, 'bytes', () => fromHex('01'.padEnd(82, '0')));
   Object.assign(responses, { status: { height: 99 }, 'txs/status': { status: 'expired' } });
   const stageOf = async (change) => {
     const file = fileText(vectors.genesisHash, bytesOf({ ...own, ...change }), []);

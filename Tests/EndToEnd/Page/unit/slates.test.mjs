@@ -5,13 +5,18 @@ import { createHash } from 'node:crypto';
 import test from 'node:test';
 import { module } from '../support/app.mjs';
 
-const { fromHex, toHex } = await module('client/bytes');
+const { addressText } = await module('client/address');
+const { fromHex } = await module('client/bytes');
+const { decoded } = await module('client/codec');
+const { Rights } = await module('client/Generated/state');
+const { ProvenState } = await module('client/light/blocks');
 const { hasSlateChanged, slateHash } = await module('client/light/account');
 
 const hash = (tag, hex) =>
   createHash('sha256').update(tag.padEnd(16, '\0')).update(hex, 'hex').digest('hex');
 const [first, other] = ['11', '22'].map((byte) => `0100${byte.repeat(32)}0100000001000000`);
 const owner = hash('alt.address.v1', '11'.repeat(32));
+const account = addressText(fromHex(owner), 'alth');
 const time = '0900000000000000';
 
 for (const [name, record, sets] of [
@@ -23,8 +28,8 @@ for (const [name, record, sets] of [
   ['a stopped recovery', `${first}00000001${other}${time}01`, null],
 ]) {
   test(`the hash of a slate with ${name}`, async () => {
-    const found = await slateHash(owner, record && fromHex(record));
-    assert.equal(toHex(found), sets ? hash('alt.signers.v1', sets) : '00'.repeat(32));
+    const found = await slateHash(account, record && decoded(Rights, record));
+    assert.equal(found, sets ? hash('alt.signers.v1', sets) : '00'.repeat(32));
   });
 }
 
@@ -36,7 +41,8 @@ test('a committee is compared by its members and threshold', async () => {
       [`050080${owner}`]: threshold && fromHex(`0161010001${member}01${threshold}00000000`),
     };
     const bytes = async (key) => (records[key] === undefined ? assert.fail(key) : records[key]);
-    return hasSlateChanged(owner, fromHex(recorded), { bytes, chain: { prefix: 'alth' } });
+    const state = Object.assign(new ProvenState('', [], { prefix: 'alth' }), { bytes });
+    return hasSlateChanged(account, recorded, state);
   };
   const recorded = hash('alt.signers.v1', `01${member}01`);
   assert.equal(await changed(recorded, '01'), false);

@@ -124,9 +124,7 @@ struct SignerView {
             case .resign(let address):
                 let committee = try? await client?.get(Routes.committee, chain.text(address))
                 warnings += committee?.value.resignationWarnings ?? []
-            case .create, .setMembers, .dissolve, .reject, .withdraw, .stand, .withdrawCandidacy,
-                .castAllocation:
-                continue
+            default: continue
             }
             lines += review.lines
             warnings += review.warnings

@@ -127,6 +127,6 @@ extension Received {
 extension Received.Lender {
     /// Where a lot stands in the order of sizes.
     func place(of size: LotSize, isCounted: Bool) -> StateKey {
-        .representation(.lentLot(representative, group, isCounted: isCounted, size))
+        .representation(.lentLot(representative, group, LotRank(size, isCounted: isCounted)))
     }
 }

@@ -65,7 +65,8 @@ extension Representation {
                 continue
             }
             let size = LotSize(shares: record.shares, key: key)
-            let place = RepresentationKey.lentLot(account, group, isCounted: isCounted, size)
+            let place = RepresentationKey.lentLot(
+                account, group, LotRank(size, isCounted: isCounted))
             if StateKey.representation(place).bytes != entry.key {
                 problems.append("\(key) is at a wrong place")
             }

@@ -2,7 +2,7 @@
 // way back.
 
 import { addressBytes, addressText } from './address.js';
-import { Reader, Writer, fromHex, toHex } from './bytes.js';
+import { Reader, Writer, fromHex, integer, toHex } from './bytes.js';
 
 export const both = (write, read) => Object.assign(write, { read });
 
@@ -12,15 +12,36 @@ export const u64 = both((writer, value) => writer.u64(value), (reader) => {
   const value = reader.u64();
   return value < 2 ** 53 ? Number(value) : String(value);
 });
+/** For the amounts, power and shares in records, which enter arithmetic. */
+export const bigint = both((writer, value) => writer.u64(value), (reader) => reader.u64());
+export const u128 = both((writer, value) => writer.raw(integer(value, 16)),
+  (reader) => reader.u128());
 export const fixed = (count) =>
   both((writer, value) => writer.raw(fromHex(value)), (reader) => toHex(reader.raw(count)));
 export const bytes = fixed(32);
 export const blob =
   both((writer, value = '') => writer.blob(fromHex(value)), (reader) => toHex(reader.blob()));
+/** All remaining bytes. */
+export const rest = both(fixed(0), (reader) => toHex(reader.raw(reader.rest)));
 
 export const optional = (type) => both(
   (writer, value) => (value == null ? writer.u8(0) : type(writer.u8(1), value)),
   (reader) => reader.optional(type.read));
+
+/**
+ * A field that is undefined if no bytes remain.
+ * @type {(type: any) => any}
+ */
+export const tail = (type) => both((writer, value) => value === undefined || type(writer, value),
+  (reader) => (reader.rest ? type.read(reader) : undefined));
+
+/**
+ * A field that is null unless an earlier field has a bit set.
+ * @type {(name: string, bit: number, type: any) => any}
+ */
+export const ifFlag = (name, bit, type) => both(
+  (writer, value) => value === null || type(writer, value),
+  (reader, earlier) => (earlier[name] & bit ? type.read(reader) : null));
 
 /**
  * Writes a field or an item. An error gets the `path` to the value that caused it, and `isMissing`.
@@ -45,8 +66,11 @@ export const struct = (fields) => both((writer, value) => {
   for (const [name, type] of Object.entries(fields)) {
     writePart(`.${name}`, type, writer, value[name]);
   }
-}, (reader) =>
-  Object.fromEntries(Object.entries(fields).map(([name, type]) => [name, type.read(reader)])));
+}, (reader) => {
+  const value = {};
+  for (const [name, type] of Object.entries(fields)) value[name] = type.read(reader, value);
+  return value;
+});
 
 /**
  * Optional fields after a byte that has one bit for each, lowest first.
@@ -73,15 +97,24 @@ export const joined = (...groups) => both((writer, value) => {
   for (const group of groups) group(writer, value);
 }, (reader) => Object.assign({}, ...groups.map((group) => group.read(reader))));
 
+/** @type {(reader: Reader, count: number) => number} */
+function readTag(reader, count) {
+  const tag = reader.u8();
+  if (tag >= count) throw new RangeError(`Unsupported value ${tag}.`);
+  return tag;
+}
+
 export const choice = (...names) => Object.assign(both((writer, value) => {
   if (!names.includes(value)) throw new RangeError(`${value} is not one of ${names.join(', ')}.`);
   writer.u8(names.indexOf(value));
-}, (reader) => names[reader.u8()]), { names });
+}, (reader) => names[readTag(reader, names.length)]), { names });
+export const bool = choice(false, true);
 
 /** One byte, with a bit for each name, lowest first. */
-export const flags = (...names) => both(
+const flags = (...names) => both(
   (writer, all) => writer.u8(all.reduce((bits, name) => bits | (1 << names.indexOf(name)), 0)),
-  (reader) => ((bits) => names.filter((_, index) => (bits >> index) & 1))(reader.u8()));
+  (reader) => ((bits) => names.filter((_, index) => (bits >> index) & 1))(
+    readTag(reader, 1 << names.length)));
 
 export const address = both((writer, value) => {
   const plain = addressBytes(value);
@@ -107,22 +140,6 @@ export function oneOf(forms, by = 'type') {
   });
 }
 
-// JSON writes these without the name of their variant.
-
-const ratio = struct({ numerator: u32, denominator: u32 });
-export const parameterValue = both(
-  (writer, value) => (typeof value === 'object' ? ratio(writer.u8(1), value)
-    : writer.u8(0).u64(value)),
-  (reader) => (reader.u8() ? ratio : u64).read(reader));
-export const quantity = both(
-  (writer, value) => optional(u64)(writer, value === 'all' ? null : value),
-  (reader) => reader.optional(u64.read) ?? 'all');
-const origin = struct({ validator: address, exitEpoch: u64 });
-const places = [struct({ validator: address }), struct({ validator: address, origin })];
-export const position = both(
-  (writer, value) => places[value.origin ? 1 : 0](writer.u8(value.origin ? 1 : 0), value),
-  (reader) => places[reader.u8()].read(reader));
-
 export function encoded(type, value) {
   const writer = new Writer();
   type(writer, value);
@@ -135,3 +152,112 @@ export function decoded(type, hex, prefix) {
   if (toHex(encoded(type, value)) !== hex) throw new RangeError('The encoding is not canonical.');
   return value;
 }
+
+// MARK: State keys
+
+/**
+ * A number in a key, with the most significant byte first, so that keys sort by it.
+ * @param {number} count of bytes
+ */
+export const bigEndian = (count, mask = 0n) => both(
+  (writer, value) => writer.raw(integer(BigInt(value) ^ mask, count).reverse()),
+  (reader) => u64.read(new Reader(integer(BigInt(`0x${toHex(reader.raw(count))}`) ^ mask, 8))));
+export const descending = bigEndian(8, 2n ** 64n - 1n);
+
+/** @typedef {{hex: string, type: any}} StateKey a key, and the codec of its record */
+
+/**
+ * Makes keys of one kind from their parts. `prefix` takes only the leading parts and names a range,
+ * and `parts` is the way back.
+ * @type {(kind: string, type: any, ...types: any[]) => ((...parts: any[]) => StateKey) &
+ *   {prefix: (...parts: any[]) => string, parts: (hex: string, addressPrefix?: string) => any[]}}
+ */
+export function stateKey(kind, type, ...types) {
+  const join = (some, parts) =>
+    kind + some.map((each, index) => toHex(encoded(each, parts[index]))).join('');
+  return Object.assign((...parts) => ({ hex: join(types, parts), type }), {
+    prefix: (...parts) => join(types.slice(0, parts.length), parts),
+    parts(hex, addressPrefix) {
+      const reader = new Reader(fromHex(hex.slice(kind.length)), addressPrefix);
+      const parts = types.map((each) => each.read(reader));
+      reader.end();
+      return parts;
+    },
+  });
+}
+
+// MARK: Types that the schema cannot describe
+
+// JSON writes these without the name of their variant.
+
+const ratio = struct({ numerator: u32, denominator: u32 });
+export const parameterValue = both(
+  (writer, value) => (typeof value === 'object' ? ratio(writer.u8(1), value)
+    : writer.u8(0).u64(value)),
+  (reader) => (readTag(reader, 2) ? ratio : u64).read(reader));
+export const quantity = both(
+  (writer, value) => optional(u64)(writer, value === 'all' ? null : value),
+  (reader) => reader.optional(u64.read) ?? 'all');
+const origin = struct({ validator: address, exitEpoch: u64 });
+const places = [struct({ validator: address }), struct({ validator: address, origin })];
+export const position = both(
+  (writer, value) => places[value.origin ? 1 : 0](writer.u8(value.origin ? 1 : 0), value),
+  (reader) => places[readTag(reader, 2)].read(reader));
+
+/** The schema has no bit sets. */
+export const permissions = flags('vote', 'claim', 'pay', 'stake');
+
+const epoch = bigEndian(8);
+const holdings = oneOf({
+  pool: [[0], { validator: address }],
+  bucket: [[1], { exitEpoch: epoch, validator: address,
+    origin: optional(struct({ validator: address, exitEpoch: epoch })) }],
+  lot: [[2], { exitEpoch: epoch, validator: address, origin: struct({ validator: address }) }],
+});
+/** Keys put the exit epoch first, even for a lot, where it belongs to the origin. */
+export const stakeHolding = both((writer, value) => holdings(writer, value), (reader) => {
+  const { origin = null, ...holding } = holdings.read(reader);
+  return { ...holding, origin: origin && { exitEpoch: holding.exitEpoch, ...origin } };
+});
+
+/** The number of options sets the size of the matrix. */
+export const rankedTally = { read(reader) {
+  const size = { length: list(optional(u8)).read(reader).length + 1 };
+  const matrix = Array.from(size, () => Array.from(size, () => reader.u64()));
+  return { matrix, leader: reader.optional(u8.read), hasChangedWinner: bool.read(reader) };
+} };
+
+/** By tag. The four remaining kinds of `FactValue` end with a string. */
+const FACT_SIZES = [8, 24, 8, 32, 32, 32, 32, 8, 8, 8, 8, 8, 8, 8, 8, 8];
+const SETTING_FACT = 17;
+
+/**
+ * Facts have their own encoding. No client verifies them, so this skips them.
+ * @param {Reader} reader
+ */
+function readReasonCode(reader) {
+  const code = reader.text();
+  reader.list(() => {
+    reader.blob();
+    const tag = readTag(reader, FACT_SIZES.length + 4);
+    if (tag === SETTING_FACT) parameterValue.read(reader);
+    reader.raw(FACT_SIZES[tag] ?? reader.count());
+  });
+  return code;
+}
+
+/** Reads the code. No tag tells a reason from the code and message of protocol version 1. */
+export const storedReason = { read(reader) {
+  const code = reader.text();
+  if (!code) return readReasonCode(reader);
+  reader.blob();
+  return code;
+} };
+
+/** The highest bit of the status selects a reason instead of a text. */
+export const proposalStep = { read(reader) {
+  const [status, height, time] = [reader.u8(), u64.read(reader), u64.read(reader)];
+  if (status & 0x80) readReasonCode(reader);
+  else reader.blob();
+  return { height, time };
+} };

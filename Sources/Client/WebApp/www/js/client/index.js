@@ -54,7 +54,7 @@ export {
 export { Client } from './client.js';
 export { decoded, encoded, struct } from './codec.js';
 export { Problem, limitPages, sleep, withJitter } from './connection.js';
-export { RULES, documents, optionList, signers } from './definitions.js';
+export { RULES, SignerSet as signers } from './Generated/actions.js';
 export {
   allocationProblem,
   answers,
@@ -88,11 +88,16 @@ export {
   slatesIn,
   winnerOf,
 } from './governance/ranking.js';
-export { checkAccount } from './light/account.js';
+export {
+  INVITATION_MODULE,
+  checkAccount,
+  checkInvitation,
+  checkStream,
+  vestedAt,
+} from './light/account.js';
 export { about, asset, checkProfile, representativeTable, stake } from './light/answers.js';
 export { Refusal, readHeader, refuseUnless } from './light/blocks.js';
 export { isTrusted, persistable } from './light/chain.js';
-export { INVITATION_MODULE, checkInvitation, checkStream, vestedAt } from './light/community.js';
 export { WrongGenesis } from './light/genesis-loader.js';
 export {
   Lie,
@@ -112,7 +117,7 @@ export {
   hasRule,
   isExpired,
   pace,
-  readParameters,
+  provenParameters,
 } from './protocol.js';
 export {
   NumberError,
@@ -138,6 +143,8 @@ export {
   contentHash,
   contractText,
   documentTree,
+  documents,
+  optionList,
   parameterUnit,
   rootOf,
   topicNames,

@@ -1,10 +1,11 @@
 // The chain's parameters, and what depends on its protocol version.
 
-import { RULES } from './definitions.js';
+import { RULES } from './Generated/actions.js';
+import { keys } from './Generated/state.js';
 import { traitsOf } from './wire.js';
 
 /** @typedef {{parameter: (name: string) => unknown, protocolVersion: number}} Chain */
-/** @import {Reader} from './bytes.js' */
+/** @import {ProvenState} from './light/blocks.js' */
 /** @import {Head} from './types.js' */
 
 export const FILE_LIFETIME_MS = 7 * 86_400_000;
@@ -62,10 +63,6 @@ export function fileExpiry(chain, height, nowMs) {
 
 // MARK: Parameters
 
-/** @param {Reader} reader */
-export const readValue = (reader) =>
-  reader.count() ? `${reader.u32()}/${reader.u32()}` : reader.u64();
-
 /** @type {(first: number, prefix: string, names: string) => [number, string][]} */
 const numbered = (first, prefix, names) =>
   names.split(/\s+/).map((name, index) => [first + index, prefix + name]);
@@ -109,11 +106,10 @@ export const parameterNames = new Map([
   ),
 ]);
 
-/**
- * Number and value of each parameter.
- * @param {Reader} reader
- */
-export function readParameters(reader) {
-  reader.u8();
-  return new Map(reader.list(() => [reader.u16(), readValue(reader)]));
-}
+/** @type {(record: {values: {number: number, value: any}[]}) => Map<number, any>} */
+export const parametersByNumber = ({ values }) =>
+  new Map(values.map(({ number, value }) => [number, value]));
+
+/** @param {ProvenState} state */
+export const provenParameters = async (state) =>
+  parametersByNumber(await state.get(keys.parameters()));

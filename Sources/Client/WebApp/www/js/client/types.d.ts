@@ -100,7 +100,7 @@ export type Signature = Key & { signature: string };
 export type Signer = Key & { sign(message: Uint8Array): Promise<Signature> };
 export type SignerSet = { keys: (Key & { weight: number })[]; threshold: number; role?: string };
 
-/** In the form of `definitions.js`. */
+/** In the form of `Generated/actions.js`. */
 export type Action = { type: string; signers?: SignerSet; [field: string]: unknown };
 
 export type Session = { kind: string; key: string; lane: number; may: string[] };

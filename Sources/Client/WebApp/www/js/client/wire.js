@@ -4,17 +4,19 @@ import { addressBytes, addressText } from './address.js';
 import { digest, fromHex, integer, toHex } from './bytes.js';
 import { address, blob, bytes, encoded, fixed, flagged, joined, list, oneOf, struct, text, u16,
   u64 } from './codec.js';
-import { ACTIONS, PROPOSAL_ACTIONS } from './definitions.js';
+import { ACTIONS, PROPOSAL_ACTIONS } from './Generated/actions.js';
+
+/** @import {Trait, Traits} from './Generated/actions.js' */
 
 const definitionOf = (type) => ACTIONS[type] ?? PROPOSAL_ACTIONS[type] ?? [];
 
 /** @param {string} type of an action */
 export const fieldsOf = (type) => /** @type {Record<string, any>} */ (definitionOf(type)[1]);
 
-/** @type {(action: {type?: string}) => import('./definitions.js').Traits} */
+/** @type {(action: {type?: string}) => Traits} */
 export const traitsOf = ({ type }) => definitionOf(type)[2] ?? {};
 
-/** @type {(trait: import('./definitions.js').Trait) => (action: {type?: string}) => boolean} */
+/** @type {(trait: Trait) => (action: {type?: string}) => boolean} */
 export const hasTrait = (trait) => (action) => Boolean(traitsOf(action)[trait]);
 
 export const signature = oneOf({

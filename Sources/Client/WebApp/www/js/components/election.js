@@ -290,10 +290,7 @@ const REFUND = `Claim your deposit after the election. You lose a fifth if other
   you miss the minimum share, or if an election with ${CANDIDATES_MAX} candidates is
   rejected or vetoed.`;
 
-/**
- * Importing light/community.js for this would exceed the proposal screen's module limit.
- * @param {string} owner
- */
+/** @param {string} owner */
 const profileOf = (owner) => proven(`accounts/${owner}/profile`, {}, checkProfile(owner));
 
 /** @param {Fields} proposal */

@@ -5,11 +5,11 @@ import { addressBytes, addressOfKey } from '../address.js';
 import { concat, fromBase64, fromHex, isEqual, keyFor, sha256, toBase64, toHex, utf8 }
   from '../bytes.js';
 import { decoded, encoded } from '../codec.js';
-import { key as keyCodec } from '../definitions.js';
+import { AccountKey } from '../Generated/actions.js';
 import * as wire from '../wire.js';
 
 /** Lists of keys ascend by this. */
-export const idOf = (key) => toHex(encoded(keyCodec, key));
+export const idOf = (key) => toHex(encoded(AccountKey, key));
 export const among = (keys, key) => keys.find((each) => idOf(each) === idOf(key));
 export const keyText = ({ kind, publicKey }) => (kind === 'ed25519' ? '' : `${kind}:`) + publicKey;
 

@@ -1,107 +1,65 @@
-// Derives an account from its proven records: balances, keys, guardians and session keys.
+// Derives accounts from their proven records: users' balances, keys, guardians and session keys,
+// and the accounts of streams and invitations.
 
-import { idOf } from '../accounts/signers.js';
-import { addressOfKey } from '../address.js';
-import { digest, fromHex, isEqual, toHex } from '../bytes.js';
-import {
-  address,
-  both,
-  bytes,
-  choice,
-  decoded,
-  encoded,
-  list,
-  oneOf,
-  optional,
-  struct,
-  text,
-  u16,
-  u64,
-  u8,
-} from '../codec.js';
-import { signers } from '../definitions.js';
+import { addressOfKey, addressText, numberedAccount } from '../address.js';
+import { digest, fromHex, toHex } from '../bytes.js';
+import { encoded, struct } from '../codec.js';
+import { SignerSet } from '../Generated/actions.js';
+import { keys } from '../Generated/state.js';
 import { fieldsOf } from '../wire.js';
 import { holdings } from './answers.js';
-import { dated, digits, distinct, readAll, record, stalledMs, unverified } from './result.js';
+import { refuseUnless } from './blocks.js';
+import {
+  UNVERIFIED,
+  dated,
+  digits,
+  displayed,
+  distinct,
+  readAll,
+  same,
+  stalledMs,
+  unverified,
+} from './result.js';
 
-/** @import {Fields, Read} from './result.js' */
+/** @import {Fields, Read, State} from './result.js' */
 
-// MARK: Records
+// MARK: Slates
 
-const [authority, session, roster] = ['setAuthority', 'grantSession', 'setMembers'].map(fieldsOf);
-const change = optional(struct({ ...authority, at: u64 }));
-const votes = list(struct({ guardian: address, signersHash: bytes, until: u64 }));
-const agreed = optional(struct({ signers, at: u64, stopped: u8 }));
-const versioned = struct({ version: u64, isGuarded: u8 });
-/** Absent until the account's first change under protocol version 3. */
-const suffix = both(
-  (/** @type {import('../bytes.js').Writer} */ writer, /** @type {object | null} */ value) =>
-    value && versioned(writer, value),
-  (/** @type {import('../bytes.js').Reader} */ reader) =>
-    reader.rest ? versioned.read(reader) : null,
-);
-export const rights = struct({ ...authority, change, votes, agreed, suffix });
+const NO_HASH = '00'.repeat(32);
+const roster = struct(fieldsOf('setMembers'));
 
-export const flag = choice(false, true);
-const track = choice(
-  'text',
-  'fast',
-  'spend-S',
-  'spend-M',
-  'spend-L',
-  'param',
-  'people',
-  'protocol',
-  'constitution',
-);
-export const committeeRecord = struct({
-  name: text,
-  control: oneOf({
-    selfGoverned: [[0], { creator: address, deposit: u64 }],
-    elected: [[1], { tracks: list(track) }],
-  }),
-  members: list(struct({ account: address, active: flag })),
-  threshold: u8,
-  termEnd: optional(u64),
-  queue: list(struct({ motion: u64, author: u8 })),
-  executed: list(u64),
-  discarded: list(u64),
-});
+/** @type {(account: string, publicKey: string) => Promise<boolean>} */
+const isFirstKey = async (account, publicKey) =>
+  toHex(await addressOfKey(fromHex(publicKey))) === digits(account);
 
 /**
  * The hash of a slate's current and scheduled signers; zero if it has only its first key.
- * @param {string} owner the address in hexadecimal
- * @param {Uint8Array | null} stored its rights record
- * @param {string} prefix
+ * @type {(account: string, rights: Fields | null) => Promise<string>}
  */
-export async function slateHash(owner, stored, prefix) {
-  const record = stored && decoded(rights, toHex(stored), prefix);
-  const sets = [record, record?.change, !record?.agreed?.stopped && record?.agreed]
+export async function slateHash(account, rights) {
+  const { custody, planned, agreed } = rights ?? {};
+  const sets = [custody, planned?.custody, !agreed?.isStopped && agreed]
     .filter(Boolean)
     .map((each) => each.signers);
   for (const { kind, publicKey } of sets.flatMap((set) => set.keys)) {
-    if (kind === 'ed25519' && toHex(await addressOfKey(fromHex(publicKey))) === owner) continue;
-    return digest(
-      'alt.signers.v1',
-      Uint8Array.from(sets.flatMap((set) => [...encoded(signers, set)])),
-    );
+    if (kind === 'ed25519' && (await isFirstKey(account, publicKey))) continue;
+    return toHex(await digest('alt.signers.v1', ...sets.map((set) => encoded(SignerSet, set))));
   }
-  return new Uint8Array(32);
+  return NO_HASH;
 }
 
 /**
- * @param {string} owner the address in hexadecimal
- * @param {Uint8Array} recorded the slate's hash at submission
- * @param {import('./blocks.js').ProvenState} state
+ * @param {string} account
+ * @param {string} recorded the slate's hash at submission
+ * @param {State} state
  */
-export async function hasSlateChanged(owner, recorded, state) {
-  const stored = await state.bytes(`010003${owner}`);
+export async function hasSlateChanged(account, recorded, state) {
+  const rights = await state.get(keys.rights(account));
   // Only a committee has a hash without rights.
-  const record = !stored && recorded.some(Boolean) && (await state.bytes(`050080${owner}`));
-  if (!record) return !isEqual(recorded, await slateHash(owner, stored, state.chain.prefix));
-  const { members, threshold } = decoded(committeeRecord, toHex(record), state.chain.prefix);
-  const current = { members: [...members].map(({ account }) => account), threshold };
-  return !isEqual(recorded, await digest('alt.signers.v1', encoded(struct(roster), current)));
+  const committee = !rights && recorded !== NO_HASH && (await state.get(keys.committee(account)));
+  if (!committee) return recorded !== (await slateHash(account, rights));
+  const current = { ...committee, members: [...committee.members].map((each) => each.account) };
+  return recorded !== toHex(await digest('alt.signers.v1', encoded(roster, current)));
 }
 
 // MARK: Accounts
@@ -110,16 +68,6 @@ export async function hasSlateChanged(owner, recorded, state) {
 const MODULES = `0 treasury bondedPool depositEscrow slashEscrow feeCollector stream contract 8
   invitation committee`.split(/\s+/);
 
-const accountRecord = struct({
-  sequence: u64,
-  authority: oneOf({
-    key: [[0], { publicKey: bytes }],
-    module: [[2], { id: u16 }],
-    rights: [[3], {}],
-  }),
-});
-const sessionRecord = struct({ ...session, day: u64, spent: session.daily });
-
 /** @param {Fields} signers */
 function authorityOf({ keys, threshold }) {
   const [{ kind, publicKey, weight }] = keys;
@@ -127,42 +75,42 @@ function authorityOf({ keys, threshold }) {
   return isPlain ? { type: 'key', publicKey } : { type: 'threshold', keys, threshold };
 }
 
-/** @type {(owner: string, stored: Fields | undefined, said: Fields) => Promise<Fields>} */
-async function plainAuthority(owner, stored, said) {
+/** @type {(account: string, stored: Fields | undefined, said: Fields) => Promise<Fields>} */
+async function plainAuthority(account, stored, said) {
   if (stored?.type === 'module')
-    return { type: 'module', module: MODULES[stored.id] ?? `${stored.id}` };
-  if (stored) return stored;
+    return { type: 'module', module: MODULES[stored.module] ?? `${stored.module}` };
+  refuseUnless(stored?.type !== 'threshold', 'This account has an unsupported authority.');
+  if (stored) return { type: 'key', publicKey: stored.key };
   // Without a record, the account belongs to the key that it is the hash of.
-  const first = fromHex(said.publicKey ?? '');
-  const isOwn = toHex(await addressOfKey(first)) === owner;
-  return isOwn ? { type: 'key', publicKey: toHex(first) } : { type: 'unknown' };
+  const publicKey = toHex(fromHex(said.publicKey ?? ''));
+  return (await isFirstKey(account, publicKey)) ? { type: 'key', publicKey } : { type: 'unknown' };
 }
 
-/** @type {(stored: Fields, stalled: number, time: number) => Fields} */
-function custody(
-  { guardians = null, change = null, agreed = null, votes = [], suffix },
-  stalled,
-  time,
-) {
+/** @type {(rights: Fields, stalled: number, time: number) => Fields} */
+function custodyOf({ custody, planned = null, agreed = null, votes = [], version }, stalled, time) {
   /** @param {Fields | null} plan */
   const scheduled = (plan) => ({
-    authority: plan && authorityOf(plan.signers),
+    authority: plan && authorityOf((plan.custody ?? plan).signers),
     ...dated('at', plan && plan.at + stalled),
   });
   const valid = [...votes]
     .filter(({ until }) => until + stalled > time)
-    .map((vote) => ({ ...vote, ...dated('until', vote.until + stalled) }));
-  const recovery = { ...scheduled(agreed), stopped: Boolean(agreed?.stopped), votes: valid };
+    .map(({ guardian, signers, until }) => ({
+      guardian,
+      signersHash: signers,
+      ...dated('until', until + stalled),
+    }));
+  const recovery = { ...scheduled(agreed), stopped: Boolean(agreed?.isStopped), votes: valid };
   return {
-    guardians,
-    change: change && { ...scheduled(change), guardians: change.guardians },
+    guardians: custody?.guardians ?? null,
+    change: planned && { ...scheduled(planned), guardians: planned.custody.guardians },
     recovery: agreed || valid.length > 0 ? recovery : null,
-    rightsVersion: suffix?.version || undefined,
+    rightsVersion: version || undefined,
   };
 }
 
 /** @type {(stored: Fields, time: number) => Fields} */
-function sessionOf({ key, may, untilMs, lane, daily, day, spent }, time) {
+function sessionOf({ session: { key, may, untilMs, lane, daily }, day, spent }, time) {
   /** @type {Fields[]} */
   const today = day === Math.floor(time / 86_400_000) ? spent : [];
   const limits = [...daily].map(({ asset, amount }) => {
@@ -181,24 +129,89 @@ function sessionOf({ key, may, untilMs, lane, daily, day, spent }, time) {
 
 /** @type {Read} */
 export async function checkAccount(response, state, { time }) {
-  const owner = digits(response.address);
-  const { sequence = 0, authority } = (await record(state, `010000${owner}`, accountRecord)) ?? {};
-  const stored = authority?.type === 'rights' ? await record(state, `010003${owner}`, rights) : {};
+  const { address } = response;
+  const { sequence = 0, authority } = (await state.get(keys.account(address))) ?? {};
+  const rights = authority?.type === 'rights' ? await state.get(keys.rights(address)) : {};
   const sessions = await readAll(response.sessions ?? [], ({ kind, key }) =>
-    record(state, `010004${owner}${idOf({ kind, publicKey: key })}`, sessionRecord),
+    state.get(keys.session(address, { kind, publicKey: key })),
   );
   return {
     ...(await holdings(response, state)),
     sequence: BigInt(sequence),
-    authority: stored.signers
-      ? authorityOf(stored.signers)
-      : await plainAuthority(owner, authority, response.authority),
-    ...custody(stored, await stalledMs(state), time),
+    authority: rights.custody
+      ? authorityOf(rights.custody.signers)
+      : await plainAuthority(address, authority, response.authority),
+    ...custodyOf(rights, await stalledMs(state), time),
     sessions: distinct(
       sessions.filter(Boolean).map((each) => sessionOf(each, time)),
       'kind',
       'key',
     ),
     ...unverified('exists bonded pendingSequence lanes'),
+  };
+}
+
+// MARK: Streams and invitations
+
+const STREAM_MODULE = 6;
+export const INVITATION_MODULE = 9;
+
+/** @type {(module: number, id: number, state: State) => Promise<string>} */
+const accountOf = async (module, id, { chain }) =>
+  addressText(await numberedAccount(module, id), chain.prefix);
+
+/** @type {(schedule: Fields, timeMs: number) => bigint} */
+export function vestedAt({ tranches, amount, startMs, cliffMs, endMs }, timeMs) {
+  if (tranches)
+    return [...tranches].reduce(
+      (sum, each) => sum + BigInt(each.timeMs <= timeMs ? each.amount : 0),
+      0n,
+    );
+  if (timeMs >= endMs) return BigInt(amount);
+  if (timeMs < cliffMs) return 0n;
+  return (BigInt(amount) * BigInt(timeMs - startMs)) / BigInt(endMs - startMs);
+}
+
+/** @type {Read} */
+export async function checkStream(response, state, { time }) {
+  const id = Number(response.id);
+  const stream = await state.get(keys.stream(id));
+  same(`stream ${id} exists:`, true, Boolean(stream));
+  const { createdAt, terms = {}, ...stored } = stream;
+  const account = await accountOf(STREAM_MODULE, id, state);
+  const due = vestedAt(stream.schedule, time) - stream.claimed;
+  const held = terms.type === 'vesting' ? await state.amount(keys.balance(account, 0)) : due;
+  const payable = held < due ? held : due;
+  const stakeable = time < stream.schedule.endMs ? held : 0n;
+  return {
+    ...stored,
+    id,
+    account,
+    createdMs: createdAt,
+    schedule: displayed(stream.schedule, state),
+    claimable: terms.manager ? 0n : payable,
+    managed: terms.manager && {
+      manager: terms.manager,
+      available: due,
+      milestones: displayed(terms.milestones, state),
+      ...dated('expires', terms.expiry + (await stalledMs(state))),
+    },
+    vesting: terms.type === 'vesting' ? { staked: terms.advanced, stakeable } : undefined,
+    symbol: UNVERIFIED,
+  };
+}
+
+/** @type {(response: any, state: State) => ReturnType<Read>} */
+export async function checkInvitation(response, state) {
+  const id = Number(response.id);
+  const stored = await state.get(keys.invitation(id));
+  same(`invitation ${id} exists:`, true, Boolean(stored));
+  return {
+    id,
+    funder: stored.funder,
+    key: stored.key,
+    amount: await state.amount(keys.balance(await accountOf(INVITATION_MODULE, id, state), 0)),
+    ...dated('expires', stored.expiry + (await stalledMs(state))),
+    feePayer: UNVERIFIED,
   };
 }

@@ -3,8 +3,7 @@
 
 import { digest, hasCrypto, toHex, utf8 } from '../bytes.js';
 import { address, bytes, decoded, encoded, joined, optional, struct, u64 } from '../codec.js';
-import { documents, optionList } from '../definitions.js';
-import { contentHash, writeContent } from '../transactions/actions.js';
+import { contentHash, documents, optionList, writeContent } from '../transactions/actions.js';
 import { same } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */

@@ -148,14 +148,18 @@ export class ProvenState {
     return record.value == null ? null : fromHex(record.value);
   }
 
-  async read(key, read) {
-    const bytes = await this.bytes(key);
-    return bytes && decode(bytes, read, this.chain.prefix);
+  /**
+   * @param {import('../codec.js').StateKey} key
+   * @returns {Promise<any>} the decoded record; null if the state proves it absent
+   */
+  async get({ hex, type }) {
+    const bytes = await this.bytes(hex);
+    return bytes && decode(bytes, type.read, this.chain.prefix);
   }
 
   /** @param {string} hex */
   address(hex) { return addressText(fromHex(hex), this.chain.prefix); }
 
   /** An amount, which the state leaves out where it is 0. */
-  async amount(key) { return (await this.read(key, (reader) => reader.u64())) ?? 0n; }
+  async amount(key) { return BigInt(await this.get(key) ?? 0); }
 }

@@ -2,59 +2,17 @@
 
 import { short } from '../address.js';
 import { digest, fromHex, toHex } from '../bytes.js';
-import {
-  address,
-  blob,
-  bytes,
-  choice,
-  decoded,
-  encoded,
-  list,
-  optional,
-  struct,
-  text,
-  u32,
-  u64,
-  u8,
-} from '../codec.js';
+import { blob, bool, decoded, encoded, optional, struct } from '../codec.js';
+import { Motion, keys } from '../Generated/state.js';
 import { hasWaited } from '../governance/counting.js';
 import { motionContent } from '../wire.js';
 import { refuseUnless } from './blocks.js';
-import {
-  UNVERIFIED,
-  dated,
-  digits,
-  key,
-  pageOf,
-  record as read,
-  recordsTenures,
-  same,
-  stalledMs,
-} from './result.js';
-import { committeeRecord, flag, rights } from './account.js';
+import { UNVERIFIED, dated, digits, pageOf, recordsTenures, same, stalledMs } from './result.js';
 import { committeeOversight } from './oversight.js';
 
 /** @import {Fields, Read, State} from './result.js' */
 
-const motionStatus = choice('open', 'executed', 'rejected', 'withdrawn', 'expired', 'voided');
-
-const motionRecord = struct({
-  id: u64,
-  committee: address,
-  author: address,
-  title: text,
-  contentHash: bytes,
-  contentBytes: u32,
-  paymentsHash: optional(bytes),
-  openedHeight: u64,
-  expiry: u64,
-  deposit: u64,
-  votes: list(struct({ member: address, approves: flag, rightsVersion: u64 })),
-  end: optional(struct({ status: motionStatus, height: u64, time: u64 })),
-});
-
-const archivedMotion = struct({ motion: motionRecord, isFetched: flag, content: optional(blob) });
-const tenureRecord = struct({ seats: u8, appointed: flag, openedHeight: u64, proposal: u64 });
+const archivedMotion = struct({ motion: Motion, isFetched: bool, content: optional(blob) });
 
 /** @typedef {Map<number, Fields>} Archive unchecked records, by motion */
 
@@ -74,7 +32,7 @@ const hashOf = async (domain, data) => toHex(await digest(domain, data));
  * @type {(account: string, state: State, time: number) => Promise<any>}
  */
 async function readCommittee(account, state, time) {
-  const record = await read(state, `050080${digits(account)}`, committeeRecord);
+  const record = await state.get(keys.committee(account));
   if (!record) return null;
   const { name, control, members, threshold, termEnd, queue } = record;
   const termEndMs = termEnd === null ? null : termEnd + (await stalledMs(state));
@@ -82,7 +40,7 @@ async function readCommittee(account, state, time) {
     address: state.address(digits(account)),
     name,
     elected: control.type === 'elected',
-    members,
+    members: [...members].map((each) => ({ account: each.account, active: each.isActive })),
     threshold,
     frozen: members.length < threshold,
     termEnded: termEndMs !== null && termEndMs <= time,
@@ -100,9 +58,9 @@ export async function checkCommittee(committee, state, { time }) {
   const signed = await readCommittee(committee.address, state, time);
   same(`${name} exists:`, true, Boolean(signed));
   const hasTenure = signed.elected && (await recordsTenures(state));
-  const tenure = hasTenure && (await read(state, `050088${digits(signed.address)}`, tenureRecord));
+  const tenure = hasTenure && (await state.get(keys.tenure(signed.address)));
   const { fields } = await committeeOversight(signed, state, time);
-  return { ...signed, ...fields, seats: tenure?.seats, appointed: tenure?.appointed };
+  return { ...signed, ...fields, seats: tenure?.seats, appointed: tenure?.isAppointed };
 }
 
 export const checkPage = pageOf(checkCommittee, 'address');
@@ -112,12 +70,8 @@ export const checkPage = pageOf(checkCommittee, 'address');
  * @type {(votes: Fields[], state: State) => Promise<Fields[]>}
  */
 async function validVotes(votes, state) {
-  const current = await Promise.all(
-    votes.map(({ member }) => read(state, `010003${digits(member)}`, rights)),
-  );
-  return votes.filter(
-    (vote, index) => vote.rightsVersion === (current[index]?.suffix?.version ?? 0),
-  );
+  const rights = await Promise.all(votes.map(({ member }) => state.get(keys.rights(member))));
+  return votes.filter((vote, index) => vote.rightsVersion === (rights[index]?.version ?? 0));
 }
 
 /**
@@ -125,13 +79,13 @@ async function validVotes(votes, state) {
  * @type {(id: number, state: State, archive: Archive) => Promise<Fields>}
  */
 async function recordOf(id, state, archive) {
-  const stored = await read(state, `050084${key(id)}`, motionRecord);
+  const stored = await state.get(keys.motion(id));
   const archived = archive.get(id)?.motion;
   same(`motion ${id} exists:`, true, Boolean(stored ?? archived));
   if (stored) return stored;
-  const hash = await read(state, `05008b${key(id)}`, bytes);
+  const hash = await state.get(keys.endedMotion(id));
   refuseUnless(hash, `The chain has no hash of motion ${id}.`);
-  const found = await hashOf('alt.ended.v1', encoded(motionRecord, archived));
+  const found = await hashOf('alt.ended.v1', encoded(Motion, archived));
   same(`motion ${id} has the hash`, found, hash);
   return archived;
 }
@@ -139,7 +93,7 @@ async function recordOf(id, state, archive) {
 /** @type {(id: number, state: State, time: number, archive: Archive) => Promise<Fields>} */
 async function readMotion(id, state, time, archive) {
   const record = await recordOf(id, state, archive);
-  const { contentBytes: _, expiry, deposit, votes: cast, end, ...stored } = record;
+  const { contentBytes: _, expiry, votes: cast, end, ...stored } = record;
   const committee = await readCommittee(record.committee, state, time);
   const expiresMs = expiry + (await stalledMs(state));
   const queuedStatus = time < expiresMs ? 'open' : 'expired';
@@ -167,7 +121,6 @@ async function readMotion(id, state, time, archive) {
     due: delay || wait ? executable && hasWaited({ delay, wait }) : undefined,
     delay,
     wait,
-    deposit: String(deposit),
     ...dated('expires', expiresMs),
     ...dated('endedAt', end?.time ?? null),
     endedHeight: end?.height ?? null,
@@ -197,7 +150,7 @@ export async function motionWithActions(response, state, { time }) {
   const archive = archiveOf(response, state);
   const motion = await readMotion(response.id, state, time, archive);
   if (motion.endedHeight === null) {
-    const { actions } = await read(state, `050085${key(motion.id)}`, motionContent);
+    const { actions } = await state.get(keys.motionContent(motion.id));
     return { ...motion, actions: () => actions };
   }
   const content = archive.get(motion.id)?.content;

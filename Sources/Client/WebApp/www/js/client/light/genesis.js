@@ -3,8 +3,9 @@
 import { addressOfKey } from '../address.js';
 import { Reader, fromHex, toHex } from '../bytes.js';
 import { address, both, bytes as hash, list, oneOf, struct, text, u64 } from '../codec.js';
-import { module } from '../definitions.js';
-import { readParameters } from '../protocol.js';
+import { PausableModule } from '../Generated/actions.js';
+import { Parameters } from '../Generated/state.js';
+import { parametersByNumber } from '../protocol.js';
 import { decode, hashOf, hashOfSet } from './blocks.js';
 import { unbondingOf } from './chain.js';
 
@@ -71,7 +72,7 @@ const rotationSender = both(() => {}, (reader) =>
 const amendment = oneOf({
   retire: [[0], { operator: address }],
   replaceKey: [[1], { operator: rotationSender }],
-  pause: [[2], { module, durationMs: u64 }],
+  pause: [[2], { module: PausableModule, durationMs: u64 }],
   cancel: [[3], { proposal: u64 }],
 });
 const firstFormat = struct({ genesisHash: hash, height: u64, blockHash: hash, stateRoot: hash,
@@ -93,7 +94,7 @@ function readContinuation(reader) {
 function read(reader) {
   const { chainID, time, prefix } = readHead(reader);
   reader.prefix = prefix;
-  const parameters = readParameters(reader);
+  const parameters = parametersByNumber(Parameters.read(reader));
   const accounts = readAccounts(reader);
   skipAmounts(reader);
   const entries = reader.list(readEntry);

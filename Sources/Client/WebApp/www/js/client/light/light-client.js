@@ -1,14 +1,14 @@
 // Keeps a client's root of trust, and verifies that blocks are final.
 
 import { clientProblem } from '../connection.js';
+import { keys } from '../Generated/state.js';
 import { ProvenState, refuseUnless } from './blocks.js';
 import * as follower from './chain.js';
-import { readParameters } from '../protocol.js';
+import { parametersByNumber } from '../protocol.js';
 
 /** @import {Client} from '../client.js' */
 /** @import {Block, Proof, Trust} from '../types.js' */
 
-const PARAMETERS_KEY = '030000';
 const BLOCKS_CACHED = 8;
 /** A response may be this much older than the newest verified block. */
 const STALE_MS = 60_000;
@@ -147,8 +147,10 @@ export class LightClient {
     const records = this.stateOf(stateRoot, proof.records);
     // A vote may have changed the unbonding period, and with it the trusting period.
     const parameters =
-      records.keys(PARAMETERS_KEY).length && (await records.read(PARAMETERS_KEY, readParameters));
-    const change = parameters && { unbonding: follower.unbondingOf(parameters) };
+      records.keys(keys.parameters.prefix()).length && (await records.get(keys.parameters()));
+    const change = parameters && {
+      unbonding: follower.unbondingOf(parametersByNumber(parameters)),
+    };
     this.#keep({ ...block.known, ...change }, epoch);
     return block;
   }

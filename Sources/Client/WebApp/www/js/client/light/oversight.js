@@ -1,29 +1,12 @@
 // Derives waiting motions, suspensions and ratifications from their proven records.
 
-import { Reader } from '../bytes.js';
-import { address, list, oneOf, optional, struct, u64 } from '../codec.js';
+import { keys } from '../Generated/state.js';
 import { countElection, objectionPower } from '../governance/counting.js';
-import { flag } from './account.js';
-import { dated, digits, key, record, recordsOversight, resolve, stalledMs } from './result.js';
+import { dated, recordsOversight, resolve, stalledMs } from './result.js';
 
 /** @import {Fields, State} from './result.js' */
 
-const suspensionVote = struct({ proposal: u64, openedAt: u64 });
-const oversightRecord = struct({
-  waits: list(struct({ motion: u64, start: u64, end: u64, lapse: u64 })),
-  hold: optional(suspensionVote),
-  rallies: list(suspensionVote),
-  suspendedUntil: optional(u64),
-});
-const roleRecord = oneOf({
-  appointment: [[0], {}],
-  election: [[1], { isRegular: flag, ratification: optional(u64) }],
-  ratification: [[2], { election: u64 }],
-  suspension: [[3], { committee: address }],
-  recall: [[4], {}],
-});
-
-/** The first byte of the parameters, unless the chain has mainnet or testnet rules. */
+/** The kind of the parameters, unless the chain has mainnet or testnet rules. */
 const DEVELOPMENT_RULES = 3;
 /** Objectors join a suspension that opened up to this long before the wait. */
 const RALLY_PERIOD_MS = 86_400_000;
@@ -44,7 +27,7 @@ export async function committeeOversight({ address: account, elected }, state, t
       waits: new Map(),
     };
   }
-  const stored = await record(state, `05008e${digits(account)}`, oversightRecord);
+  const stored = await state.get(keys.oversight(account));
   const { hold, rallies = [], suspendedUntil } = stored ?? {};
   const stalled = await stalledMs(state);
   const now = time - stalled;
@@ -68,7 +51,7 @@ export async function committeeOversight({ address: account, elected }, state, t
     });
   }
   const fields = {
-    delay: Number(await state.amount('05008c')),
+    delay: Number(await state.amount(keys.committeeDelay())),
     waiting: [...waits.keys()].sort((one, other) => one - other),
     ...(suspendedUntil > now
       ? dated('suspendedUntil', suspendedUntil + stalled)
@@ -84,10 +67,9 @@ export async function committeeOversight({ address: account, elected }, state, t
  * @type {(stored: Fields, committee: string, state: State) => Promise<boolean>}
  */
 async function isHolding({ id, vote: { openedHeight } }, committee, state) {
-  const owner = digits(committee);
-  if (!(await state.bytes(`05008f${owner}${key(openedHeight)}${key(id)}`))) return false;
-  const seating = await state.bytes(`050081${owner}`);
-  return !seating || new Reader(seating).u64() < openedHeight;
+  if (!(await state.get(keys.hold(committee, openedHeight, id)))) return false;
+  const seating = await state.get(keys.elected(committee));
+  return !seating || seating.height < openedHeight;
 }
 
 /**
@@ -112,7 +94,8 @@ async function ratificationOf(vote, { isRegular, ratification: proposal }, state
   });
   const leavesSeatsEmpty = isPassing && winners.length > 0 && winners.length < election.seats;
   const required =
-    !isRegular || (leavesSeatsEmpty && (await state.bytes('030000'))?.[0] !== DEVELOPMENT_RULES);
+    !isRegular ||
+    (leavesSeatsEmpty && (await state.get(keys.parameters()))?.kind !== DEVELOPMENT_RULES);
   return { required, needed: objectionPower(totalPower), proposal };
 }
 
@@ -121,7 +104,7 @@ async function ratificationOf(vote, { isRegular, ratification: proposal }, state
  * @type {(stored: Fields, state: State) => Promise<Fields>}
  */
 export async function proposalOversight(stored, state) {
-  const role = await record(state, `05008d${key(stored.id)}`, roleRecord);
+  const role = await state.get(keys.role(stored.id));
   switch (role?.type) {
     case 'election':
       return {

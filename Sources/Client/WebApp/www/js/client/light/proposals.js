@@ -3,36 +3,19 @@
 import { electedAddress } from '../address.js';
 import { Reader, fromHex } from '../bytes.js';
 import { lazily } from '../connection.js';
-import {
-  address,
-  bytes,
-  choice,
-  list,
-  optional,
-  struct,
-  text,
-  u16,
-  u32,
-  u64,
-  u8,
-} from '../codec.js';
-import { documents as documentList, optionList } from '../definitions.js';
+import { ProposalContent, keys } from '../Generated/state.js';
 import { byAnswer, countVote, hasPart, petitionThreshold } from '../governance/counting.js';
 import { countRanked, slatesIn } from '../governance/ranking.js';
 import * as encoding from '../transactions/actions.js';
-import { fieldsOf } from '../wire.js';
 import { checkProfile } from './answers.js';
-import { refuseUnless } from './blocks.js';
-import { readValue } from '../protocol.js';
+import { decode, refuseUnless } from './blocks.js';
 import {
   UNVERIFIED,
   dated,
   digits,
   displayed,
-  key,
   pageOf,
   readAll,
-  record,
   recordsOversight,
   recordsTenures,
   resolve,
@@ -40,242 +23,74 @@ import {
   stalledMs,
   unverified,
 } from './result.js';
-import { flag, hasSlateChanged } from './account.js';
+import { hasSlateChanged } from './account.js';
 
 /** @import {Fields, Read, State} from './result.js' */
 
 // MARK: Records
 
-const statuses = [
-  'deposit',
-  'voting',
-  'queued',
-  'executed',
-  'expired',
-  'rejected',
-  'vetoed',
-  'failed',
-  'cancelled',
-  'draft',
-];
-
-const head = struct({
-  id: u64,
-  proposer: bytes,
-  contentHash: bytes,
-  group: u8,
-  track: u8,
-  deposit: struct({
-    required: u64,
-    sum: u64,
-    escrowed: u64,
-    depositors: u16,
-    refund: choice('held', 'all', 'fourFifths', 'none'),
-  }),
-});
-const ratio = struct({ numerator: u32, denominator: u32 });
-const trackRules = struct({
-  deposit: u64,
-  period: u64,
-  confirm: u64,
-  quorum: ratio,
-  approve: ratio,
-  minYes: ratio,
-  delay: u64,
-  places: u64,
-});
-const petitionTally = optional(struct({ reopen: u64, cancel: u64, reopenedFrom: optional(u64) }));
-const electionTally = struct({ seats: u8, threshold: u8, votes: list(u64) });
-const hashChain = struct({ count: u64, hash: bytes });
-const suffix = struct({ comments: hashChain, revisions: hashChain, winner: optional(u8) });
-
-/** By tag. The four remaining kinds of `FactValue` end with a string. */
-const FACT_SIZES = [8, 24, 8, 32, 32, 32, 32, 8, 8, 8, 8, 8, 8, 8, 8, 8];
-const SETTING_FACT = 17;
-const STEP_HAS_REASON = 0x80;
-
-/** @param {Reader} reader */
-function skipFact(reader) {
-  reader.blob();
-  const tag = reader.count();
-  refuseUnless(tag < FACT_SIZES.length + 4, 'This proposal has an unsupported format.');
-  if (tag === SETTING_FACT) readValue(reader);
-  reader.raw(FACT_SIZES[tag] ?? reader.count());
-}
-
-/** @param {Reader} reader */
-function readReasonCode(reader) {
-  const code = reader.text();
-  reader.list(skipFact);
-  return code;
-}
+const DEPOSIT_PHASES = ['collecting', 'waiting'];
 
 /**
- * Protocol version 1 stored a code and a message instead of a reason.
- * @param {Reader} reader
+ * A proposal's record with its status, and its vote in the form that `countVote` takes.
+ * @type {(id: number | string, state: State) => Promise<Fields>}
  */
-function readStoredCode(reader) {
-  const code = reader.text();
-  if (!code) return readReasonCode(reader);
-  reader.blob();
-  return code;
-}
-
-/** @param {Reader} reader */
-function readStep(reader) {
-  const [status, height, time] = [reader.u8(), reader.u64(), reader.u64()];
-  if (status & STEP_HAS_REASON) readReasonCode(reader);
-  else reader.blob();
-  return [height, time];
-}
-
-/** @param {Reader} reader */
-const readTally = (reader) => byAnswer(() => reader.u64());
-
-/** @param {Reader} reader */
-function readPhase(reader) {
-  const phase = reader.count();
-  refuseUnless(phase <= 5, 'This proposal has an unsupported status.');
-  if (phase === 5) return { status: 'draft', deadlines: [reader.u64(), reader.u64()] };
-  if (phase === 4) return { status: statuses[reader.u8()] };
-  if (phase === 3) return { status: 'queued', eta: reader.u64() };
-  if (phase === 2) return { status: 'voting' };
-  reader.u64();
-  return { status: 'deposit' };
-}
-
-/** @param {Reader} reader */
-function readRanked(reader) {
-  const spendTracks = reader.list(optional(u8).read);
-  const size = { length: spendTracks.length + 1 };
+export async function provenProposal(id, state) {
+  const stored = await state.get(keys.proposal(id));
+  same(`proposal ${id} exists:`, true, Boolean(stored));
+  const { phase, vote } = stored;
+  refuseUnless(!vote || vote.flags < 48, 'This vote uses unsupported rules.');
   return {
-    matrix: Array.from(size, () => Array.from(size, () => reader.u64())),
-    leader: reader.optional(u8.read),
-    hasChangedWinner: Boolean(reader.u8()),
+    ...stored,
+    status: phase.status ?? (DEPOSIT_PHASES.includes(phase.type) ? 'deposit' : phase.type),
+    vote: vote && {
+      ...vote,
+      rules: vote.row,
+      allowsSecondCall: Boolean(vote.flags & 2),
+      isSecondCall: Boolean(vote.flags & 4),
+      isEmergency: Boolean(vote.flags & 8),
+    },
   };
 }
 
-/** @param {Reader} reader */
-function readVote(reader) {
-  const [openedHeight, , snapshot] = [reader.u64(), reader.u64(), reader.u64()];
-  const totalPower = reader.u64();
-  const rules = trackRules.read(reader);
-  // The track of a spend.
-  reader.optional(u8.read);
-  const flags = reader.u8();
-  refuseUnless(flags < 48, 'This vote uses unsupported rules.');
-  const [end] = [reader.u64(), reader.u64()];
-  return {
-    openedHeight,
-    snapshot,
-    totalPower,
-    rules,
-    end,
-    tally: readTally(reader),
-    ballots: reader.u64(),
-    isPassing: Boolean(reader.u8()),
-    allowsSecondCall: Boolean(flags & 2),
-    isSecondCall: Boolean(flags & 4),
-    isEmergency: Boolean(flags & 8),
-    ranked: flags & 16 ? readRanked(reader) : null,
-    election: flags & 32 ? electionTally.read(reader) : null,
-  };
+/** @param {Fields} change of a dry run */
+function changeOf({ type, account, asset, proposal, from, to }) {
+  const change = { type, ...unverified('key old new module records') };
+  if (type === 'proposal') return { ...change, proposal, old: from, new: to };
+  if (type !== 'balance' && type !== 'supply') return change;
+  return { ...change, ...(account && { account }), asset, oldAmount: from, newAmount: to };
 }
 
-/** @param {Reader} reader */
-export function readProposal(reader) {
-  const record = {
-    ...head.read(reader),
-    ...readPhase(reader),
-    vote: reader.optional(readVote),
-    outcome: reader.optional(() => ({ tally: readTally(reader), totalPower: reader.u64() })),
-    petitions: petitionTally.read(reader),
-    hasFailed: Boolean(
-      reader.optional(() => [reader.u8(), readStoredCode(reader), reader.raw(16)]),
-    ),
-    lastStep: reader.list(readStep).at(-1),
-  };
-  if (!reader.rest) return record;
-  return { ...record, ...suffix.read(reader), isElection: reader.rest > 0 && reader.u8() === 1 };
+/** @param {Fields | null} stored */
+function dryRunOf(stored) {
+  /** @param {string | null} code */
+  const reason = (code) => (code === null ? null : { code, ...unverified('message hint facts') });
+  return (
+    stored && {
+      height: stored.height,
+      ok: stored.failure === null,
+      error: reason(stored.failure),
+      falseGuard: reason(stored.falseGuard),
+      unknownRecipients: stored.unknownRecipients,
+      changes: stored.changes.map(changeOf),
+      ...dated('time', stored.timestamp),
+      ...unverified('gas flags digest changesOmitted'),
+    }
+  );
 }
-
-/** @param {Reader} reader */
-const readAmounts = (reader) => ({
-  asset: u64.read(reader),
-  oldAmount: reader.u64(),
-  newAmount: reader.u64(),
-});
-const statusName = choice(...statuses);
-const plan = optional(struct(fieldsOf('upgrade')));
-/** @type {(...parts: ((reader: Reader) => unknown)[]) => (reader: Reader) => void} */
-const skipping =
-  (...parts) =>
-  (reader) => {
-    for (const part of parts) part(reader);
-  };
-
-/** By tag. */
-const CHANGES = Object.entries({
-  parameter: skipping(text.read, readValue, readValue),
-  balance: (/** @type {Reader} */ reader) => ({
-    account: address.read(reader),
-    ...readAmounts(reader),
-  }),
-  supply: readAmounts,
-  pause: skipping(u8.read, optional(u64).read, optional(u64).read),
-  proposal: struct({ proposal: u64, old: statusName, new: statusName }).read,
-  other: skipping(text.read, u32.read),
-  upgrade: skipping(plan.read, plan.read),
-});
-
-/** @param {Reader} reader */
-function readChange(reader) {
-  const [type, read] = CHANGES[reader.count()] ?? [];
-  refuseUnless(type, 'This dry run has an unsupported format.');
-  return { type, ...unverified('key old new module records'), ...read(reader) };
-}
-
-/** @param {Reader} reader */
-function readDryRun(reader) {
-  const [height, time] = [u64.read(reader), u64.read(reader), reader.u64()];
-  const reason = () => ({ code: readStoredCode(reader), ...unverified('message hint facts') });
-  const [error, falseGuard] = [reader.optional(reason), reader.optional(reason)];
-  const unknownRecipients = reader.list(address.read);
-  reader.raw(32);
-  const changes = reader.list(readChange);
-  reader.raw(reader.rest);
-  const rest = { ...dated('time', time), ...unverified('gas flags digest changesOmitted') };
-  return { height, ok: !error, error, falseGuard, unknownRecipients, changes, ...rest };
-}
-
-/** @param {Reader} reader */
-const readBallot = (reader) => ({
-  weights: byAnswer(() => reader.u16()),
-  own: reader.u64(),
-  received: reader.u64(),
-  amounts: readTally(reader),
-  height: u64.read(reader),
-  reason: reader.text(),
-  ranks: reader.rest ? [...reader.blob()] : undefined,
-  // An allocation follows an empty ranking.
-  shares: reader.rest ? reader.list(() => [reader.u8(), reader.u16()]) : undefined,
-});
 
 // MARK: Results
 
 const NO_CONTENT = { title: '', body: '', actions: [], conditions: [] };
-const candidateList = list(struct({ account: address, deposit: u64, seated: flag }));
 
-/** @type {(state: State, bytes: any, attachments?: Uint8Array | null) => Fields} */
-function readContent({ chain }, bytes, attachments) {
-  const reader = new Reader(bytes, chain.prefix);
-  const documents = attachments && documentList.read(new Reader(attachments));
-  return {
-    ...encoding.writeContent.read(reader),
-    options: reader.rest ? optionList.read(reader) : undefined,
-    documents: documents?.length ? documents : undefined,
-  };
-}
+/** @type {(bytes: Uint8Array, state: State) => Fields} */
+const readContent = (bytes, { chain }) => decode(bytes, ProposalContent.read, chain.prefix);
+
+/** @type {(response: Fields, state: State) => Fields} */
+const archivedContent = (response, state) => ({
+  ...readContent(encoding.contentBytes(response), state),
+  documents: decode(encoding.documentBytes(response.documents ?? []), encoding.documents.read),
+});
 
 /**
  * A pruned proposal's content comes from the node's archive, and must match the receipt's hash.
@@ -284,17 +99,14 @@ function readContent({ chain }, bytes, attachments) {
 async function contentOf(response, { id, status, vote, outcome, contentHash }, state, body) {
   if (outcome && !hasPart(response, 'text')) return NO_CONTENT;
   refuseUnless(!outcome || body != null, 'The proof omits an archived proposal.');
-  const content = outcome
-    ? readContent(
-        state,
-        encoding.contentBytes({ ...response, body }),
-        encoding.documentBytes(response.documents ?? []),
-      )
-    : readContent(
-        state,
-        await state.bytes(`050002${key(id)}`),
-        response.documents && (await state.bytes(`050060${key(id)}`)),
-      );
+  const { documents, ...text } = outcome
+    ? archivedContent({ ...response, body }, state)
+    : {
+        ...(await state.get(keys.proposalContent(id))),
+        ...(response.documents && (await state.get(keys.documents(id)))),
+      };
+  refuseUnless(text.actions, 'The proof omits a proposal’s content.');
+  const content = { ...text, documents: documents?.length ? documents : undefined };
   // Reveals omitted attachments. A proposal that ends without a vote loses them.
   if (outcome || vote || ['draft', 'deposit'].includes(status)) {
     same(
@@ -333,24 +145,23 @@ function tallyOf({ status, vote, outcome }) {
 
 /** @type {(stored: Fields, content: Fields, state: State) => Promise<Fields>} */
 async function unprunedFields(
-  { id, status, vote, petitions, hasFailed },
+  { id, status, vote, petitions, failure },
   { options, actions },
   state,
 ) {
   const reopened = petitions?.reopenedFrom != null;
-  const isOpen = status === 'queued' && !hasFailed;
+  const isOpen = status === 'queued' && !failure;
   /** @type {(kind: 'reopen' | 'cancel', open: boolean) => Fields} */
   const petition = (kind, open) => ({
-    power: BigInt(petitions?.[kind] ?? 0),
+    power: petitions?.[kind] ?? 0n,
     needed: vote ? petitionThreshold(vote, kind) : 0n,
     open,
   });
   /** @param {string} account */
   async function slate(account) {
-    const recorded = /** @type {Uint8Array} */ (
-      await state.bytes(`050079${key(id)}${digits(account)}`)
-    );
-    return { account, signersChanged: await hasSlateChanged(digits(account), recorded, state) };
+    const recorded = await state.get(keys.slate(id, account));
+    refuseUnless(recorded, 'The proof omits a slate.');
+    return { account, signersChanged: await hasSlateChanged(account, recorded, state) };
   }
   return {
     rules: vote ? { ...vote.rules, endsEarly: UNVERIFIED } : UNVERIFIED,
@@ -359,10 +170,12 @@ async function unprunedFields(
       reopen: petition('reopen', isOpen && !reopened && !vote.isEmergency),
       cancel: petition('cancel', isOpen),
     },
-    dryRun: await state.read(`050020${key(id)}`, readDryRun),
+    dryRun: dryRunOf(await state.get(keys.dryRun(id))),
     optionDryRuns:
       options &&
-      (await readAll(options, (_, index) => state.read(`050078${key(id)}0${index}`, readDryRun))),
+      (await readAll(options, (_, index) =>
+        state.get(keys.optionDryRun(id, index)).then(dryRunOf),
+      )),
     slates: options && (await readAll(slatesIn(actions), slate)),
     ...unverified('history result'),
   };
@@ -372,34 +185,34 @@ async function unprunedFields(
  * The chain keeps no hash of a pruned proposal's rules, earlier steps or effects.
  * @param {Fields} stored
  */
-function receiptFields({ status, lastStep: [height, time] }) {
+function receiptFields({ status, steps }) {
+  const { height, time } = steps.at(-1);
   const result = {
     status,
-    height: Number(height),
-    ...dated('time', Number(time)),
+    height,
+    ...dated('time', time),
     ...unverified('code facts reason'),
   };
   const closed = { open: false, ...unverified('power needed') };
   return {
     result,
-    /** @type {(steps: Fields[], path: string) => Fields[]} */
-    history: (steps, path) => [...steps.slice(0, -1), resolve(result, steps.at(-1), path)],
+    /** @type {(said: Fields[], path: string) => Fields[]} */
+    history: (said, path) => [...said.slice(0, -1), resolve(result, said.at(-1), path)],
     petitions: { reopened: UNVERIFIED, reopen: closed, cancel: closed },
     ...unverified('archive rules dryRun optionDryRuns slates'),
   };
 }
 
 /** @type {(id: number, state: State) => Promise<any[]>} */
-const candidatesOf = async (id, state) =>
-  (await record(state, `050087${key(id)}`, candidateList)) ?? [];
+const candidatesOf = async (id, state) => (await state.get(keys.candidates(id)))?.candidates ?? [];
 
 /**
  * Undefined for a receipt, and for an election under the rules of protocol version 4.
  * @type {(id: number, state: State) => Promise<boolean | undefined>}
  */
 async function restructures(id, state) {
-  const terms = (await recordsTenures(state)) && (await state.bytes(`05008a${key(id)}`));
-  return terms ? terms[0] === 1 : undefined;
+  const terms = (await recordsTenures(state)) && (await state.get(keys.seatingTerms(id)));
+  return terms ? terms.isRestructuring : undefined;
 }
 
 /**
@@ -414,9 +227,10 @@ async function electionOf(
   hasProfiles,
 ) {
   const candidates = await readAll(await candidatesOf(id, state), async (each, index) => ({
-    ...each,
-    deposit: BigInt(each.deposit),
-    votes: outcome ? UNVERIFIED : BigInt(vote?.election.votes[index] ?? 0),
+    account: each.account,
+    deposit: each.deposit,
+    seated: each.wasSeated,
+    votes: outcome ? UNVERIFIED : (vote?.election.votes[index] ?? 0n),
     profile: hasProfiles ? await checkProfile(each.account)(null, state) : undefined,
   }));
   return {
@@ -452,19 +266,18 @@ async function oversightOf(stored, actions, state) {
  * @param {Map<number, string>} [bodies] for a list item: the archived descriptions, by proposal
  */
 async function derive(response, state, bodies) {
-  const stored = await state.read(`050001${key(response.id)}`, readProposal);
-  same(`proposal ${response.id} exists:`, true, Boolean(stored));
-  const { id, status, vote, outcome, deadlines, comments, revisions } = stored;
+  const stored = await provenProposal(response.id, state);
+  const { id, status, phase, vote, outcome, comments, revisions } = stored;
   const content = await contentOf(response, stored, state, response.body ?? bodies?.get(id));
   const role = await oversightOf(stored, content.actions, state);
-  const [sum, required] = [stored.deposit.sum, stored.deposit.required].map(BigInt);
+  const { sum, required } = stored.deposit;
   const missing = required > sum ? required - sum : 0n;
-  /** @type {(name: string, time: bigint) => Promise<Fields>} */
+  /** @type {(name: string, time: number) => Promise<Fields>} */
   const deadline = async (name, time) => dated(name, Number(time) + (await stalledMs(state)));
   return {
     id,
     status,
-    proposer: state.address(stored.proposer),
+    proposer: stored.proposer,
     contentHash: stored.contentHash,
     isReceipt: Boolean(outcome),
     title: content.title,
@@ -485,10 +298,13 @@ async function derive(response, state, bodies) {
     winner: stored.winner ?? undefined,
     comments: comments?.count ? comments : undefined,
     revisions: revisions?.count ? revisions : undefined,
-    discussion: deadlines && {
-      ...(await deadline('revisableUntil', deadlines[0])),
-      ...(await deadline('until', deadlines[1])),
-    },
+    discussion:
+      status === 'draft'
+        ? {
+            ...(await deadline('revisableUntil', phase.revisableUntil)),
+            ...(await deadline('until', phase.until)),
+          }
+        : undefined,
     election: stored.isElection
       ? {
           ...(await electionOf(stored, content.actions[0] ?? {}, state, !bodies)),
@@ -511,7 +327,7 @@ export const proposal = (response, state) => derive(response, state);
 /** @type {Read} */
 export function proposals(page, state, header) {
   const archived = [...(page.proof?.archived ?? [])].map((hex) =>
-    readContent(state, new Reader(fromHex(hex)).blob()),
+    readContent(new Reader(fromHex(hex)).blob(), state),
   );
   const bodies = new Map(archived.map(({ id, body }) => [id, body]));
   return pageOf((item) => derive(item, state, bodies))(page, state, header);
@@ -519,19 +335,22 @@ export function proposals(page, state, header) {
 
 /** @type {(id: number, account: string, state: State) => Promise<Fields | null>} */
 export async function ballotOf(id, account, state) {
-  const voter = digits(account);
-  const stored = await state.read(`050004${key(id)}${voter}`, readBallot);
+  const stored = await state.get(keys.ballot(id, account));
   if (!stored) return null;
-  const { shares, ranks, ...ballot } = stored;
-  const candidates = shares && (await candidatesOf(id, state));
+  const { ranking, allocation, ...ballot } = stored;
+  const candidates = allocation && (await candidatesOf(id, state));
   return {
     ...ballot,
-    voter: state.address(voter),
+    voter: state.address(digits(account)),
     power: ballot.own + ballot.received,
-    ranks: shares ? undefined : ranks,
+    // An allocation follows an empty ranking.
+    ranks: allocation ? undefined : ranking?.ranks,
     allocation:
-      shares &&
-      [...shares].map(([index, weight]) => ({ candidate: candidates[index].account, weight })),
+      allocation &&
+      [...allocation.shares].map(({ candidate, weight }) => ({
+        candidate: candidates[candidate].account,
+        weight,
+      })),
   };
 }
 

@@ -2,14 +2,15 @@
 // signed again under another sequence only if a proof shows that it had no effect and never will.
 
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
-import { list, struct, u16, u64 } from '../codec.js';
+import { struct, u64 } from '../codec.js';
 import { Problem } from '../connection.js';
-import { RULES } from '../definitions.js';
+import { RULES } from '../Generated/actions.js';
+import { eventTags, keys } from '../Generated/state.js';
 import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
 import { hashOf, refuseUnless } from './blocks.js';
 import { isTrusted } from './chain.js';
-import { digits, predates, record } from './result.js';
+import { digits, predates } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
@@ -20,14 +21,8 @@ import { digits, predates, record } from './result.js';
 const NODE = 'alt.rcroot.v1';
 /** Matches `Header.ageMax`. */
 const AGE_MAX_MS = 600_000;
-/** The tags of events, in hexadecimal. Each continues with an ID. */
-const [MOTION_OPENED, INVITATION_RETURNED, PROPOSAL_SUBMITTED] = ['3402', '3304', '2000'];
 
 const receiptCosts = struct({ gasUsed: u64, fee: u64 });
-const laneTable = struct({
-  dueAfter: u64,
-  lanes: list(struct({ lane: u16, next: u64, validUntil: u64 })),
-});
 
 /** @param {Fields} response */
 export async function receiptsRoot({ receipt, index, leafCount, siblings }) {
@@ -121,13 +116,11 @@ async function predatesReceiptProofs(client) {
  * @type {(state: ProvenState, slot: Fields, height: number) => Promise<bigint>}
  */
 export async function nextSequence(state, { sender, lane }, height) {
-  if (!lane) {
-    const account = await state.bytes(`010000${digits(sender)}`);
-    return account ? new Reader(account).u64() : 0n;
-  }
-  /** @type {{lanes: Fields[]}} */
-  const { lanes } = (await record(state, `010001${digits(sender)}`, laneTable)) ?? { lanes: [] };
-  return BigInt(lanes.find((each) => each.lane === lane && each.validUntil >= height)?.next ?? 0);
+  if (!lane) return BigInt((await state.get(keys.account(sender)))?.sequence ?? 0);
+  /** @type {Fields[]} */
+  const lanes = (await state.get(keys.lanes(sender)))?.lanes ?? [];
+  const current = lanes.find(({ number, validUntil }) => number === lane && validUntil >= height);
+  return BigInt(current?.nextSequence ?? 0);
 }
 
 /**
@@ -235,10 +228,11 @@ function eventID(hex, tag, fields) {
  */
 async function createdIDs({ sender, actions }, receipt) {
   const action = Object(actions.length === 1 && actions[0]);
-  if (action.conditions) return { proposal: eventID(receipt, PROPOSAL_SUBMITTED, digits(sender)) };
+  if (action.conditions)
+    return { proposal: eventID(receipt, eventTags.proposalSubmitted, digits(sender)) };
   if (action.type !== 'openMotion') return {};
   const fields = digits(action.committee) + digits(sender) + (await wire.motionHash(action));
-  return { motion: eventID(receipt, MOTION_OPENED, fields) };
+  return { motion: eventID(receipt, eventTags.motionOpened, fields) };
 }
 
 /**
@@ -250,5 +244,5 @@ export async function isCancelledBy(client, hash, funder, key) {
   const receipt = await provenReceipt(client, hash).catch(unproven);
   if (!receipt?.isOK || !receipt.isTrusted) return false;
   if (receipt.transaction.actions.some(({ type }) => type !== 'cancelInvitation')) return false;
-  return eventID(receipt.hex, INVITATION_RETURNED, digits(funder) + key) !== undefined;
+  return eventID(receipt.hex, eventTags.invitationReturned, digits(funder) + key) !== undefined;
 }

@@ -6,7 +6,7 @@
 
 import { addressBytes } from '../address.js';
 import { digest, toHex, utf8 } from '../bytes.js';
-import { bytes as hash, decoded, list, struct, u16, u64 } from '../codec.js';
+import { keys } from '../Generated/state.js';
 import { decimal } from '../text/numbers.js';
 import { parameterUnit } from '../transactions/actions.js';
 import { traitsOf } from '../wire.js';
@@ -134,48 +134,31 @@ export const numbered = (noun, id, read) => (response, state, header) => {
 };
 
 /**
- * An address as state keys have it.
+ * An address in hexadecimal.
  * @param {string} address
  */
 export const digits = (address) => toHex(addressBytes(address));
 
 /**
- * A number as state keys have it.
- * @param {bigint | number | string} number
- */
-export const key = (number) => BigInt(number).toString(16).padStart(16, '0');
-
-/** @type {(state: State, recordKey: string, type: Function) => Promise<any>} */
-export async function record(state, recordKey, type) {
-  const bytes = await state.bytes(recordKey);
-  return bytes && decoded(type, toHex(bytes), state.chain.prefix);
-}
-
-/**
  * Deadlines are stored in chain time, which excludes stalls. Add this to get a date.
  * @param {State} state
  */
-export const stalledMs = async (state) => Number(await state.amount('000003'));
+export const stalledMs = async (state) => Number((await state.get(keys.chainClock()))?.stood ?? 0);
 
 /** @param {number} name */
 export const versionHash = async (name) => toHex(await digest('alt.version.v1', utf8(`${name}`)));
-
-const VERSION_KEY = '050047';
-const versionRecord = struct({ number: u16, hash, since: u64 });
 
 /**
  * Whether the state proves a protocol version before `first`.
  * @type {(state: State, first: number) => Promise<boolean>}
  */
 export async function predates(state, first) {
-  const version = await record(state, VERSION_KEY, versionRecord);
+  const stored = await state.get(keys.version());
   for (let name = 1; name < first; name += 1)
-    if (version?.hash === (await versionHash(name))) return true;
+    if (stored?.version === (await versionHash(name))) return true;
   // Version 1 has no record.
-  return !version;
+  return !stored;
 }
-
-const versionHistory = list(struct({ version: hash, since: u64 }));
 
 /**
  * Whether a chain with committees is past protocol version 4, whose proofs lack the records of
@@ -183,7 +166,7 @@ const versionHistory = list(struct({ version: hash, since: u64 }));
  * @param {State} state
  */
 export async function recordsTenures(state) {
-  const latest = (await record(state, '000004', versionHistory))?.at(-1);
+  const latest = (await state.get(keys.revisions()))?.changes.at(-1);
   return Boolean(latest) && latest.version !== (await versionHash(4));
 }
 
@@ -193,8 +176,8 @@ export async function recordsTenures(state) {
  * @param {State} state
  */
 export async function recordsOversight(state) {
-  if (!state.keys('000004').length) return !(await predates(state, 6));
-  const latest = (await record(state, '000004', versionHistory))?.at(-1)?.version;
+  if (!state.keys(keys.revisions.prefix()).length) return !(await predates(state, 6));
+  const latest = (await state.get(keys.revisions()))?.changes.at(-1)?.version;
   return Boolean(latest) && !(await readAll([1, 2, 3, 4, 5], versionHash)).includes(latest);
 }
 

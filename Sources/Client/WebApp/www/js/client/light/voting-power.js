@@ -4,17 +4,17 @@
 // A result has `isPowerProven` if key links show that its records are complete. Otherwise the
 // figures are the node's own.
 
-import { toHex } from '../bytes.js';
+import { keys } from '../Generated/state.js';
 import { topicNames } from '../transactions/actions.js';
 import * as answers from './answers.js';
-import { readParameters } from '../protocol.js';
+import { provenParameters } from '../protocol.js';
 import { Links, Unlinked } from './links.js';
-import { ballotOf, proposals as proposalPage, readProposal } from './proposals.js';
-import { digits, key, readAll, same, stalledMs, unverified } from './result.js';
+import { ballotOf, proposals as proposalPage, provenProposal } from './proposals.js';
+import { digits, readAll, stalledMs, unverified } from './result.js';
 
-/** @import {Reader} from '../bytes.js' */
 /** @import {Fields, Read, State} from './result.js' */
-/** @typedef {{place: string, generation: bigint, shares: bigint}} Shares */
+/** @typedef {{place: Fields, generation: number | string, shares: bigint}} Shares */
+/** @typedef {typeof keys.poolTrace} Trace a kind of key whose last part is a height */
 /** @typedef {{own: bigint, received: bigint, takenBack: bigint, ballot: Fields | null}} Weight */
 
 const NOW = 2n ** 64n - 1n;
@@ -29,59 +29,10 @@ const min = (one, other) => (one < other ? one : other);
 /** @param {bigint[]} amounts */
 const sum = (amounts) => amounts.reduce((total, each) => total + each, 0n);
 
-// MARK: Records
-
-/** @param {Reader} reader */
-const readAddress = (reader) => toHex(reader.raw(32));
-
-/** @param {Reader} reader */
-const readPositionTrace = (reader) => ({ generation: reader.u64(), shares: reader.u128() });
-
-/** @param {Reader} reader */
-function readPosition(reader) {
-  const position = readPositionTrace(reader);
-  reader.raw(reader.rest);
-  return position;
-}
-
-/**
- * Returns the place as keys have it.
- * @type {(reader: Reader) => Shares}
- */
-function readReceivedTrace(reader) {
-  const [isLot, validator] = [reader.count(), readAddress(reader)];
-  const [origin, exit] = isLot ? [readAddress(reader), key(reader.u64())] : ['', ''];
-  return {
-    place: `${isLot ? '02' : '00'}${exit}${validator}${origin}`,
-    ...readPositionTrace(reader),
-  };
-}
-
-/** @param {Reader} reader */
-const readRepresentatives = (reader) =>
-  reader.list(() => ({ account: readAddress(reader), weight: reader.u16() }));
-
-/** @param {Reader} reader */
-function readSlots(reader) {
-  reader.raw(64);
-  const refused = reader.u32();
-  reader.raw(reader.rest);
-  return { refused };
-}
-
-/** @param {Reader} reader */
-function readEpoch(reader) {
-  const [, last] = [reader.u64(), reader.u64(), reader.optional(() => reader.raw(120))];
-  return { last, endTime: reader.optional(() => reader.u64()) };
-}
-
-/** @param {Reader} reader */
-const readOverridden = (reader) => [reader.u64(), reader.u64(), reader.u64()][2];
-
 /** @param {State} state */
 async function stakingPeriods(state) {
-  const parameters = await state.read('030000', readParameters);
-  return { unbonding: parameters.get(UNBONDING_ID), warmUp: parameters.get(WARM_UP_ID) };
+  const all = await provenParameters(state);
+  return { unbonding: BigInt(all.get(UNBONDING_ID)), warmUp: BigInt(all.get(WARM_UP_ID)) };
 }
 
 // MARK: Stake
@@ -94,7 +45,7 @@ class Stake {
    */
   constructor(state, address) {
     this.state = state;
-    this.owner = digits(address);
+    this.owner = state.address(digits(address));
     this.links = new Links(state);
   }
 
@@ -106,7 +57,7 @@ class Stake {
   async ifLinked(derive) {
     try {
       // Every route makes this search. Proofs without links may lack the other records too.
-      await this.links.first(`040026${this.owner}`);
+      await this.links.first(keys.positionTrace.prefix(this.owner));
       const fields = await derive();
       return fields && { ...fields, isPowerProven: () => true };
     } catch (error) {
@@ -116,42 +67,42 @@ class Stake {
   }
 
   /**
-   * A history's last value up to a height. Keys end with the height's complement.
-   * @type {(history: string, height: bigint, read: (reader: Reader) => any) => Promise<any>}
+   * A history's last value up to a height.
+   * @type {(trace: Trace, history: unknown[], height: bigint) => Promise<any>}
    */
-  async past(history, height, read) {
-    const name = await this.links.first(history, history + key(NOW - height));
-    return name && this.state.read(name, read);
+  async past(trace, history, height) {
+    const { hex: lower, type } = trace(...history, height);
+    const hex = await this.links.first(trace.prefix(...history), lower);
+    return hex && this.state.get({ hex, type });
   }
 
   /**
-   * The shares in every history under a prefix. A position's key names its place.
-   * @type {(prefix: string, height: bigint, read: (reader: Reader) => any) => Promise<Shares[]>}
+   * The shares in every history that starts with some parts.
+   * @type {(trace: Trace, parts: unknown[], height: bigint) => Promise<Shares[]>}
    */
-  async sharesUnder(prefix, height, read) {
-    const found = [];
+  async sharesUnder(trace, parts, height) {
+    const [prefix, found] = [trace.prefix(...parts), /** @type {Shares[]} */ ([])];
     for (let name = await this.links.first(prefix); name; ) {
-      const history = name.slice(0, -16);
-      const trace = await this.past(history, height, read);
-      if (trace?.shares) found.push({ place: history.slice(prefix.length), ...trace });
-      name = await this.links.first(prefix, `${history}${key(NOW)}00`);
+      const history = trace.parts(name, this.state.chain.prefix).slice(0, -1);
+      const held = await this.past(trace, history, height);
+      // A position's key names its place. A representative's slot has it in the record.
+      if (held?.shares) found.push({ place: history.at(-1), ...held, ...held.key });
+      name = await this.links.after(prefix, trace(...history, 0).hex);
     }
     return found;
   }
 
   /** @type {(held: Shares, height: bigint) => Promise<bigint>} */
-  async value({ place, generation, shares }, height) {
-    const isLot = place.startsWith('02');
-    const validator = isLot ? place.slice(18, 82) : place.slice(2);
-    const pool = await this.past(`040027${validator}`, height, answers.readShares);
+  async value({ place: { validator, origin }, generation, shares }, height) {
+    const pool = await this.past(keys.poolTrace, [validator], height);
     if (!pool?.shares) return 0n;
-    /** @type {(record: Fields, generation: bigint, part: bigint) => bigint} */
+    /** @type {(record: Fields, generation: Shares['generation'], part: bigint) => bigint} */
     const worth = (record, generation, part) =>
       answers.worth(record, { generation, shares: min(part, record.shares) });
-    if (!isLot) return worth(pool, generation, shares);
-    const history = `040028${place.slice(82)}${place.slice(2, 18)}${validator}`;
-    const lot = await this.past(history, height, answers.readShares);
-    return lot ? worth(pool, lot.last, worth(lot, generation, shares)) : 0n;
+    if (!origin) return worth(pool, generation, shares);
+    const history = [origin.validator, origin.exitEpoch, validator];
+    const lot = await this.past(keys.lotTrace, history, height);
+    return lot ? worth(pool, lot.poolGeneration, worth(lot.stake, generation, shares)) : 0n;
   }
 
   /** @type {(all: Shares[], height: bigint) => Promise<bigint>} */
@@ -161,18 +112,19 @@ class Stake {
 
   /** @param {bigint} height */
   positions(height) {
-    return this.sharesUnder(`040026${this.owner}`, height, readPositionTrace);
+    return this.sharesUnder(keys.positionTrace, [this.owner], height);
   }
 
   /**
    * Own power, and its delegated parts. Each part of a position is rounded down separately.
-   * @type {(topic: number, height: bigint) => Promise<{own: bigint, lent: Fields[]}>}
+   * @type {(topic: string, height: bigint) => Promise<{own: bigint, lent: Fields[]}>}
    */
   async held(topic, height) {
     const positions = await this.positions(height);
     /** @type {{account: string, weight: number}[]} */
     const list =
-      (await this.past(`050011${this.owner}0${topic}`, height, readRepresentatives)) ?? [];
+      (await this.past(keys.representativesTrace, [this.owner, topic], height))?.representatives ??
+      [];
     /** @type {(shares: bigint, weight: number) => bigint} */
     const part = (shares, weight) => (shares * BigInt(weight)) / BASIS_POINTS;
     /** @param {(shares: bigint) => bigint} portion */
@@ -182,7 +134,7 @@ class Stake {
         height,
       );
     const lent = await readAll(list, async ({ account, weight }) => ({
-      account: this.state.address(account),
+      account,
       weight,
       power: await powerOf((shares) => part(shares, weight)),
     }));
@@ -192,38 +144,37 @@ class Stake {
     return { own: kept + sum(lent.map(({ power }) => power)), lent };
   }
 
-  /** @param {number} topic */
+  /** @param {string} topic */
   slots(topic) {
-    return this.state.read(`050014${this.owner}0${topic}`, readSlots);
+    return this.state.get(keys.receivedSlots(this.owner, topic));
   }
 
-  /** @type {(topic: number, height: bigint) => Promise<bigint>} */
+  /** @type {(topic: string, height: bigint) => Promise<bigint>} */
   async received(topic, height) {
     if (!(await this.slots(topic))) return 0n;
-    const prefix = `050013${this.owner}0${topic}`;
-    return this.total(await this.sharesUnder(prefix, height, readReceivedTrace), height);
+    const all = await this.sharesUnder(keys.receivedTrace, [this.owner, topic], height);
+    return this.total(all, height);
   }
 
   /**
    * Limits own power to the stake that is bonded, or cannot be paid out by `end`.
-   * @type {(power: bigint, end: bigint) => Promise<bigint>}
+   * @type {(power: bigint, end: number) => Promise<bigint>}
    */
   async locked(power, end) {
     const { state } = this;
     const { unbonding } = await stakingPeriods(state);
-    const prefix = `040025${this.owner}`;
+    const prefix = keys.position.prefix(this.owner);
     let locked = 0n;
-    for (let lower = prefix; locked < power; ) {
-      const name = await this.links.first(prefix, lower);
+    for (let name = null; locked < power; ) {
+      name = await (name ? this.links.after(prefix, name) : this.links.first(prefix));
       if (!name) break;
-      lower = `${name}00`;
-      const place = name.slice(prefix.length);
-      if (place.startsWith('01')) {
-        const exit = BigInt(`0x${place.slice(2, 18)}`);
-        const endTime = (await state.read(`000002${key(exit + 1n)}`, readEpoch))?.endTime;
-        if (endTime != null && end > endTime + unbonding) continue;
+      const [, holding] = keys.position.parts(name, state.chain.prefix);
+      if (holding.type === 'bucket') {
+        const endTime = (await state.get(keys.epoch(BigInt(holding.exitEpoch) + 1n)))?.endTime;
+        if (endTime != null && end > BigInt(endTime) + unbonding) continue;
       }
-      locked += await answers.worthAt(place, await state.read(name, readPosition), state);
+      const position = await state.get(keys.position(this.owner, holding));
+      locked += await answers.worthAt(holding, position, state);
     }
     return min(power, locked);
   }
@@ -239,15 +190,16 @@ async function snapshotAfter(state, { height, time }) {
   const { warmUp } = await stakingPeriods(state);
   if (!warmUp) return BigInt(height);
   const latest = BigInt(time - (await stalledMs(state))) - warmUp;
-  let [low, high, last] = [0n, await state.amount('000001'), 0n];
+  let [low, high, last] = [0n, await state.amount(keys.currentEpoch()), 0n];
   // Finds the newest epoch that had ended by then. The proof has the epochs of this exact search.
   while (latest >= 0n && low < high) {
     const middle = (low + high) / 2n;
-    const epoch = await state.read(`000002${key(middle)}`, readEpoch);
-    if (epoch?.endTime != null && epoch.endTime <= latest) [low, last] = [middle + 1n, epoch.last];
+    const epoch = await state.get(keys.epoch(middle));
+    if (epoch?.endTime != null && epoch.endTime <= latest)
+      [low, last] = [middle + 1n, BigInt(epoch.last)];
     else high = middle;
   }
-  const horizon = await state.amount('04002c');
+  const horizon = await state.amount(keys.traceHorizon());
   return last > horizon ? last : horizon;
 }
 
@@ -266,15 +218,15 @@ export async function stake(response, state, header) {
 export async function representatives(response, state) {
   const account = new Stake(state, response.address);
   const proven = await account.ifLinked(async () => ({
-    address: state.address(account.owner),
-    topics: await readAll(topicNames, async (topic, index) => {
-      const { own, lent } = await account.held(index, NOW);
+    address: account.owner,
+    topics: await readAll(topicNames, async (topic) => {
+      const { own, lent } = await account.held(topic, NOW);
       return {
         topic,
         own,
         kept: own - sum(lent.map(({ power }) => power)),
-        received: await account.received(index, NOW),
-        refusedPlaces: (await account.slots(index))?.refused ?? 0,
+        received: await account.received(topic, NOW),
+        refusedPlaces: (await account.slots(topic))?.refused ?? 0,
         representatives: lent,
       };
     }),
@@ -297,19 +249,19 @@ async function carried(account, { id, status, group, vote }, { own, received, ta
   if (!received || !warmUp || warmUp + BigInt(vote.rules.period) <= unbonding)
     return [locked, left];
   // Stake of the snapshot can be paid out during this vote, so it must also count at the opening.
-  const atOpening = await account.received(group, vote.openedHeight - 1n);
-  const overridden = await account.state.read(`050018${key(id)}${account.owner}`, readOverridden);
-  return [locked, min(left, atOpening - min(atOpening, overridden ?? 0n))];
+  const atOpening = await account.received(group, BigInt(vote.openedHeight) - 1n);
+  const { overridden = 0n } = (await account.state.get(keys.cap(id, account.owner))) ?? {};
+  return [locked, min(left, atOpening - min(atOpening, overridden))];
 }
 
 /**
  * What a changed ballot or a petition signature would carry now, if unbonding has lowered that.
  * @type {(account: Stake, proposal: Fields, weight: Weight) => Promise<bigint | undefined>}
  */
-async function cappedPower(account, { status, vote, eta }, { own, ballot }) {
+async function cappedPower(account, { status, vote, phase }, { own, ballot }) {
   if (status !== 'queued' && !(status === 'voting' && ballot)) return undefined;
   const [power, end, received] =
-    status === 'queued' ? [own, eta, 0n] : [ballot?.own, vote.end, ballot?.received];
+    status === 'queued' ? [own, phase.eta, 0n] : [ballot?.own, vote.end, ballot?.received];
   const locked = await account.locked(power, end);
   return locked < power ? locked + received : undefined;
 }
@@ -318,9 +270,9 @@ async function cappedPower(account, { status, vote, eta }, { own, ballot }) {
 async function weightOn(account, proposal, ballot) {
   const { state, owner } = account;
   const { id, group, vote } = proposal;
-  const height = vote?.snapshot ?? NOW;
+  const height = BigInt(vote?.snapshot ?? NOW);
   const { own, lent } = await account.held(group, height);
-  const takenBack = await state.amount(`050015${key(id)}${owner}`);
+  const takenBack = await state.amount(keys.retracted(id, owner));
   // After a vote, the state forgets the snapshot's stake before it forgets what was taken back.
   const traced = await account.received(group, height);
   /** @type {bigint} */
@@ -329,7 +281,7 @@ async function weightOn(account, proposal, ballot) {
   const [ownCarried, receivedCarried] = await carried(account, proposal, weight);
   return {
     ...weight,
-    voter: state.address(owner),
+    voter: owner,
     snapshot: vote ? Number(height) : null,
     lent: await readAll(lent, async ({ account: representative, ...part }) => {
       const cast = ballot ? null : await ballotOf(id, representative, state);
@@ -340,7 +292,7 @@ async function weightOn(account, proposal, ballot) {
     receivedExcluded: received - takenBack - receivedCarried || undefined,
     power: ownCarried + receivedCarried,
     cappedPower: await cappedPower(account, proposal, weight),
-    isForgotten: height < (await state.amount('04002c')) || undefined,
+    isForgotten: height < (await state.amount(keys.traceHorizon())) || undefined,
   };
 }
 
@@ -350,8 +302,7 @@ async function weightOn(account, proposal, ballot) {
  * @type {(id: number | string, voter: string, response: any, state: State) => Promise<Fields>}
  */
 export async function weight(id, voter, response, state) {
-  const proposal = await state.read(`050001${key(id)}`, readProposal);
-  same(`proposal ${id} exists:`, true, Boolean(proposal));
+  const proposal = await provenProposal(id, state);
   const account = new Stake(state, voter);
   const derive = async () => {
     const ballot = await ballotOf(proposal.id, voter, state);

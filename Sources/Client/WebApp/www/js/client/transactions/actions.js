@@ -2,7 +2,6 @@
 
 import { Reader, digest, fromHex, integer, toHex, utf8 } from '../bytes.js';
 import { address, both, bytes, choice, encoded, joined, struct, u64, u8 } from '../codec.js';
-import { documents, optionList } from '../definitions.js';
 import { fieldsOf } from '../wire.js';
 
 const PARAMETER_UNITS = Object.entries({
@@ -25,6 +24,7 @@ export const topicNames = fieldsOf('setRepresentatives').topic.names;
 
 const { deposit: _, ...content } = fieldsOf('submitProposal');
 export { content };
+export const { documents, options: optionList } = fieldsOf('propose');
 
 /**
  * Replaces control and format characters, as the node does in a contract's `text` values.
