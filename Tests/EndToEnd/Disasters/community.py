@@ -32,6 +32,10 @@ class Community:
     def status(self, proposal: int) -> str:
         return self.archive.get(f"gov/proposals/{proposal}")["status"]
 
+    def balance(self, name: str) -> int:
+        (native,) = self.archive.get(f"accounts/{self.cluster.accounts[name]}")["balances"]
+        return int(native["amount"])
+
     def approve(self, proposal: str) -> int:
         """Submits a proposal, casts two operators' votes, and returns its number."""
         events = self.cluster.send(f"gov propose {proposal}", "v1")["events"]

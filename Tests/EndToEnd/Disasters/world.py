@@ -129,15 +129,28 @@ class World:
             for node in self.nodes:
                 node.binary = cluster.binary
                 node.start(wait=False)
-            wait_for("two crashes", lambda: len(cluster.running()) <= 2)
-            assert -signal.SIGILL in [node.stop() for node in self.nodes]
+            wait_for("the loss of the quorum", lambda: not self.has_quorum())
+            equal({node.wait_exit() for node in self.nodes if not node.running}, {-signal.SIGILL})
+            crew.stop(self.nodes)
 
         crew.stop_crash_loop()
         crew.restart(amendments=f"--cancel {fatal}")
         crew.recover()
         community.pass_days(3)
         equal((community.status(fatal), len(community.items("assets"))), ("cancelled", 1))
+        before = community.balance("v1")
         cluster.send(f"gov claim {fatal}", "v1")
+        assert community.balance("v1") > before, "the deposit was not refunded"
+
+    def has_quorum(self) -> bool:
+        """Counts power, because after a restart one validator can hold more than a third."""
+        if not (running := self.cluster.running()):
+            return False
+        # A lagging node may still report the seats of the previous epoch.
+        observer = max(running, key=lambda node: node.status()["height"])
+        seats = [seat for node in running if (seat := observer.validator(node.name)["seat"])]
+        power = sum(int(seat["power"]) for seat in seats)
+        return bool(seats) and 3 * power > 2 * int(seats[0]["totalPower"])
 
     def pay(self):
         """Returns a height that every node has."""
