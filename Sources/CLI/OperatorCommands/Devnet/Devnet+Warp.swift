@@ -22,7 +22,8 @@ extension Devnet {
         guard !quorum.isEmpty else {
             throw CommandError(
                 "devnet.no_quorum", "cannot warp under mainnet rules while the chain is stalled",
-                hint: "start or reconnect the validators first", exit: .refused)
+                hint: processes().isEmpty ? startHint : "start or reconnect the validators first",
+                exit: .refused)
         }
         // A restart from a snapshot replaces only the validators' genesis.
         let genesis = try GenesisFile.read(nodes[quorum[0] - 1].home.genesis)

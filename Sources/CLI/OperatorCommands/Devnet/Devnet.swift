@@ -57,6 +57,8 @@ struct Devnet: Sendable {
         return Shell.command(["devnet"] + words + (isUsual ? [] : ["--home", path]))
     }
 
+    var startHint: String { "start the devnet: " + command("up") }
+
     /// Makes it the home of commands that name none, while it runs.
     func becomeDefault() throws {
         try DevnetLinks().add(path, number: Timestamp.machine.milliseconds)

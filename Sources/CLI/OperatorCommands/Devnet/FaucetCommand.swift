@@ -21,7 +21,7 @@ extension DevnetCommand {
 
         func run() async throws {
             let devnet = try options.devnet()
-            let chain = try await ChainInfo(Client(base: devnet.nodes[0].api))
+            let chain = try await chainInfo(of: devnet)
             // The keys of people are in another home than the faucet's.
             let address = chain.text(try chain.address(account, home: devnet.path))
             var words = [
@@ -31,6 +31,15 @@ extension DevnetCommand {
             if let format = options.output.output { words += ["--output", format.rawValue] }
             if options.output.quiet { words.append("--quiet") }
             try await Transfer(to: address, amount: amount, options: .parse(words)).send()
+        }
+
+        private func chainInfo(of devnet: Devnet) async throws -> ChainInfo {
+            do {
+                return try await ChainInfo(Client(base: devnet.nodes[0].api))
+            } catch let error as CommandError where error.code == "node.unreachable" {
+                throw CommandError(
+                    error.code, error.message, hint: devnet.startHint, exit: error.exit)
+            }
         }
     }
 }

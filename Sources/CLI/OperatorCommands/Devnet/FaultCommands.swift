@@ -111,7 +111,13 @@ extension DevnetFaultCommand {
             return try await DevnetWatch(devnet)
         }
         let outlook = watch.outlook
-        Console.note(outlook.text)
+        if case .warp(let milliseconds) = fault, outlook.quorum.isEmpty {
+            // No block shows the new time yet.
+            let rest = devnet.processes().isEmpty ? devnet.startHint : outlook.text
+            Console.note("advanced the clocks by \(DurationText.print(milliseconds)); \(rest)")
+        } else {
+            Console.note(outlook.text)
+        }
         try watch.check()
         let height = outlook.quorum.isEmpty ? nil : try await devnet.awaitBlock(on: outlook.quorum)
         let json = JSON.object([
