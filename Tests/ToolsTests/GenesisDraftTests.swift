@@ -182,6 +182,20 @@ import Testing
             })
     }
 
+    @Test func `a warning wraps although a moniker looks like a command`() {
+        var genesis = GenesisSample.genesis
+        let entry = GenesisEntry(
+            chainID: GenesisSample.chainID, operatorKey: GenesisSample.key(3),
+            consensusKey: GenesisSample.key(103), networkKey: GenesisSample.key(203).publicKey,
+            endpoint: "", moniker: "althing fans", commission: 10_000,
+            selfBond: Amount(1_000_000_000))
+        genesis.validators.append(entry)
+        let advice = GenesisAdvice(genesis)
+        let rows = Renderer(columns: 40).render(advice.lines(for: advice.commissionWarnings))
+        #expect(rows.contains { $0.contains("althing fans") })
+        #expect(rows.allSatisfy { $0.count <= 40 })
+    }
+
     @Test(arguments: [
         (ParameterID.general(.unbonding), ParameterValue.integer(20 * Milliseconds.day)),
         (.general(.warmUp), .integer(11 * Milliseconds.hour)),

@@ -27,9 +27,8 @@ extension GenesisCommand {
             guard !options.quiet else { return }
             Console.write(summary(of: genesis))
             guard genesis.continuation == nil else { return }
-            for warning in GenesisAdvice(genesis).warnings {
-                Console.note("warning: " + warning)
-            }
+            let advice = GenesisAdvice(genesis)
+            Console.note(advice.lines(for: advice.warnings))
         }
 
         func summary(of genesis: Genesis) -> [Line] {

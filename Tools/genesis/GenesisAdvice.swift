@@ -66,11 +66,23 @@ struct GenesisAdvice {
     /// One line each.
     var warnings: [String] {
         [
-            treasuryWarnings, accountWarnings, endpointWarnings, reachabilityWarnings,
-            powerWarnings, commissionWarnings, feeWarnings, periodWarnings, safeguardWarnings,
-            delayWarnings,
+            treasuryWarnings, accountWarnings, validatorWarnings, feeWarnings, periodWarnings,
+            safeguardWarnings, delayWarnings,
             genesis.committeeSummaries.flatMap(\.warnings), Electorate(genesis).warnings,
         ].flatMap(\.self)
+    }
+
+    /// Only warnings without monikers are hints, because a moniker could pass for a command.
+    func lines(for warnings: [String]) -> [Line] {
+        let named = Set(validatorWarnings)
+        return warnings.map { warning in
+            let line = Line.text("warning: " + warning)
+            return named.contains(warning) ? line : line.hint
+        }
+    }
+
+    private var validatorWarnings: [String] {
+        [endpointWarnings, reachabilityWarnings, powerWarnings, commissionWarnings].flatMap(\.self)
     }
 
     var treasuryWarnings: [String] {

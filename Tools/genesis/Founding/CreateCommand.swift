@@ -108,9 +108,7 @@ extension GenesisCommand {
             review(genesis, plan)
             plan.majorityWarning.map(Console.note)
             let advice = GenesisAdvice(genesis)
-            for text in advice.treasuryWarnings + advice.commissionWarnings {
-                Console.note("warning: " + text)
-            }
+            Console.note(advice.lines(for: advice.treasuryWarnings + advice.commissionWarnings))
             if exists(Self.genesis) { Console.note("warning: \(Self.genesis) was not updated") }
             show(
                 [

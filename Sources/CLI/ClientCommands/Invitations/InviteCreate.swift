@@ -104,16 +104,19 @@ extension InviteCommand {
             var (assigned, origin) = ([(Guest, PublicKey)](), InvitationLink?.none)
             for (number, guest) in list.guests.enumerated() {
                 if let other = others[number] {
-                    Console.note(
+                    let note =
                         "skipped \(guest.label): already invited in \(printable(other)); to "
-                            + "replace a lost link, cancel its invitation first")
+                        + "replace a lost link, cancel its invitation first"
+                    Console.note([.text(note)])
                     continue
                 }
                 let index = positions[number] ?? file.entries.count
                 // A link without a name belongs to nobody who could need another.
                 let isSpent =
                     keys[number].map(people.refunded.contains) == true && guest.person != ""
-                if isSpent { Console.note("new link for \(guest.label): the old one was refunded") }
+                if isSpent {
+                    Console.note([.text("new link for \(guest.label): the old one was refunded")])
+                }
                 if isSpent || keys[number] == nil {
                     let link = try await newLink(like: origin, of: funder, builder)
                     origin = link

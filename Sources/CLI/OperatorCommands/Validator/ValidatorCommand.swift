@@ -73,7 +73,7 @@ package struct ValidatorCommand: ParsableCommand {
             _ list: [ValidatorJSON], _ client: Client, _ chain: ChainInfo
         ) async throws {
             if let standstill = try await client.unverified(Routes.status).marked.standstill {
-                Console.note("the chain has stalled: \(printable(standstill.message))")
+                Console.note([.text("the chain has stalled: \(printable(standstill.message))")])
             }
             if options.verbose { try await noteStaking(client, chain) }
             for validator in list where list.count > 1 {
