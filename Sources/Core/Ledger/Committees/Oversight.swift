@@ -25,7 +25,8 @@ enum Oversight {
         state.read(.committees(.role(id)))
     }
 
-    /// Queries check this first, because the proofs of older nodes lack the records.
+    /// Queries check this first, because their reads define the proof format, in which these
+    /// records appear only from protocol version 6.
     static func isRecorded(in state: State) -> Bool {
         let history: RevisionHistory? = state.read(.revisions)
         guard let version = history?.changes.last?.version else { return false }

@@ -23,8 +23,8 @@ enum Tenures {
         return versionFiveTerms(for: decisions, at: block, in: state)
     }
 
-    /// Queries check this first, because a client derives their results from proofs, and the proofs
-    /// of older nodes lack the newer records.
+    /// Queries check this first, because their reads define the proof format, in which these
+    /// records appear only from protocol version 5.
     static func areRecorded(in state: State) -> Bool {
         let history: RevisionHistory? = state.read(.revisions)
         guard let version = history?.changes.last?.version else { return false }

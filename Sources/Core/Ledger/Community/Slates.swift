@@ -27,7 +27,8 @@ enum Slates {
     static func views(of content: ProposalContent, in state: State) -> [SlateView] {
         accounts(in: content).map {
             let recorded: Digest? = state.read(.community(.slate(content.id, $0)))
-            // Only a committee has a hash without rights. Older nodes prove no committee records.
+            // Only a committee has a hash without rights. The proof format has no committee record
+            // for any other account, so one that becomes a committee later is missed (ALT-09).
             let current =
                 signers(of: $0, in: state)
                 ?? (recorded == .zero ? .zero : members(of: $0, in: state))
