@@ -10,8 +10,6 @@ from contextlib import suppress
 
 from .sandbox import Sandbox
 
-COLOUR = re.compile(r"\x1b\[[0-9;]*m")
-
 
 def start(
     sandbox: Sandbox, words: Sequence, columns: int = 80, colour: bool = False
