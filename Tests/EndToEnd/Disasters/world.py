@@ -162,15 +162,14 @@ class World:
         return height
 
     def audit(self):
-        height = self.pay()
+        self.pay()
         for node in self.nodes:
             equal(node.status()["genesisHash"], self.crew.genesis)
             node.wait("full health", lambda node=node: node.health()["healthy"])
             node.wait_blocks(2)
-            held = items(node.api, "assets/0/holders", at=height)
-            balances = {each["account"]: int(each["balance"]) for each in held}
-            (supply,) = node.get(f"supply?at={height}")["items"]
-            equal(sum(balances.values()), int(supply["supply"]))
+            # A pruning node keeps a block's state for only a few seconds, so a read can fail.
+            balances, supply = node.wait("the books", lambda node=node: latest_books(node))
+            equal(sum(balances.values()), supply)
             equal(balances[self.payee], sum(amount for _, amount in self.payments))
             # The export fails unless its entries lead from the opening to the closing balance.
             for account in "treasury", self.payee:
@@ -178,3 +177,11 @@ class World:
             equal(node.validator()["jail"], None)
             node.output("db check")
         self.cluster.assert_safe()
+
+
+def latest_books(node: Node) -> tuple[dict[str, int], int]:
+    """The balances by account and the supply, at the same block."""
+    height = node.height()
+    held = items(node.api, "assets/0/holders", at=height)
+    (supply,) = node.get(f"supply?at={height}")["items"]
+    return {each["account"]: int(each["balance"]) for each in held}, int(supply["supply"])
