@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import time
+import tomllib
 from pathlib import Path
 
 from harness.api import Json
@@ -66,7 +67,8 @@ def fresh(cluster: Cluster, number: int) -> Node:
     node = Node(cluster, "node")
     shutil.rmtree(node.home, ignore_errors=True)
     shutil.copytree(cluster.directory / f"net/validator{number}", node.home)
-    node.api = (node.home / "api").read_text().strip()
+    settings = tomllib.loads((node.home / "althing.toml").read_text())
+    node.api = f"http://{settings['api']['listen']}"
     return node
 
 
