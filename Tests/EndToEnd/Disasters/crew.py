@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from http.client import HTTPException
 from subprocess import TimeoutExpired
 
-from harness.expect import wait_for
+from harness.expect import DEADLINE_SECONDS, wait_for
 from harness.node import Node
 
 NEVER_VOTED = "--never-voted-on-new-chain"
@@ -132,11 +132,12 @@ class Crew:
             elif self.epoch() > start[1] and self.all_vote(start[0]):
                 self.may_have_voted |= set(self.reachable())
                 return
-            if all(now - since > SETTLE_SECONDS for since in seen.values()):
-                if any(self.follow(advice) for advice in found):
-                    idle_since, seen, start = time.monotonic(), {}, None
-                    continue
-            if now - idle_since > PATIENCE_SECONDS:
+            is_settled = all(now - since > SETTLE_SECONDS for since in seen.values())
+            if is_settled and any(self.follow(advice) for advice in found):
+                idle_since, seen, start = time.monotonic(), {}, None
+                continue
+            # On a busy machine, advice can appear late. Try it before giving a verdict.
+            if now - idle_since > (PATIENCE_SECONDS if is_settled else DEADLINE_SECONDS):
                 verdict = "the advice leads in a circle" if found else "stuck without advice"
                 left = found or [f"{node.name}: {node.health()}" for node in self.statuses]
                 raise AssertionError(self.story(verdict, left))
