@@ -1,7 +1,7 @@
 import Foundation
 
 /// A variant of an enumeration, with nested families such as `6 staking(...StakingAction)` resolved.
-struct Leaf {
+struct Leaf: Sendable {
     /// The cases that lead to it, outermost first and itself last, each with its enumeration.
     let path: [(owner: Declaration, member: Case)]
 

@@ -19,8 +19,8 @@ struct Schema: Sendable {
 typealias Attributes = [String: String]
 
 /// A line without indentation, and its members.
-struct Declaration {
-    enum Kind: String {
+struct Declaration: Sendable {
+    enum Kind: String, Sendable {
         case `struct`, `enum`, choice, id, keys, modules, limit, rule, trait
     }
 
@@ -40,7 +40,7 @@ struct Declaration {
 }
 
 /// A numbered member: a variant, a choice or a state key.
-struct Case {
+struct Case: Sendable {
     /// More than one if the case's field decodes the tag itself.
     let tags: ClosedRange<Int>
     let name: String
@@ -55,7 +55,7 @@ struct Case {
     var tag: Int { tags.lowerBound }
 }
 
-struct Field {
+struct Field: Sendable {
     let name: String
     let publicName: String
     let type: FieldType
@@ -75,7 +75,7 @@ struct Field {
     var isLabeled: Bool { !modifiers.contains("_") }
 }
 
-indirect enum FieldType: Equatable {
+indirect enum FieldType: Equatable, Sendable {
     case primitive(Primitive)
     case named(String)
     case optional(FieldType)
@@ -90,7 +90,7 @@ indirect enum FieldType: Equatable {
     }
 }
 
-enum Primitive: String {
+enum Primitive: String, Sendable {
     case u8, u16, u32, u64, u128, i64, bool
     case amount, power, time, height, epoch, view
     case address, hash, key, p256, signature, bits512

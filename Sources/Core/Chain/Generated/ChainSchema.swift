@@ -4,7 +4,7 @@
 import Codec
 import Cryptography
 
-/// The modules of the state. A number is never reused.
+/// The modules of the state. A number is never reused, and dry runs store the names.
 public enum StateModule: UInt16, CaseIterable, Sendable {
     case chain = 0
     case accounts = 1
