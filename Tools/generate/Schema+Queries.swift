@@ -1,6 +1,6 @@
 import Foundation
 
-/// A variant of an enumeration, with nested families such as `6 staking(...StakingAction)` resolved.
+/// A variant of an enumeration, or of a family in it such as `6 staking(...StakingAction)`.
 struct Leaf: Sendable {
     /// The cases that lead to it, outermost first and itself last, each with its enumeration.
     let path: [(owner: Declaration, member: Case)]
@@ -88,7 +88,7 @@ extension Schema {
             guard let type = self[type.element], !found.contains(where: { $0.name == type.name })
             else { return }
             if !["Action", "Decision"].contains(type.name) {
-                for field in type.fields + type.cases.flatMap(\.fields) { visit(field.type) }
+                for field in type.allFields { visit(field.type) }
             }
             found.append(type)
         }

@@ -37,6 +37,7 @@ struct Declaration: Sendable {
 
     /// Whether its Swift type is hand-written.
     var isCustom: Bool { attributes["custom"] != nil }
+    var allFields: [Field] { fields + cases.flatMap(\.fields) }
 }
 
 /// A numbered member: a variant, a choice or a state key.
