@@ -175,7 +175,7 @@ import Testing
         let inner = open(propose(.committee(.elect(Self.plan))))
         #expect(try Action(decoding: inner.encoded()) == inner)
         for nested in [open(inner), propose(.misplaced(inner)), open(propose(.misplaced(inner)))] {
-            #expect(throws: DecodeError.unknownTag(type: "CommitteeAction", tag: 4)) {
+            #expect(throws: DecodeError.unknownTag(type: "Action", tag: 4)) {
                 try Action(decoding: nested.encoded())
             }
         }

@@ -95,7 +95,10 @@ import Testing
             _ = try Action(decoding: tags)
             return true
         } catch {
-            return error != .unknownTag(type: type, tag: UInt64(tags.last ?? 0))
+            // `Action` leaves the tags of proposal actions to `Decision`.
+            return ![type, "Decision"].contains {
+                error == .unknownTag(type: $0, tag: UInt64(tags.last ?? 0))
+            }
         }
     }
 

@@ -62,6 +62,12 @@ extension Generator {
             onProposal({ $0.status == .draft }, { .community(.revise($0, submission())) })
         case .comment: (account(), comment())
         case .castRanking: (account(), castRanking())
+        default: committeeAction(kind)
+        }
+    }
+
+    private func committeeAction(_ kind: ActionType) -> Move {
+        switch kind {
         case .stand: stand()
         case .withdrawCandidacy: withdrawCandidacy()
         case .castAllocation: castAllocation()

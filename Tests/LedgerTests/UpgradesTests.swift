@@ -305,7 +305,7 @@ private struct Fleet {
             number: Fleet.initial.number + 1, hash: Fleet.version, since: Epoch(2))
         #expect(fleet.upgrade.version == version)
         #expect(fleet.upgrade.scheduled == nil)
-        #expect(fleet.enacted == [.upgradeActivated(ProposalID(1), version)])
+        #expect(fleet.enacted == [.upgradeActivated(ProposalID(9), version)])
 
         // The old one builds nothing, and has no opinion; everybody else goes on.
         #expect(try fleet.built(by: 4) == nil)
@@ -385,9 +385,9 @@ private struct Fleet {
         }
         #expect(
             fleet.enacted == [
-                .upgradePostponed(ProposalID(1), firstEpoch: Epoch(3), lastEpoch: Epoch(4)),
-                .upgradePostponed(ProposalID(1), firstEpoch: Epoch(5), lastEpoch: Epoch(6)),
-                .upgradeDropped(ProposalID(1), version: Fleet.version),
+                .upgradePostponed(ProposalID(9), firstEpoch: Epoch(3), lastEpoch: Epoch(4)),
+                .upgradePostponed(ProposalID(9), firstEpoch: Epoch(5), lastEpoch: Epoch(6)),
+                .upgradeDropped(ProposalID(9), version: Fleet.version),
             ])
         #expect(fleet.upgrade.version == Fleet.initial)
         #expect(fleet.upgrade.scheduled == nil)
