@@ -20,7 +20,6 @@ import Testing
         return warnings.map { $0.firstMatch(of: /`(.+?)`/).map { String($0.1) } ?? $0 }.sorted()
     }
 
-    /// Remedy for ALT-41.
     @Test func `padded keys are refused however they are declared`() throws {
         let source = """
             enum Side: Stored { case buy, sell }
@@ -84,14 +83,20 @@ import Testing
             ])
     }
 
-    /// Remedy for ALT-41.
-    @Test func `undecidable cases warn, and a function may reopen a table`() throws {
+    @Test func `a key that cannot be checked is refused`() throws {
         let source = """
             struct Key: Stored { var id: UInt64? }
+            let a = Table<Key, Bool>(7)
+            """
+        #expect(try findings(in: source, isRefused: true) == ["Key"])
+    }
+
+    @Test func `a computed table number warns, and a function may reopen a table`() throws {
+        let source = """
             let first: UInt8 = 7
-            let a = Table<Key, Bool>(first + 1)
+            let a = Table<UInt64, Bool>(first + 1)
             func migrate() { _ = Table<UInt64, Bool>(1) }
             """
-        #expect(try findings(in: source, isRefused: false) == ["Key", "a"])
+        #expect(try findings(in: source, isRefused: false) == ["a"])
     }
 }

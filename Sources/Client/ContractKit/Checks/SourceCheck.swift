@@ -8,7 +8,7 @@ struct SourceCheck {
     ]
 
     private(set) var errors: [String] = []
-    /// What the check could not decide.
+    /// What the check could not decide about table numbers, and harmless findings.
     private(set) var warnings: [String] = []
     private var layouts: TypeLayouts
 
@@ -16,7 +16,9 @@ struct SourceCheck {
         let declarations = Declarations(sil: sil)
         layouts = TypeLayouts(declarations)
         if layouts.layout(of: "Address") == nil || declarations.descriptions["Address"] == nil {
-            warnings.append("cannot check tables and types with this toolchain or SDK")
+            errors.append(
+                "cannot check table keys and types with this toolchain or SDK; "
+                    + "use the toolchain and the SDK directory of `althing contract new`")
         }
         for key in Set(declarations.tables.compactMap(\.key)).sorted() { checkKey(key) }
         checkNumbers(declarations.tables)
@@ -33,7 +35,9 @@ struct SourceCheck {
 
     private mutating func checkKey(_ key: String) {
         guard let layout = layouts.layout(of: key) else {
-            return warnings.append("cannot check the table key `\(key)` for padding")
+            return errors.append(
+                "cannot check the table key `\(key)` for padding, so lookups could miss their "
+                    + "entries; use a concrete, top-level type without optionals or enum payloads")
         }
         guard layout.hasPadding else { return }
         errors.append(
