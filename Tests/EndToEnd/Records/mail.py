@@ -94,7 +94,7 @@ def send_a_test_message(net: DAO) -> None:
     for tls, flag in (("TLS", ""), ("STARTTLS", ""), (None, "--smtp-plaintext")):
         with mailbox(net, tls=tls) as box, webhook() as hook:
             net.run(f"{box.command} {hook.command.removeprefix('notify')} {flag} --test")
-        equal((hook.field("type"), hook.field("text")), (["test"], box.texts()))
+        equal((hook.field("type"), hook.texts()), (["test"], box.texts()))
 
 
 def keep_titles_out_of_headers(net: DAO) -> None:
@@ -114,7 +114,7 @@ def keep_titles_out_of_headers(net: DAO) -> None:
 
 def deliver_at_least_once(net: DAO) -> None:
     expected = replay(net, "")
-    first, second, third, *rest = expected.field("text")
+    first, second, third, *rest = expected.texts()
     with mailbox(net, "451 Later", DISCONNECT, OK, "554 Spam", OK, "554 No", "554 No") as box:
         with webhook() as hook:
             both = f"{box.command} {hook.command.removeprefix('notify')}"
@@ -135,7 +135,7 @@ def defer_one_recipient(net: DAO) -> None:
         box.messages.clear()
         for _ in range(2):
             net.run(command)
-        equal((box.texts(), box.other_messages), (replay(net, "").field("text"), []))
+        equal((box.texts(), box.other_messages), (replay(net, "").texts(), []))
         for refusal in ("530 Authentication required", "550 relay not permitted"):
             box.other_reply = refusal
             net.run(command)

@@ -53,6 +53,10 @@ class Webhook:
     def field(self, name: str, kind: str | None = None) -> list:
         return [post[name] for post in self.posts if kind in (None, post.get("type"))]
 
+    def texts(self) -> list[str]:
+        """As a reader sees them."""
+        return [text.replace("\u200b", "") for text in self.field("text")]
+
     def pauses(self) -> list[float]:
         return [later - earlier for earlier, later in itertools.pairwise(self.times)]
 

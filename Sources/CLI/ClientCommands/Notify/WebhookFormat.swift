@@ -1,7 +1,7 @@
 import API
 import ArgumentParser
 
-/// The payload of a webhook. In chat formats, user text cannot mention, format or link anything.
+/// The payload of a webhook. User text in the message cannot mention or link anything.
 enum WebhookFormat: String, CaseIterable, ExpressibleByArgument {
     case json, slack, discord
 
@@ -16,7 +16,11 @@ enum WebhookFormat: String, CaseIterable, ExpressibleByArgument {
     func payload(_ notice: ChainNotice) -> [UInt8] {
         let link = notice.url.map { "\n" + $0 } ?? ""
         switch self {
-        case .json: return API.json(notice)
+        case .json:
+            // Mattermost, Rocket.Chat and Google Chat get this format by default, and show `text`.
+            var safe = notice
+            safe.text = ChainNotice.defused(notice.text)
+            return API.json(safe)
         case .slack:
             let text = (ChainNotice.defused(notice.text) + link).unicodeScalars.map {
                 ["&": "&amp;", "<": "&lt;", ">": "&gt;"][$0] ?? String($0)
