@@ -31,14 +31,56 @@ struct OversightRoutesTests {
         return content
     }
 
+    private func payFirst(_ tokens: UInt64, to payee: Person) async throws {
+        let first = try await open(paying: tokens, to: payee)
+        chain.makeBlock(afterSeconds: Self.delaySeconds)
+        try await chain.run([.committee(.execute(MotionID(1), contentHash: first.hash))])
+    }
+
+    @Test func `a total counts every outflow, and a split raise is not routine`() async throws {
+        try await payFirst(1, to: bob)
+        for _ in 0..<3 { try await open(paying: 1, to: bob) }
+        let invitation = CommunityAction.createInvitation(
+            key: SigningKey(seed: [UInt8](repeating: 9, count: 32)).publicKey,
+            amount: Amount(80_000_000), lifetime: Milliseconds.day)
+        let content = MotionContent(
+            committee: Self.board, title: "Guests",
+            actions: [
+                .transfer(to: bob.address, asset: .native, amount: Amount(7_000_000)),
+                .community(invitation),
+            ])
+        try await chain.run([.committee(.open(content, lifetime: Motion.defaultLifetime))])
+        try await withServer(chain) { client throws in
+            let page: Page<WaitingMotionJSON> = try await client.get("/v1/motions").decoded()
+            #expect(page.items.map(\.second.unusual.isEmpty) == [false, false, true, true])
+            #expect(page.items[1].second.unusual.joined().contains("more than twice"))
+            let notice = [page.items[0]].moments(at: Timestamp(.max))[0].moment.details
+            for text in ["Pays 87 ALT", "includes invitations", "a quarter or more"] {
+                #expect(notice.contains(text), "\(notice)")
+            }
+        }
+    }
+
+    @Test func `a motion's outflows are all the amounts that it names`() {
+        let (to, amount) = (bob.address, Amount(5))
+        let terms = CallTerms(payments: [AssetBalance(amount: amount)], depositMax: amount)
+        let draft = ProposalDraft(title: "Poll", body: "", decisions: [], deposit: amount)
+        let actions: [Action] = [
+            .contract(.call(to, code: nil, method: "pay", terms)), .submitProposal(draft),
+            .addDeposit(proposal: ProposalID(1), amount: amount), .token(.burn(.native, amount)),
+            .staking(.delegate(validator: to, amount: amount)), .staking(.claim),
+        ]
+        let outflows = MotionContent(committee: Self.board, title: "", actions: actions).outflows
+        #expect(outflows.map(\.kind) == [.contract, .deposit, .deposit, .deposit, .burn, .stake])
+        #expect(outflows.compactMap(\.payee) == [to])
+    }
+
     @Test func `a new payee and a large share are unusual, and other payments are grouped`()
         async throws
     {
-        let first = try await open(paying: 1, to: bob)
-        chain.makeBlock(afterSeconds: Self.delaySeconds)
-        try await chain.run([.committee(.execute(MotionID(1), contentHash: first.hash))])
+        try await payFirst(12, to: bob)
         // The last is small, but brings the waiting total to a quarter.
-        for (tokens, payee) in [(2, bob), (3, bob), (1, FakeChain.nobody), (19, bob)] {
+        for (tokens, payee) in [(2, bob), (3, bob), (1, FakeChain.nobody), (17, bob)] {
             try await open(paying: UInt64(tokens), to: payee)
         }
         try await withServer(chain) { client throws in

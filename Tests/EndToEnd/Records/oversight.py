@@ -104,7 +104,7 @@ def group_routine_payments(net: DAO) -> None:
     hour = DAY_MS // 24
     net.skip((hour - net.get("status")["timeMs"] % hour) / DAY_MS)
     first, second, large = (
-        approve(net, each) for each in ("erin 6alt", "erin 7alt", "ivan 400alt")
+        approve(net, each) for each in ("erin 6alt", "erin 4alt", "ivan 400alt")
     )
     erin, ivan = net.address("erin"), net.address("ivan")
     expected = {
@@ -116,7 +116,7 @@ def group_routine_payments(net: DAO) -> None:
             f"object until {minute(large['wait']['endMs'])}",
         ),
         "Routine payments: 2 motions of committee board": (
-            "Pays 13 ALT",
+            "Pays 10 ALT",
             erin,
             f"object until {minute(first['wait']['endMs'])}",
         ),
@@ -139,7 +139,7 @@ def group_routine_payments(net: DAO) -> None:
 
     net.run(f"committee withdraw {large['id']} --from alice")
     net.skip(3)
-    equal((execute_due(net), funds(net)), ([first["id"], second["id"]], 982 * ALT))
+    equal((execute_due(net), funds(net)), ([first["id"], second["id"]], 985 * ALT))
 
 
 def pay_a_held_payroll_once(net: DAO) -> None:
@@ -148,7 +148,7 @@ def pay_a_held_payroll_once(net: DAO) -> None:
         assert result.returncode != 0 and state in result.stderr, result
         assert "been paid in" not in result.stderr, result
         equal(net.get(f"committees/{board}")["queue"], [motion])
-        equal((execute_due(net), funds(net)), ([], 982 * ALT))
+        equal((execute_due(net), funds(net)), ([], 985 * ALT))
 
     def object_to_it(holder: str) -> tuple[str, int | None]:
         told = notes(net, f"committee object {motion} --reason 'Too much.' --from {holder}")

@@ -72,7 +72,7 @@ struct MotionReview {
         let heading = [.open: "the committee would:", .executed: "the committee did:"][status]
         lines.append(.title(heading ?? "the committee did not execute:"))
         lines += await review.lines(isNested: true)
-        lines += totals(of: content.payments, review.book)
+        lines += totals(of: content.outflows, review.book)
         guard status == .open else { return }
         for case .committee(.setMembers(let roster)) in content.actions {
             guard
@@ -113,19 +113,23 @@ struct MotionReview {
         ]
     }
 
-    private func totals(of payments: [TreasuryPayment], _ book: AssetBook) -> [Line] {
-        guard payments.count > 1 else { return [] }
-        return Set(payments.map(\.asset)).sorted().flatMap { asset -> [Line] in
-            let own = payments.filter { $0.asset == asset }.sorted { $0.amount > $1.amount }
-            let sum = Amount(own.reduce(0) { $0.advanced(clampingBy: $1.amount.value) })
-            let largest = own.prefix(3).filter { $0.amount > own[own.count / 2].amount }
-            let count = own.count == 1 ? "1 payment" : "\(own.count) payments"
+    private func totals(of outflows: [MotionOutflow], _ book: AssetBook) -> [Line] {
+        guard outflows.count > 1 else { return [] }
+        return Set(outflows.map(\.funds.asset)).sorted().flatMap { asset -> [Line] in
+            let own = outflows.filter { $0.funds.asset == asset }
+                .sorted { $0.funds.amount > $1.funds.amount }
+            let sum = own.reduce(Amount.zero) { $0.advanced(by: $1.funds.amount.value) }
+            let median = own[own.count / 2].funds.amount
+            let largest = own.prefix(3).filter { $0.funds.amount > median }
+            let noun = own.allSatisfy { $0.payee != nil } ? "payment" : "outflow"
+            let count = "\(own.count) \(noun)\(own.count == 1 ? "" : "s")"
             return [.field("total", "\(book.text(sum, of: asset)) in \(count)")]
-                + largest.map {
-                    Line.field(
+                + largest.map { outflow -> Line in
+                    let target = outflow.payee.map { "to " + names.long(chain.text($0)) }
+                    return Line.field(
                         "check first",
-                        "\(book.text($0.amount, of: asset)) to "
-                            + names.long(chain.text($0.recipient)))
+                        "\(book.text(outflow.funds.amount, of: asset)) "
+                            + (target ?? "(\(outflow.kind))"))
                 }
         }
     }

@@ -106,7 +106,7 @@ public struct MotionFactsJSON: Codable, Sendable {
     /// The other open or recently executed motions with exactly the same payments. `warnings` names
     /// only those that are likely to be a mistake.
     public let duplicates: [MotionID]
-    /// What the motion pays, by asset. Absent if the node lacks its actions.
+    /// All the motion's outflows, by asset. Absent if the node lacks its actions.
     public var totals: [BalanceJSON]?
     /// Absent unless the motion is open.
     public var deadline: MotionDeadlineJSON?

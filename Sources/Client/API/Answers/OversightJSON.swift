@@ -34,7 +34,7 @@ public struct MotionWaitJSON: Codable, Sendable {
 
 /// What holders need to judge a waiting motion.
 public struct MotionOutlineJSON: Codable, Sendable {
-    /// What it pays, by asset.
+    /// All its outflows, by asset.
     public let totals: [BalanceJSON]
     /// Largest payment first.
     public let payees: [AddressJSON]

@@ -46,10 +46,8 @@ struct Commitment {
         committees = content.actions.compactMap {
             if case .committee(.setMembers) = $0 { content.committee } else { nil }
         }
-        draws = content.actions.compactMap {
-            if case .transfer(_, let asset, let amount) = $0 { return (.balance(asset), amount) }
-            guard case .community(.payFromStream(let id, _, let funds, _)) = $0 else { return nil }
-            return (.stream(id), funds.amount)
+        draws = content.outflows.filter { $0.kind != .mint }.map {
+            ($0.stream.map(Source.stream) ?? .balance($0.funds.asset), $0.funds.amount)
         }
         self.executedAt = executedAt
     }

@@ -8,10 +8,17 @@ import StateTree
 
 /// Lists the motions that holders can still stop, and singles out the unusual ones.
 struct WaitingMotionRoutes: RouteGroup {
+    private struct Payee: Hashable {
+        let address: Address
+        let asset: AssetID
+    }
+
     /// How many of a committee's ended motions show whom it has paid before.
     private static let comparedMax = 50
     /// A quarter of a budget or balance is much, also in several motions.
     private static let largeShare = Ratio(1, 4)
+    /// A payee can routinely get this multiple of the most that one executed motion paid it.
+    private static let routineMultiple: UInt128 = 2
 
     let sources: RouteSources
 
@@ -44,7 +51,9 @@ struct WaitingMotionRoutes: RouteGroup {
         of ids: [MotionID], _ wanted: Set<MotionID>, _ committee: CommitteeView,
         after head: NodeStatus, over state: some StateReader
     ) -> [WaitingMotionJSON] {
-        let known = formerPayees(of: committee, after: head, over: state)
+        let largest = largestPayments(of: committee, after: head, over: state)
+        let known = Set(largest.keys.map(\.address))
+        var due: [Payee: UInt128] = [:]
         var drawn: [Commitment.Source: Amount] = [:]
         WorkMeter.charge(ids.count, .request)
         return ids.compactMap { id in
@@ -53,6 +62,8 @@ struct WaitingMotionRoutes: RouteGroup {
             for (source, amount) in draws {
                 drawn[source] = (drawn[source] ?? .zero).advanced(by: amount.value)
             }
+            let paid = Self.sums(of: content)
+            due.merge(paid, uniquingKeysWith: +)
             guard wanted.contains(id),
                 let view = CommitteeQueries.motion(id, at: head.chainTime, over: state)
             else { return nil }
@@ -61,45 +72,89 @@ struct WaitingMotionRoutes: RouteGroup {
                     by: drawn[source]?.value ?? 0,
                     of: funds(source, of: committee.address, over: state).value)
             }
+            let isRaised = paid.keys.contains { payee in
+                known.contains(payee.address)
+                    && due[payee, default: 0] > Self.routineMultiple * largest[payee, default: 0]
+            }
             return Joined(
                 MotionJSON(view, after: head, node.chain),
-                outline(of: content, known, isLarge: isLarge, over: state))
+                outline(of: content, known, isLarge: isLarge, isRaised: isRaised, over: state))
         }
     }
 
     private func outline(
-        of content: MotionContent, _ known: Set<Address>, isLarge: Bool,
+        of content: MotionContent, _ known: Set<Address>, isLarge: Bool, isRaised: Bool,
         over state: some StateReader
     ) -> MotionOutlineJSON {
+        let outflows = content.outflows
         var seen: Set<Address> = []
-        let payees = content.payments.sorted { $0.amount > $1.amount }.map(\.recipient)
+        let payees = outflows.sorted { $0.funds.amount > $1.funds.amount }.compactMap(\.payee)
             .filter { seen.insert($0).inserted }
         let new = payees.count { !known.contains($0) }
-        let isOnlyPayments = Commitment(nil, content).draws.count == content.actions.count
-        let unusual = [
+        let isOnlyPayments = outflows.count { $0.kind == .payment } == content.actions.count
+        let runsContract = content.actions.contains {
+            if case .contract = $0 { true } else { false }
+        }
+        let unusual: [String?] = [
             isLarge
                 ? "With any earlier waiting motions, it spends a quarter or more of its budget or "
                     + "balance." : nil,
             new > 0 ? "It pays \(new == 1 ? "a new payee" : "\(new) new payees")." : nil,
+            isRaised
+                ? "With any earlier waiting motions, it pays a payee more than twice as much as "
+                    + "before." : nil,
             isOnlyPayments ? nil : "It does more than make payments.",
+            Self.otherOutflows(among: outflows),
+            runsContract ? "A contract can move further funds that it holds or controls." : nil,
         ]
         return MotionOutlineJSON(
             totals: content.totals(over: state), payees: payees.map { node.chain.text($0) },
             unusual: unusual.compactMap(\.self))
     }
 
-    private func formerPayees(
+    /// Keeps a reader from attributing the whole total to the payees.
+    private static func otherOutflows(among outflows: [MotionOutflow]) -> String? {
+        let names = MotionOutflow.Kind.allCases.filter { kind in
+            outflows.contains { $0.kind == kind }
+        }.compactMap { kind -> String? in
+            switch kind {
+            case .payment: nil
+            case .mint: "minted tokens"
+            case .invitation: "invitations, which anyone with the link can redeem"
+            case .contract: "payments to contracts"
+            case .deposit: "deposits"
+            case .stake: "stake"
+            case .burn: "burned tokens"
+            }
+        }
+        return names.isEmpty ? nil : "Its total includes \(names.joined(separator: "; "))."
+    }
+
+    private static func sums(of content: MotionContent) -> [Payee: UInt128] {
+        var sums: [Payee: UInt128] = [:]
+        for outflow in content.outflows {
+            guard let address = outflow.payee else { continue }
+            let payee = Payee(address: address, asset: outflow.funds.asset)
+            sums[payee, default: 0] += UInt128(outflow.funds.amount.value)
+        }
+        return sums
+    }
+
+    /// The most that one of the committee's recent executed motions paid each payee.
+    private func largestPayments(
         of view: CommitteeView, after head: NodeStatus, over state: some StateReader
-    ) -> Set<Address> {
+    ) -> [Payee: UInt128] {
         let ids = Set(
             view.committee.executed
                 + node.archive.motions(view.address, MotionID(.max), Self.comparedMax))
         WorkMeter.charge(ids.count, .request)
         let executed = ids.compactMap { node.archive.view(of: $0, at: head.chainTime, over: state) }
             .filter { $0.status == .executed && $0.motion.committee == view.address }
-        return Set(
-            executed.compactMap { node.archive.content(of: $0.motion, over: state) }
-                .flatMap(\.payments).map(\.recipient))
+        var largest: [Payee: UInt128] = [:]
+        for content in executed.compactMap({ node.archive.content(of: $0.motion, over: state) }) {
+            largest.merge(Self.sums(of: content)) { max($0, $1) }
+        }
+        return largest
     }
 
     private func funds(_ source: Commitment.Source, of owner: Address, over state: some StateReader)
@@ -114,9 +169,9 @@ struct WaitingMotionRoutes: RouteGroup {
 }
 
 extension MotionContent {
-    /// What it pays, by asset.
+    /// All its outflows, by asset.
     func totals(over state: some StateReader) -> [BalanceJSON] {
-        Dictionary(grouping: payments, by: \.asset).sorted { $0.key < $1.key }.map {
+        Dictionary(grouping: outflows.map(\.funds), by: \.asset).sorted { $0.key < $1.key }.map {
             let sum = $1.reduce(Amount.zero) { $0.advanced(by: $1.amount.value) }
             return BalanceJSON(
                 AssetBalance(asset: $0, amount: sum), of: Queries.asset($0, over: state))

@@ -470,6 +470,16 @@ test('a review flags a split payment, and a lookalike of the committee’s earli
   );
 });
 
+test('a review’s total counts invitations and stake', async () => {
+  const actions = [
+    pay(1, 7e6),
+    { type: 'createInvitation', key: '11'.repeat(32), amount: 80e6, expires: 86_400_000 },
+    { type: 'delegate', validator: address(2), amount: 3e6 },
+  ];
+  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'May', actions });
+  assert.match(mainText(terms(rows)), /Total.*90 ALT in 3 outflows/);
+});
+
 test('a file cannot approve or execute a motion without a proof', async () => {
   const motion = { id: 7, status: 'open', committee: crew, title: 'March', actions: [pay(1)] };
   responses['motions/7'] = motion;

@@ -71,15 +71,37 @@ function repeatedRecipients(payments) {
   return lines.length > 0 && ['Paid more than once', lines];
 }
 
+/** Actions whose `amount` leaves the committee, or is issued in its name. */
+const OUTFLOWS = new Set(
+  `transfer payFromStream mintToken burnToken createInvitation addDeposit delegate
+  delegateFromStream`.split(/\s+/),
+);
+
+/**
+ * Every amount that the actions name, as in the node's `totals`.
+ * @type {(actions: Fields[]) => any[]}
+ */
+const outflowsIn = (actions) =>
+  actions
+    .flatMap((action) => [
+      ...(action.payments ?? []),
+      { amount: action.deposit ?? action.depositMax ?? 0 },
+      OUTFLOWS.has(action.type) ? action : { amount: 0 },
+    ])
+    .filter(({ amount }) => BigInt(amount) > 0n)
+    .map(({ asset = 0, amount }) => ({ asset, amount }));
+
 /**
  * A payroll becomes a list. Every other action keeps its sentence, so that none hides among rows.
  * @param {Fields[]} actions
  */
 function describe(actions) {
   const payments = paymentsIn(actions);
-  const total = payments.length > 1 && [
+  const outflows = outflowsIn(actions);
+  const noun = outflows.length > payments.length ? 'outflows' : 'payments';
+  const total = outflows.length > 1 && [
     'Total',
-    bold([totals(payments), ` in ${payments.length} payments`]),
+    bold([totals(outflows), ` in ${outflows.length} ${noun}`]),
   ];
   const rows = actions
     .map((action, index) => ({ label: `${index + 1}.`, action }))

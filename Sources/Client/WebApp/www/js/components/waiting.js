@@ -94,7 +94,8 @@ function paymentText(motions) {
     const sum = own.reduce((all, { amount }) => all + BigInt(amount), 0n);
     return Number(asset) ? inUnits(sum, own[0]) : chain.exact(sum);
   });
-  return amounts.length > 0 && ['Pays ', bold(series(amounts)), ' to ', payeeNames(payees)];
+  const target = payees.length > 0 && [' to ', payeeNames(payees)];
+  return amounts.length > 0 && ['Pays ', bold(series(amounts)), target];
 }
 
 /** @param {Fields} motion */
