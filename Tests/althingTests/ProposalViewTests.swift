@@ -39,7 +39,7 @@ import Testing
     @Test func `of a vote whose ballots are gone nobody is said not to have voted`() async throws {
         let node = try StubNode { _ in .answer(500, "") }
         let weights = try await OwnWeights(
-            try Sample.value(#"{"isReceipt": true}"#), ModuleID.treasury.address.text(),
+            try Sample.value(#"{"isReceipt": true}"#), [ModuleID.treasury.address.text()],
             try Client(base: node.address), try TestChain.info(), home: "/nowhere/at/all")
         let view = ProposalView(try TestChain.info(), home: "/nowhere/at/all")
         #expect(weights.lines(view, isDetailed: true).isEmpty)

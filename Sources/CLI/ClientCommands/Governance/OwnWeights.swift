@@ -6,21 +6,21 @@ import Terminal
 
 /// The voting power of the user's accounts in one vote, and how they used it.
 struct OwnWeights {
-    /// So many keys of the keystore are asked for.
+    /// Limits the requests for a large group.
     private static let accountsMax = 16
 
     private let proposal: ProposalJSON
     private var names: NameBook
     private var weights: [(name: String, weight: WeightJSON)] = []
     /// The key to suggest for a vote, preferring those that have not voted: the proposer or else
-    /// the strongest, or the validators if only they are left. Nil for somebody else's account.
+    /// the strongest, or the validators if only they are left. Nil if that is unknown.
     private(set) var voters: [String]?
     /// Whether no key with voting power is left to vote.
     private(set) var hasVoted = false
 
-    /// - Parameter account: the only one to look at; all keys if it is nil.
+    /// - Parameter accounts: from `selectedAccounts`, because the node sees each of them.
     init(
-        _ proposal: ProposalJSON, _ account: String? = nil, _ client: Client, _ chain: ChainInfo,
+        _ proposal: ProposalJSON, _ accounts: [String], _ client: Client, _ chain: ChainInfo,
         home: String?
     ) async throws {
         (self.proposal, names) = (proposal, NameBook(chain, home: home))
@@ -28,7 +28,7 @@ struct OwnWeights {
         guard !proposal.isReceipt else { return }
         let keystore = try Keystore.open(home: home)
         let all = (try? keystore.accountNames()) ?? []
-        for name in account.map({ [$0] }) ?? Array(all.prefix(OwnWeights.accountsMax)) {
+        for name in accounts.prefix(OwnWeights.accountsMax) {
             let address = chain.text(try chain.address(name, home: home))
             let weight = try await client.get(Routes.weight, proposal.id, address).value
             let others = ["representative", "candidate"].flatMap(JSON(sent: weight).values(named:))
@@ -38,7 +38,10 @@ struct OwnWeights {
         let able = weights.filter { $0.weight.power > .zero }
         let pending = able.filter { $0.weight.ballot == nil }
         hasVoted = pending.isEmpty && weights.contains { $0.weight.ballot != nil }
-        guard account.map(all.contains) ?? true else { return }
+        // A key that was not queried may still have voting power.
+        guard accounts.allSatisfy(all.contains), !able.isEmpty || accounts.count == all.count else {
+            return
+        }
         let candidates = pending.isEmpty ? able : pending
         let group = "@validators"
         let groups = candidates.count > 1 ? try await KeyGroups(client, chain) : .unknown

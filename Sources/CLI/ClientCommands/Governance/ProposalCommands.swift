@@ -58,7 +58,7 @@ extension GovernanceCommand {
         @Argument(help: "The proposal's number.")
         var id: UInt64
 
-        @Option(help: "Show this account's voting power (default: all keys in the keystore).")
+        @Option(help: "Show the voting power of these accounts (default: the profile's).")
         var account: String?
 
         @OptionGroup var options: ClientOptions
@@ -68,7 +68,9 @@ extension GovernanceCommand {
             let answer = try await ProposalView.present(id, client)
             let proposal = answer.value
             var view = try await ProposalView(chain, home: options.home).knowing(proposal, client)
-            let weights = try await OwnWeights(proposal, account, client, chain, home: options.home)
+            let accounts = try await options.selectedAccounts(account, client, chain)
+            let weights = try await OwnWeights(
+                proposal, accounts, client, chain, home: options.home)
             view.roundsAmounts = options.output.roundsAmounts
             let isTable = options.format == .table
             let depositors =

@@ -260,8 +260,10 @@ struct Proposer {
         }
         options.write.note([.sentence("proposal \(id): \(view.line(proposal))")])
         try await sendDocuments(of: id)
+        let accounts = try await options.write.client.selectedAccounts(
+            nil, sender: options.write.from(), client, builder.chain)
         let weights = try await OwnWeights(
-            proposal, nil, client, builder.chain, home: options.write.client.home)
+            proposal, accounts, client, builder.chain, home: options.write.client.home)
         options.write.note(
             NextText(view: view, voters: weights.voters, earliest: earliest).lines(proposal))
     }

@@ -13,10 +13,10 @@ extension StakeCommand {
             discussion: """
                 Examples:
                   althing stake list alice
-                  althing stake list          # of all keys in the keystore
+                  althing stake list          # of the profile's account
                 """)
 
-        @Argument(help: "An address, or the name of a key.")
+        @Argument(help: "An address or key name, several with commas, or @accounts.")
         var account: String?
 
         @OptionGroup var options: ClientOptions
@@ -25,7 +25,7 @@ extension StakeCommand {
             let (client, chain) = try await options.connect()
             let book = try await ValidatorBook(client, chain, home: options.home)
             var rows: [Owned<HoldingJSON>] = []
-            for (name, address) in try accounts(chain) {
+            for (name, address) in try await accounts(client, chain) {
                 let sums = try await client.get(Routes.accountStake, address)
                 let items = try await client.list(Routes.accountStake, address, limit: 10_000)
                 rows += items.map { Owned(field: "account", owner: address, answer: $0) }
@@ -53,11 +53,18 @@ extension StakeCommand {
             }
         }
 
-        private func accounts(_ chain: ChainInfo) throws -> [(name: String, address: String)] {
-            if let account {
-                return [(account, chain.text(try chain.address(account, home: options.home)))]
+        private func accounts(_ client: Client, _ chain: ChainInfo) async throws
+            -> [(name: String, address: String)]
+        {
+            let selected = try await options.selectedAccounts(account, client, chain)
+            guard !selected.isEmpty else {
+                throw CommandError(
+                    "from.missing", "no account is selected",
+                    hint: "name an account, or several with commas", exit: .usage)
             }
-            return try names(chain).map { (name: $1, address: $0) }.sorted { $0.name < $1.name }
+            return try selected.map {
+                (name: $0, address: chain.text(try chain.address($0, home: options.home)))
+            }
         }
 
         private func names(_ chain: ChainInfo) throws -> [String: String] {

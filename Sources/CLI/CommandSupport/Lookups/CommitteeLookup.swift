@@ -44,10 +44,13 @@ package struct CommitteeLookup {
                 continue
             }
         }
-        let accounts = if let member { [member] } else { try await localAccounts() }
+        // A query for each local account would tell the node that they have one owner.
+        let filter: [(String, String)] = member.map { [("member", chain.text($0))] } ?? []
+        let all = try await client.list(Routes.committees, query: filter, limit: Self.listMax)
+        let named = all.filter { $0.name == name }
+        let accounts = if let member { [member] } else { try await localAccounts(in: named) }
         let own: [String] = accounts.map { chain.text($0) }
-        let all = try await memberships(of: accounts)
-        let listed = all.filter { $0.name == name }
+        let listed = named.filter { $0.members.contains { own.contains($0.account.text) } }
         let active = listed.filter { committee in
             committee.members.contains { $0.active && own.contains($0.account.text) }
         }
@@ -79,22 +82,14 @@ package struct CommitteeLookup {
         return found
     }
 
-    private func memberships(of accounts: [Address]) async throws -> [Answered<CommitteeJSON>] {
-        var found: [Answered<CommitteeJSON>] = []
-        for account in accounts {
-            found += try await client.list(
-                Routes.committees, query: [("member", chain.text(account))], limit: Self.listMax)
-        }
-        var seen: Set<String> = []
-        return found.filter { seen.insert($0.address.text).inserted }
-    }
-
     /// Multisigs and recovered accounts are contacts for which a local key signs.
-    private func localAccounts() async throws -> [Address] {
+    private func localAccounts(in committees: [Answered<CommitteeJSON>]) async throws -> [Address] {
         let keystore = try Keystore.open(home: home)
         let keys = try keystore.readableEntries()
         var accounts = keys.compactMap(\.address)
-        for address in try keystore.contacts.all().map(\.address) {
+        let members = Set(committees.flatMap { $0.value.members.map(\.account.text) })
+        for address in try keystore.contacts.all().map(\.address)
+        where members.contains(chain.text(address)) {
             let account = try await client.get(Routes.account, chain.text(address)).value
             if account.isSigned(by: keys.map(\.accountKey), at: address) {
                 accounts.append(address)
