@@ -11,8 +11,7 @@ extension NameBook {
         var book = self
         let wanted = Self.addresses(in: value, chain)
         // An impostor would copy a contact's public name, not the private one.
-        let others = otherContacts
-        let all = others.isSuperset(of: wanted) ? Set(wanted) : others.union(wanted)
+        let all = contacts.isSuperset(of: wanted) ? Set(wanted) : contacts.union(wanted)
         var rest = all.subtracting(labels.requested).sorted()[...]
         book.labels.requested.formUnion(rest)
         while !rest.isEmpty {

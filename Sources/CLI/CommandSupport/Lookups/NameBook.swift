@@ -101,11 +101,8 @@ package struct NameBook {
                 : " (\(mark), \(printable(shown)))")
     }
 
-    /// Including the home's own keys.
-    var contacts: Set<String> { Set(names.keys).subtracting(internals) }
-
     /// Without the home's own keys, which a request must not link to each other.
-    var otherContacts: Set<String> { contacts.subtracting(signers.keys) }
+    var contacts: Set<String> { Set(names.keys).subtracting(internals).subtracting(signers.keys) }
 
     /// For output that shows the whole profile.
     package func warnings(about address: String) -> [Line] {
