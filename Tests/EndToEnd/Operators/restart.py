@@ -24,6 +24,8 @@ BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 
 
 def address(number):
+    # Addresses that begin alike would be refused as lookalikes.
+    number = number * 3**200 % 2**255
     data, check = [number >> 5 * i & 31 for i in reversed(range(51))] + [0], 1
     for value in [3, 3, 3, 3, 0, 1, 12, 20, 8, *data, *[0] * 6]:
         top, check = check >> 25, (check & 0x1FFFFFF) << 5 ^ value

@@ -21,7 +21,7 @@ extension CommitteeCommand {
         func run() async throws {
             let desk = try await MotionDesk(id, options)
             try await desk.requireMembership()
-            let (content, succeeds) = try await desk.review()
+            let (content, succeeds) = try await desk.review(toApprove: true)
             let approval = Action.approve(desk.motion)
             let both = [approval, .execute(desk.motion)]
             if !noExecute, succeeds, desk.isDecisive, desk.isDue, try await desk.canSend(both) {
@@ -213,7 +213,7 @@ private struct MotionDesk {
     /// Shows the motion.
     ///
     /// - Returns: the content that was shown, and whether its dry run succeeds.
-    func review() async throws -> (content: MotionContent, succeeds: Bool) {
+    func review(toApprove: Bool = false) async throws -> (content: MotionContent, succeeds: Bool) {
         guard motion.status == .open, let content = try motion.checkedContent(builder.chain) else {
             throw CommandError(
                 "motion.not_open",
@@ -224,6 +224,7 @@ private struct MotionDesk {
             builder.names, builder.client, builder.chain, home: builder.options.client.home)
         try await review.add(motion, executor: member)
         builder.options.note(review.lines)
+        if toApprove { try LookAlikes.refuse(review.lookAlikes) }
         builder.warn(review.warnings)
         return (content, review.dryRun?.code == "ok")
     }

@@ -12,6 +12,8 @@ import Terminal
 struct MotionReview {
     private(set) var lines: [Line] = []
     private(set) var warnings: [String] = []
+    /// Those of the warnings that forbid an approval.
+    private(set) var lookAlikes: [String] = []
     /// Nil offline, and for a motion that has ended.
     private(set) var dryRun: SimulationJSON?
     private(set) var deadline: MotionDeadlineJSON?
@@ -81,8 +83,9 @@ struct MotionReview {
             else { continue }
             lines += RosterChange(sitting, to: roster, chain).lines(names)
         }
-        var lookAlikes = LookAlikes(chain, home: home, client)
-        warnings += await lookAlikes.warnings(about: content.actions, of: content.committee)
+        var check = LookAlikes(chain, home: home, client)
+        lookAlikes = await check.warnings(about: content.actions, of: content.committee)
+        warnings += lookAlikes
         if content.actions.contains(.committee(.dissolve)) {
             warnings.append(CommitteeText.dissolutionWarning)
         }

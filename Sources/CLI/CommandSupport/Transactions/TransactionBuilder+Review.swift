@@ -14,9 +14,10 @@ extension TransactionBuilder {
         let known = try planner.last?.recipients?.map(chain.address)
         var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
         if let motion = plans[0].transaction.openedMotion {
-            warn(await lookAlikes.warnings(about: motion.actions, of: motion.committee))
+            try LookAlikes.refuse(
+                await lookAlikes.warnings(about: motion.actions, of: motion.committee))
         } else {
-            warn(await lookAlikes.warnings(about: plans[0].transaction))
+            try LookAlikes.refuse(await lookAlikes.warnings(about: plans[0].transaction))
         }
         for simulation in plans.flatMap({ [$0.outcome, $0.simulation] }) {
             warn((simulation.warnings ?? []).map(printable))

@@ -699,11 +699,16 @@ def keep_book(world):
     world.on("friend", f"/do/send?to={alike}&amount=2", f"Compare every character with:\n\nrent {landlord}")
     browser.wait("Similar address")
     world.look("alike")
-    sign(browser, "Transfer complete")
-    world.on("friend", f"/do/send?to={alike}&amount=2", "Signing account")
+    browser.wait("Nothing was signed")
+    assert "Sign and send" not in browser.text()
+    world.on("friend", f"/accounts/{alike}", "Add to address book")
+    browser.press("Add to address book")
+    world.put("name", "twin")
+    world.press("Save")
+    browser.wait("twin")
+    world.on("friend", f"/do/send?to={alike}&amount=2", "Sign and send")
     assert "Similar address" not in browser.text()
-    # Now that one is known too, though it has no name.
-    world.on("friend", f"/do/send?to={landlord}&amount=2", alike)
+    sign(browser, "Transfer complete")
 
 
 def tell():

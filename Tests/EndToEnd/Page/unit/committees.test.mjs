@@ -463,11 +463,26 @@ test('a review flags a split payment, and a lookalike of the committee’s earli
     items: [{ sender, actions: ['executeMotion'], events }],
   };
   const actions = [1, 2, 1, 1, 9].map((to) => pay(to));
-  const { rows } = await reviewMotion({ id: 7, committee: crew, title: 'April', actions });
+  const { rows, problem } = await reviewMotion({ id: 7, committee: crew, title: 'April', actions });
+  assert.equal(problem.code, 'page.lookalike');
   assert.match(
     mainText(terms(rows)),
     new RegExp(`3 ALT in 3 payments to ${address(1)}.*Similar address.*${known}`),
   );
+});
+
+test('a lookalike recipient is refused until it is in the address book', async () => {
+  const { prepareReview } = await module('screens/review');
+  const known = `${address(9).slice(0, -1)}x`;
+  await session.callIt(known, 'rent');
+  const spend = { type: 'spend', payments: [{ recipient: address(9), asset: 0, amount: 1 }] };
+  const codeOf = async (action) =>
+    (await prepareReview({ sender, action }, new URLSearchParams())).problem?.code;
+  assert.equal(await codeOf(pay(9)), 'page.lookalike');
+  assert.equal(await codeOf({ type: 'submitProposal', actions: [spend] }), 'page.lookalike');
+  await session.callIt(address(9), 'twin');
+  const { likenesses } = await module('components/intents');
+  assert.deepEqual(await likenesses(sender, [pay(9)]), []);
 });
 
 test('a review’s total counts invitations and stake', async () => {

@@ -82,14 +82,16 @@ struct SignerView {
     /// Writes what the transaction does and who has signed, for the person.
     ///
     /// - Throws: also if the file can never be submitted.
-    func show(_ shared: SharedTransaction) async throws {
+    func show(_ shared: SharedTransaction, toSign: Bool = false) async throws {
         let transaction = shared.transaction
         let review = try await ActionReview(transaction.actions, names, client, chain)
-        let (motionLines, motionWarnings) = try await motions(in: transaction)
+        let (motionLines, motionWarnings) = try await motions(in: transaction, toSign: toSign)
         var lines = await review.lines() + motionLines
         let trial = try await client?.simulate(transaction).marked
         var lookAlikes = LookAlikes(chain, home: home, client)
-        var warnings = await lookAlikes.warnings(about: transaction) + motionWarnings
+        var warnings = await lookAlikes.warnings(about: transaction)
+        if toSign { try LookAlikes.refuse(warnings) }
+        warnings += motionWarnings
         if let client, let trial {
             lines += try await TransactionBuilder.movements(
                 trial.events, review.book, names, client)
@@ -109,7 +111,7 @@ struct SignerView {
     }
 
     /// Reviews each motion that the transaction opens, approves or executes.
-    private func motions(in transaction: Transaction) async throws
+    private func motions(in transaction: Transaction, toSign: Bool) async throws
         -> (lines: [Line], warnings: [String])
     {
         var (lines, warnings) = ([Line](), [String]())
@@ -126,6 +128,7 @@ struct SignerView {
                 warnings += committee?.value.resignationWarnings ?? []
             default: continue
             }
+            if toSign { try LookAlikes.refuse(review.lookAlikes) }
             lines += review.lines
             warnings += review.warnings
         }

@@ -35,7 +35,7 @@ extension TransactionCommand {
                     "tx.wrong_signers", "the key \(key) is not a signer of the account",
                     hint: "`\(NextCommand.text(["tx", "show", file]))` lists the missing signers")
             }
-            try await view.show(shared)
+            try await view.show(shared, toSign: true)
             if !yes { try view.confirm() }
             try await shared.sign(with: keystore.signer(keystore.entry(key), password))
             try TransactionBuilder.write([shared.text], to: file)

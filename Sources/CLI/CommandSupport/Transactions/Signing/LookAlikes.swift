@@ -2,9 +2,11 @@ import API
 import Chain
 import Cryptography
 import KeyTool
+import Ledger
+import Terminal
 
-/// Warns before the first payment to an address that looks like a known one: of a key, of a
-/// contact, or one that the account has paid.
+/// Finds recipients that are neither keys nor contacts, but look like one of those or like an
+/// address that the account has paid.
 package struct LookAlikes {
     private let chain: ChainInfo
     private let home: String?
@@ -22,40 +24,40 @@ package struct LookAlikes {
         self.client = client
     }
 
+    /// - Throws: `address.lookalike` if there is a warning.
+    package static func refuse(_ warnings: [String]) throws {
+        guard !warnings.isEmpty else { return }
+        let add = NextCommand.text(["contacts", "add", "NAME", "ADDRESS"], isOfHome: true)
+        throw CommandError(
+            "address.lookalike", warnings.joined(separator: "\n"),
+            hint: "nothing was signed; confirm the address with its owner, save it with `\(add)`, "
+                + "and repeat this command", exit: .refused)
+    }
+
     /// Asks the node only about an address that the home does not know.
     package mutating func warnings(about transaction: Transaction) async -> [String] {
         await warnings(about: transaction.actions, of: transaction.sender)
     }
 
     package mutating func warnings(about actions: [Action], of sender: Address) async -> [String] {
-        var paid: [Address] = []
-        for case .transfer(let recipient, _, _) in actions { paid.append(recipient) }
-        for case .community(.payFromStream(_, let recipient, _, _)) in actions {
-            paid.append(recipient)
-        }
-        for draft in actions.compactMap(\.proposalDraft) {
-            for case .community(let decision) in draft.decisions {
-                switch decision {
-                case .budget(let manager, _, _, _): paid.append(manager)
-                case .grant(let recipient, let reviewer, _, _): paid += [recipient, reviewer]
-                case .vesting(let plan): paid.append(plan.recipient)
-                case .describe: break
-                }
-            }
-            for case .spend(let spend) in draft.decisions {
-                paid += spend.payments.map(\.recipient)
-            }
-        }
+        let decisions = actions.compactMap(\.proposalDraft).flatMap(\.decisions)
+        var paid = MotionContent(committee: sender, title: "", actions: actions).outflows
+            .compactMap(\.payee)
+        paid += GovernanceQueries.beneficiaries(of: decisions)
+        for case .community(.budget(let manager, _, _, _)) in decisions { paid.append(manager) }
         guard !paid.isEmpty else { return [] }
         var known = (try? Keystore.open(home: home).knownAddresses()) ?? []
         known.append(("the sender", sender))
         func isNew(_ address: Address) -> Bool { !known.contains { $0.address == address } }
         guard paid.contains(where: isNew) else { return [] }
         if recipients == nil { recipients = await history(of: sender) }
+        // The history has no proof, so it can cast suspicion on an address but not clear one.
+        var seen: Set<Address> = []
+        let unknown = paid.filter { isNew($0) && seen.insert($0).inserted }
         known += (recipients ?? []).map { ("an earlier recipient", $0) }
-        return paid.filter(isNew).compactMap { new in
+        return unknown.compactMap { new in
             known.first { $0.address.looksLike(new, prefix: chain.prefix) }.map { name, address in
-                "this new recipient's address resembles that of \(name). This may be address "
+                "this recipient's address resembles that of \(name). This may be address "
                     + "poisoning: compare every character.\n  recipient    "
                     + "\(chain.text(new))\n  known        \(chain.text(address))"
             }

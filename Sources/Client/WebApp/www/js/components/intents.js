@@ -3,7 +3,7 @@
 import { FOLLOW_UP_FEE_MULTIPLE, compacted, contentHash, fileText, isRanked, isSameSet,
   rankingProblem, toBase64, utf8 } from '../client/index.js';
 import { exactDuration, inUnits } from '../model/text/format.js';
-import { get, list } from '../model/node.js';
+import { get, list, pageProblem } from '../model/node.js';
 import { accounts, book, chain, resembles } from '../model/session.js';
 import { answerText } from '../model/governance/tally.js';
 import { proposalText } from './markdown.js';
@@ -191,21 +191,42 @@ export async function payeesOf(sender) {
     .map((each) => each.to ?? each.recipient);
 }
 
-/** Thieves make addresses that look like one that somebody uses, and wait for a slip. */
-export async function likenesses(sender, recipients) {
-  const paid = await payeesOf(sender);
-  return recipients.map((recipient) => similarity(recipient.toLowerCase(), paid));
+/**
+ * Whom these actions, and the proposals among them, pay. A motion has its own review.
+ * @type {(actions: any[]) => string[]}
+ */
+const recipientsIn = (actions) => actions
+  .filter((each) => each && !['openMotion', 'redelegate'].includes(each.type))
+  .flatMap((each) => [
+    each.to, each.recipient, each.manager, each.reviewer, each.payments?.length && each.contract,
+    ...recipientsIn([each.actions, each.options, each.payments, each.supply]
+      .filter(Array.isArray).flat()),
+  ]).filter((address) => typeof address === 'string');
+
+/**
+ * A row for each recipient that resembles a known address, unless it is in the address book or the
+ * wallet. The history has no proof, so it can cast suspicion on an address but not clear one.
+ * @type {(sender: string, actions: any[]) => Promise<any[]>}
+ */
+export async function likenesses(sender, actions) {
+  const named = new Set([sender, ...Object.keys(book()), ...accounts.map((each) => each.address)]);
+  const unknown = [...new Set(recipientsIn(actions).map((each) => each.toLowerCase()))]
+    .filter((to) => !named.has(to));
+  if (!unknown.length) return [];
+  const known = [...new Set([...named, ...await payeesOf(sender)])];
+  return unknown.flatMap((to) => {
+    const alike = known.filter((each) => resembles(each, to));
+    return alike.length ? [['Similar address', [paragraph(inFull(to)), caution('care',
+      'This address resembles one that you know, but is different.',
+      'Compare every character with:', paragraphs(alike.map(inFull)))]]] : [];
+  });
 }
 
-export const likeness = async (sender, recipient) => (await likenesses(sender, [recipient]))[0];
-
-function similarity(to, paid) {
-  const known = new Set([...Object.keys(book()), ...accounts.map((each) => each.address), ...paid]);
-  const alike = [...known].filter((each) => resembles(each, to));
-  return alike.length > 0 && !paid.includes(to) && ['Similar address', caution('care',
-    'This address resembles one that you know, but is different.',
-    'You have not paid it before. Compare every character with:', paragraphs(alike.map(inFull)))];
-}
+/** @param {unknown[]} alike from `likenesses` */
+export const lookalikeProblem = (alike) => (alike.length ? pageProblem('lookalike',
+  'A recipient resembles another address, which may be address poisoning.',
+  'Confirm the address with its owner. Then open its page and choose Add to address book.')
+  : undefined);
 
 /** @param {Record<string, any>[]} actions */
 export const paymentsIn = (actions) => actions

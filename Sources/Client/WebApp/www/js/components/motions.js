@@ -11,7 +11,7 @@ import { chain } from '../model/session.js';
 import { splitStorageCosts, withStreamKind } from './costs.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
-import { intents, labelledRanking, likenesses, paymentsIn } from './intents.js';
+import { intents, labelledRanking, likenesses, lookalikeProblem, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';
 import {
   bold,
@@ -213,10 +213,7 @@ export async function reviewMotion(content, executor) {
       ? get(`motions/${id}/dry-run`, { executor, ...afterWait(content) })
       : simulateMotion(content, String(executor)),
     contractWarning([...paymentsIn(actions), ...decisions]),
-    likenesses(
-      committee,
-      actions.flatMap(({ to }) => to ?? []),
-    ),
+    likenesses(committee, actions),
     Promise.all(actions.map(labelledRanking)),
     // Anyone can send a file that opens a motion, even in a committee that does not exist.
     rosterRows(content).catch(() => []),
@@ -228,6 +225,7 @@ export async function reviewMotion(content, executor) {
   return {
     contentHash: await motionHash(content),
     succeeds: run.code === 'ok',
+    problem: lookalikeProblem(alike),
     warning: [
       nodeWarnings(run),
       contracts,

@@ -24,7 +24,13 @@ import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { clearDraft } from '../components/drafts.js';
 import { listTrouble, nameList, runLinks } from '../components/earlier-lists.js';
-import { likenesses, openingLabel, openingRows, paymentsIn } from '../components/intents.js';
+import {
+  likenesses,
+  lookalikeProblem,
+  openingLabel,
+  openingRows,
+  paymentsIn,
+} from '../components/intents.js';
 import { largestPayments, rowView } from '../components/list-review.js';
 import { outcomeNotice, statementLink } from '../components/outcome.js';
 import {
@@ -88,6 +94,8 @@ async function dryRun(run, statuses) {
   const unsigned = run.batches.filter((_, at) => statuses[at].stage === 'unsigned');
   await withStorageLock(() => refuseRepeats(run, rowsOf(unsigned)));
   await checkBudget(run, actionsOf(unsigned));
+  const alike = await likenesses(run.sender, actionsOf(unsigned));
+  if (alike.length) return { plans: [], alike, problem: lookalikeProblem(alike) };
   const plans = [];
   let [fee, ceiling, deposit] = [0n, 0n, 0n];
   for (const batch of unsigned) {
@@ -107,10 +115,6 @@ async function dryRun(run, statuses) {
     deposit,
     motions,
     warning: [await contractWarning(payments), motions.map(nodeWarnings)],
-    alike: await likenesses(
-      run.sender,
-      payments.map(({ recipient }) => recipient),
-    ),
   };
 }
 

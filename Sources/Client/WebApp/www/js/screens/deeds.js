@@ -18,7 +18,7 @@ import { ballot, verdict } from '../model/governance/tally.js';
 import { proposalDetails } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { draftOf } from '../components/forms.js';
-import { intents, likeness, paymentsIn } from '../components/intents.js';
+import { intents, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
 import { accountTag, bdi, bold, caution, inFull, mono, paragraph, paragraphs, plainText, quoted,
   time, userText, who } from '../components/parts.js';
@@ -59,7 +59,6 @@ export async function send({ to = '', amount: text, asset: id = '0', memo, as })
     back: [as ? `send?as=${as}` : 'send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">This account has never been used. Check the address.</p>`}`],
-    await likeness(sender, to),
     authority.module === 'contract' && ['Smart contract',
       caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
     memo && ['Public note', userText(memo)],
@@ -138,7 +137,6 @@ async function draftedActions() {
     next: draft.back, ...draft, after, lead: subject && userText(subject),
     warning: [risk && caution(...risk), await contractWarning(paymentsIn(actions))],
     terms: [...intents(actions), sitting && ['Changes', rosterChange(sitting, actions[0])],
-      to && await likeness(sender, to),
       memo && ['Public note', userText(memo)]],
   };
 }

@@ -81,12 +81,13 @@ export function stepsFor(motion, account, succeeds) {
   ];
 }
 
-/** @type {(step: string, motion: Fields, contentHash?: string) => Fields} */
-function deedOf(step, { id, title, committee }, contentHash) {
+/** @type {(step: string, motion: Fields, review: Fields) => Fields} */
+function deedOf(step, { id, title, committee }, { contentHash, problem }) {
   const { verbs, ...texts } = STEPS[step];
   const executes = verbs.includes('execute');
   return {
     ...texts,
+    problem: verbs.includes('approve') ? problem : undefined,
     sender: personalAddress(),
     actions: verbs.map((verb) => ({ type: `${verb}Motion`, motion: id, contentHash })),
     memo: executes ? title : '',
@@ -112,7 +113,7 @@ async function inspect(motion, query) {
   // A stale link to reject must not turn into an approval.
   const step = query.has('do') ? steps.find((each) => each === query.get('do')) : steps[0];
   /** @param {string} name */
-  const prepare = (name) => prepareReview(deedOf(name, motion, review.contentHash), query);
+  const prepare = (name) => prepareReview(deedOf(name, motion, review), query);
   const planned = step ? await prepare(step) : {};
   // A member who cannot pay for the execution can still approve.
   const isTooCostly = step === 'complete' && planned.problem;

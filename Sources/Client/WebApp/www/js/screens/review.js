@@ -19,7 +19,7 @@ import { executeAtOnce, hasMotionChanged, plan, submit }
 import { allFields } from '../components/details.js';
 import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
-import { linkTo, openingLabel, openingRows, paymentsIn, storageRows }
+import { likenesses, linkTo, lookalikeProblem, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
 import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, icon, instant, link, note, paragraph, paragraphs,
@@ -66,6 +66,8 @@ export async function prepareReview(outline, query) {
   deed.back = [formPath(deed.back[0], deed.sender), deed.back[1]];
   // Without its terms, the transaction must not be signable even if a second dry run succeeds.
   if (deed.problem) return { deed, problem: deed.problem };
+  const alike = await likenesses(deed.sender ?? me.address, deed.actions ?? [deed.action]);
+  if (alike.length) return { deed: { ...deed, after: alike }, problem: lookalikeProblem(alike) };
   // The cost is that of the longest reason and title, so that none makes it higher.
   const longest = { reason: ' '.repeat(deed.reason ?? 0),
     title: membershipIn(deed.sender ?? me.address) && '-'.repeat(TITLE_BYTES_MAX) };

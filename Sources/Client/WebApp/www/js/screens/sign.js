@@ -14,7 +14,7 @@ import { withStorageLock } from '../model/storage.js';
 import { resend, signerOf } from '../model/transactions/transaction.js';
 import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
-import { intents, labelledRanking, likenesses, linkTo, paymentsIn, storageRows }
+import { intents, labelledRanking, likenesses, linkTo, lookalikeProblem, paymentsIn, storageRows }
   from '../components/intents.js';
 import { motionsIn } from '../components/motions.js';
 import { outcomeNotice, receipt, states } from '../components/outcome.js';
@@ -82,7 +82,7 @@ export async function load(page) {
       [...paymentsIn(actions), ...actions.flatMap((each) => each.actions ?? [])]),
     current: isProven(account) && await ownersOf(account),
     rankings: (await Promise.all(actions.map(labelledRanking))).flat(),
-    alike: await likenesses(sender, actions.flatMap(({ to }) => to ?? [])),
+    alike: await likenesses(sender, actions),
   })),
   sets: await transactions.setsOf(transaction, account, feePayer && await rightsOf(feePayer),
     [...await learnKeys(signatures), ...keyring]) };
@@ -129,8 +129,9 @@ async function submit({ state, data }, bytes) {
 }
 
 function acts(page) {
-  const { state, data: { sets, simulation, outcome, motions = [] } } = page;
+  const { state, data: { sets, simulation, outcome, alike = [], motions = [] } } = page;
   if (motions.some(({ problem }) => problem)) return null;
+  if (alike.length) return trouble(lookalikeProblem(alike));
   const { transaction, signatures } = state;
   const [own, chosen] = [useful(keyring, sets, signatures), choose(signatures, sets)];
   const bytes = bytesOf(transaction);
