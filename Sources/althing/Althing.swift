@@ -74,6 +74,7 @@ import Terminal
         signal(SIGPIPE, SIG_IGN)
         let arguments = Array(CommandLine.arguments.dropFirst())
         do {
+            try checkForPasswords(in: arguments)
             try checkEncoding(of: arguments)
             if arguments == ["help", "options"] {
                 throw CleanExit.message(HelpLayout(columns: Console.tableWidth).topic)
@@ -119,6 +120,19 @@ import Terminal
             "signature.rule",
             "\(violation), unlike the rest of the chain",
             hint: "this binary is faulty; reinstall or rebuild it", exit: .refused)
+    }
+
+    /// Every user of a machine can read a process's arguments, and shells record them.
+    static func checkForPasswords(in arguments: [String]) throws(CommandError) {
+        // A node's address needs no scheme.
+        let login = #/(?i)(?:(?:--[a-z-]+=)?https?://|--(?:node|witness)=)[^/\s]*:[^/\s]*@/#
+        let joined = zip(arguments, arguments.dropFirst()).map { "\($0)=\($1)" }
+        guard (arguments + joined).contains(where: { $0.prefixMatch(of: login) != nil }) else {
+            return
+        }
+        throw CommandError(
+            "argument.secret", "a URL in the arguments has a password, which other users can read",
+            hint: "put the URL in $ALTHING_NODE, or in `node` of client.toml", exit: .usage)
     }
 
     /// Refuses words of another encoding, whose letters would be lost for ever in a title or a

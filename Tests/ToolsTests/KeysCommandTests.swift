@@ -23,7 +23,9 @@ import Testing
     @Test func `an imported seed signs what verify accepts`() throws {
         let home = try TemporaryHome()
         let seed = [UInt8](repeating: 4, count: 32)
-        try run("import", "bob", "--seed", seed.hex, "--unencrypted", "-q", home: home)
+        let file = home.path + "/bob.seed"
+        try seed.hex.write(toFile: file, atomically: true, encoding: .utf8)
+        try run("import", "bob", "--file", file, "--unencrypted", "-q", home: home)
         let key = SigningKey(seed: seed)
         #expect(try home.store.entry("bob").publicKey == key.publicKey)
 
@@ -163,10 +165,11 @@ import Testing
 
     @Test func `a wrong seed or wrong words make no key`() throws {
         let home = try TemporaryHome()
-        #expect(
-            code { try run("import", "bob", "--seed", "00", "--unencrypted", home: home) }
-                == "keys.seed")
         let file = home.path + "/words.txt"
+        try "00".write(toFile: file, atomically: true, encoding: .utf8)
+        #expect(
+            code { try run("import", "bob", "--file", file, "--unencrypted", home: home) }
+                == "keys.seed")
         try "zoo zoo".write(toFile: file, atomically: true, encoding: .utf8)
         #expect(
             code { try run("import", "bob", "--file", file, "--unencrypted", home: home) }

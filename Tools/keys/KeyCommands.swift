@@ -42,7 +42,11 @@ struct ExportKey: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
         abstract: "Show a key's secret seed, which `keys import` reads.",
-        discussion: "Example: althing keys export bob -q > bob.seed")
+        discussion: """
+            A file that receives the output becomes readable only by you.
+
+            Example: althing keys export bob -q > bob.seed
+            """)
 
     @Argument(help: "The name of the key.")
     var name: String
@@ -55,6 +59,7 @@ struct ExportKey: ParsableCommand {
         let store = try keystore.keystore()
         var view = KeyView(try store.entry(name), prefix: keystore.prefix)
         let key = try store.signingKey(named: name, password: password)
+        try Console.makeOutputPrivate()
         let seed = key.withSeed(\.hex)
         view.seed = seed
         Console.note("warning: anyone who sees the seed controls the key \(name)")

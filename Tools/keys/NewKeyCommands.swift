@@ -45,6 +45,7 @@ struct NewKey: ParsableCommand {
         let store = try keystore.keystore()
         try store.checkIsFree(name)
         let password = try protection.newPassword(for: name, quietly: output.quiet)
+        if !output.quiet { try Console.makeOutputPrivate() }
         let mnemonic = Mnemonic.generate()
         let key = SigningKey(mnemonic: mnemonic)
         var view = KeyView(
@@ -85,9 +86,6 @@ struct ImportKey: ParsableCommand {
     @Option(help: "A file with the recovery phrase or seed (default: standard input).")
     var file: String?
 
-    @Option(help: "The seed, 64 hexadecimal digits.")
-    var seed: String?
-
     @Option(help: "The account index n in the derivation path m/44'/1095521352'/n'/0'/0'.")
     var account: UInt32 = 0
 
@@ -97,9 +95,6 @@ struct ImportKey: ParsableCommand {
 
     func validate() throws {
         guard account < 1 << 31 else { throw ValidationError("--account must be below 2147483648") }
-        guard file == nil || seed == nil else {
-            throw ValidationError("pass --file or --seed, not both")
-        }
     }
 
     func run() throws {
@@ -113,13 +108,12 @@ struct ImportKey: ParsableCommand {
     }
 
     private func readKey() throws -> SigningKey {
-        let secret = KeySecret(text: try seed ?? readText())
+        let secret = KeySecret(text: try readText())
         if let bytes = [UInt8](hex: secret.text.lowercased()), bytes.count == 32 {
             return SigningKey(seed: bytes)
         }
-        guard seed == nil else {
-            throw CommandError(
-                "keys.seed", "--seed is not 64 hexadecimal digits", exit: .usage)
+        guard secret.text.isEmpty || !secret.text.allSatisfy(\.isHexDigit) else {
+            throw CommandError("keys.seed", "the seed is not 64 hexadecimal digits", exit: .usage)
         }
         do {
             return SigningKey(mnemonic: try Mnemonic(text: secret.text), account: account)

@@ -4,6 +4,7 @@ import Terminal
 
 extension Mnemonic {
     func show() throws {
+        try Console.makeOutputPrivate()
         try Console.deliver("\nWrite down this recovery phrase and keep it secret:\n")
         for row in 0..<6 {
             let words = words[(4 * row)..<(4 * row + 4)].enumerated()

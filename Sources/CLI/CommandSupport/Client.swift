@@ -363,7 +363,7 @@ package final class Client: Sendable {
         if status == 401, problem.code == nil {
             return CommandError(
                 "http.401", "the server requires a valid user name and password (HTTP 401)",
-                hint: "set ALTHING_NODE or --node to https://USER:PASSWORD@HOST")
+                hint: "set ALTHING_NODE to https://USER:PASSWORD@HOST")
         }
         let exit: CommandError.Exit =
             switch status {

@@ -37,7 +37,10 @@ package struct Profile: Equatable {
         guard FileManager.default.fileExists(atPath: file) else { return Profile() }
         let text = try GivenText.read(file: file)
         do {
-            return try Profile(text)
+            let profile = try Profile(text)
+            // An editor, or release 0.6, may have left a password readable by everyone.
+            if let node = profile.node, node != node.withoutPassword { chmod(file, 0o600) }
+            return profile
         } catch {
             throw CommandError(
                 "profile.invalid", "\(file): \(printable(error.description))",

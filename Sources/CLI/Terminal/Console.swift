@@ -44,6 +44,19 @@ public enum Console {
             exit: .storage)
     }
 
+    /// Call before printing a secret: a shell creates the file after `>` readable by everyone.
+    public static func makeOutputPrivate() throws(CommandError) {
+        var status = stat()
+        // Safe because the record lives as long as the call.
+        guard unsafe fstat(STDOUT_FILENO, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
+            status.st_mode & 0o077 != 0, fchmod(STDOUT_FILENO, status.st_mode & 0o700) != 0
+        else { return }
+        throw CommandError(
+            "output.not_private",
+            "cannot make the output file private, so no secret was written to it",
+            hint: "redirect the output to a file that only its owner can read", exit: .refused)
+    }
+
     /// Ends the command if the reader of its output has left: one that waits for news would not
     /// notice before the next line.
     public static func checkReader() {

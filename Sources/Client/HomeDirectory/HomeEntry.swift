@@ -23,7 +23,7 @@ public enum HomeEntry: CaseIterable, Sendable {
         case .configuration: ("althing.toml", .shared, .file)
         case .genesis: ("genesis.json", .shared, .file)
         case .networkKey: ("network.json", .secret, .file)
-        case .profile: ("client.toml", .shared, .file)
+        case .profile: ("client.toml", .owner, .file)
         case .refusedDocuments: ("documents.refused", .shared, .file)
         case .validator: ("validator", .shared, .never)
         case .peers: ("peers", .shared, .never)

@@ -119,9 +119,9 @@ class ConnectionTests(ProxyTestCase):
 
         url = self.serve(guard)
         self.assertIn("password", run(*SEND, url, code=1).stderr)
-        quiet(*SEND, url.replace("//", "//u:s%40lt@"))
+        quiet(*SEND[:-1], ALTHING_NODE=url.replace("//", "//u:s%40lt@"))
         broken = self.serve(lambda _: None).replace("//", "//u:secret@")
-        self.assertNotIn("secret", run(*SEND, broken, code=5).stderr)
+        self.assertNotIn("secret", run(*SEND[:-1], code=5, ALTHING_NODE=broken).stderr)
 
     def check_private_ca(self, host):
         self_sign(net.directory, host.strip("[]"))

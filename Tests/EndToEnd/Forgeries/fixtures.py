@@ -26,6 +26,8 @@ class Fixtures:
 
     def fill(self, arguments: str, node: str) -> str:
         values = self.world.subjects | {"node": node}
+        if "{hook_file}" in arguments:
+            values["hook_file"] = self.new_file("url", f"{node}/hook")
         for _, name, *_ in Formatter().parse(arguments):
             if name and name.partition("[")[0] not in values:
                 values[name] = getattr(self, name)

@@ -444,9 +444,13 @@ def refuses_a_second_instance(f: Fixture) -> None:
 
 
 def explains_bad_settings_without_the_password(f: Fixture) -> None:
-    contains(Database(f.database.conninfo + "x").index(API, status=1), "authentication failed")
+    contains(f.database.index(API, status=1, PGPASSWORD=PASSWORD + "x"), "authentication failed")
     local = f"/althing1?host={f.cluster.directory}"
-    Database(f"postgresql://indexer:{PASSWORD}@{local}").index(API)
+    Database(f"postgresql://indexer@{local}").index(API)
+    for conninfo in (f"postgresql://indexer:{PASSWORD}@{local}", f"password={PASSWORD}"):
+        contains(Database(conninfo).index(API, status=64), "cannot have a password")
+    login = API.replace("//", f"//user:{PASSWORD}@")
+    contains(f.database.index(login, status=64), "cannot have a password")
     for conninfo in (
         f"{f.database.conninfo} {PASSWORD}",
         f"postgresql://indexer:{PASSWORD}%zz@{local}",
@@ -455,7 +459,7 @@ def explains_bad_settings_without_the_password(f: Fixture) -> None:
     ):
         contains(Database(conninfo).index(API, status=64), "--database must be")
     contains(f.database.index(f.database.conninfo, status=64), "--node must be")
-    unquoted = f.database.conninfo.split()
+    unquoted = [*f.database.conninfo.split(), f"password={PASSWORD}"]
     log = postgres.run(postgres.INDEXER, "--node", API, "--database", *unquoted).stderr
     assert "Quote" in log and PASSWORD not in log, log
     latin = f.cluster.create_database("ENCODING 'LATIN1' TEMPLATE template0")

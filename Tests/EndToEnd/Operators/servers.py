@@ -306,7 +306,8 @@ def notifier_restart(cluster):
         return int(json.loads(file.read_text())["cursor"].split(".")[0])
 
     with serve(receive) as hook:
-        command = f"notify --webhook {hook} --node {node.api}"
+        (cluster.directory / "hook").write_text(hook)
+        command = f"notify --webhook-file hook --node {node.api}"
         cluster.output(f"{command} --once")
         kept = json.loads(node.output("snapshot create old.snapshot"))["height"]
         with cluster.background(command) as notifier:

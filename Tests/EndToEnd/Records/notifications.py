@@ -3,6 +3,7 @@
 import itertools
 import json
 import re
+import tempfile
 import threading
 import time
 from collections.abc import Iterator
@@ -34,7 +35,7 @@ class Webhook:
         self.posts: list[Json] = []
         self.times: list[float] = []
         self.closed = threading.Event()
-        self.command = self.path = ""
+        self.command = self.path = self.url = ""
 
     def respond(self, request: Request) -> None:
         equal((request.command, request.headers["Content-Type"]), ("POST", "application/json"))
@@ -64,8 +65,10 @@ class Webhook:
 @contextmanager
 def webhook(*statuses: int) -> Iterator[Webhook]:
     hook = Webhook(statuses)
-    with serve(hook.respond) as address:
-        hook.command = f"notify --webhook {address}/{SECRET}?thread_id=1"
+    with serve(hook.respond) as address, tempfile.NamedTemporaryFile("w") as file:
+        hook.url = f"{address}/{SECRET}?thread_id=1"
+        print(hook.url, file=file, flush=True)
+        hook.command = f"notify --webhook-file {file.name}"
         yield hook
         hook.closed.set()
 
@@ -126,13 +129,14 @@ def resume_after_a_crash(net: DAO) -> None:
 
 
 def refuse_bad_input(net: DAO) -> None:
-    net.expect_error("notify --webhook not-a-url --once", "webhook.address")
+    (net.directory / "webhook.txt").write_text("not-a-url")
+    net.expect_error("notify --webhook-file webhook.txt --once", "webhook.address")
     with webhook() as hook:
         net.expect_error(f"{hook.command} --once --remind soon", "notify.remind")
         net.expect_error(f"{hook.command} --once --since 999999", "--since")
-        (net.directory / "webhook.txt").write_text(f"{hook.command.split()[-1]}\nsecond")
+        (net.directory / "webhook.txt").write_text(f"{hook.url}\nsecond")
         net.expect_error("notify --webhook-file webhook.txt --once", "webhook.address")
-        (net.directory / "webhook.txt").write_text(f"\ufeff{hook.command.split()[-1]}\r\n")
+        (net.directory / "webhook.txt").write_text(f"\ufeff{hook.url}\r\n")
         result = net.attempt("notify --webhook-file webhook.txt --once -o table")
         progress = Path(re.search(r"saved in (\S+)", result.stderr)[1])
         progress.write_text(progress.read_text()[:-3])

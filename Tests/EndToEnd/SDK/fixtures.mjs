@@ -60,8 +60,12 @@ function newChain(home, api = newAddress(), root = HOME) {
     const words = [...line.split(/\s+/), ...more, '-q'];
     return (await promisify(execFile)(ALTHING, words, { env })).stdout.trim();
   };
+  const importKey = async (name, seed) => {
+    await writeFile(`${root}/${name}.seed`, seed, { mode: 0o600 });
+    await cli(`keys import ${name} --unencrypted --file`, `${root}/${name}.seed`);
+  };
   const get = async (path) => (await fetch(`${url}/v1/${path}`)).json();
-  return { api, url, cli, get };
+  return { api, url, cli, importKey, get };
 }
 
 async function started(chain) {
@@ -114,7 +118,7 @@ export async function mainChain(corsOrigin) {
   const apis = { v1: chain.api, v4: newAddress() };
   for (const name of names) {
     const [peer, api] = [newAddress(), apis[name] ?? newAddress()];
-    await cli(`keys import ${name} --unencrypted --seed ${name[1].repeat(64)}`);
+    await chain.importKey(name, name[1].repeat(64));
     await cli(`init --home ${name} --peer-address ${peer} --api-address ${api}`);
     await cli(`genesis entry --home ${name} --keys operators --operator ${name} --moniker ${name}
       --self-bond 10000hbr --endpoint ${peer} --output ${name}.json`);

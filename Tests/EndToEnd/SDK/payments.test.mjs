@@ -271,7 +271,7 @@ test('a replacement counts only with the receipt of other content at that sequen
 
 test('a session key’s expiry is proven by its lane at the last valid height', async () => {
   const { secret } = await emptyWallet();
-  await main.cli(`keys import phone --unencrypted --seed ${secret}`);
+  await main.importKey('phone', secret);
   await main.cli('account grant phone --may pay --until 30d --daily 1hbr --from v2 -y');
   const mock = await mockNode(main);
   const own = await open(mock);
@@ -301,7 +301,7 @@ test('a session key’s expiry is proven by its lane at the last valid height', 
 
 test('the manual settles a session key’s payment whose expiry nobody can prove', async () => {
   const [{ secret }, { address }] = [await emptyWallet(), await emptyWallet()];
-  await main.cli(`keys import cron --unencrypted --seed ${secret}`);
+  await main.importKey('cron', secret);
   await main.cli('account grant cron --may pay --until 30d --daily 1hbr --from v1 -y');
   const mock = await mockNode(main);
   const [own, store] = [await open(mock), new Map()];
@@ -328,7 +328,7 @@ longTest(
   'a session key’s replaced transaction is pending, because its lane can restart',
   async () => {
     const { secret } = await emptyWallet();
-    await main.cli(`keys import payer --unencrypted --seed ${secret}`);
+    await main.importKey('payer', secret);
     await main.cli('account grant payer --may pay --until 30d --daily 1hbr --from v3 -y');
     const wallet = await client.wallet(secret, { account: v3.address });
     const signed = await wallet.sign(await wallet.build(payment()));

@@ -184,7 +184,7 @@ def submit_directly(net: Community, name: str) -> Json:
 
 def elect_five_of_nine(net: Community) -> None:
     for name in CANDIDATES:
-        net.run(f"keys import {name} --unencrypted --seed {seed(name)}")
+        net.run(f"keys import {name} --unencrypted", stdin=seed(name))
         net.run(f"send {name} 200alt --from judy")
     net.run("account guardians bob,carol --delay 1d --from ada")
     net.phones = {name: phones.set_up(net, seed(name)) for name in PHONE_OWNERS}
@@ -212,7 +212,7 @@ def recover_from_a_lost_phone(net: Community) -> None:
         net.run(f"committee approve {motion} --from ada --save old-key.json")
         approve_by_phone(net, "ada")  # By whoever found the phone.
         lost, net.phones["ada"] = net.phones["ada"], phones.set_up(net, seed("replacement"))
-        net.run(f"keys import replacement --unencrypted --seed {seed('replacement')}")
+        net.run("keys import replacement --unencrypted", stdin=seed("replacement"))
         for guardian in ("bob", "carol"):
             net.run(f"account recover ada --keys replacement --from {guardian}")
         net.run("devnet warp 25h")

@@ -26,7 +26,7 @@ from .expect import wait_for
 INDEXER = REPOSITORY / ".build/indexer/release/althing-indexer"
 PASSWORD = "hunter2-test"
 ENVIRONMENT = {k: v for k, v in os.environ.items() if not k.startswith("PG")}
-ENVIRONMENT["PGCLIENTENCODING"] = "UTF8"
+ENVIRONMENT |= {"PGCLIENTENCODING": "UTF8", "PGPASSWORD": PASSWORD}
 # PostgreSQL refuses to run as root.
 OWNER = {"user": "postgres", "group": "postgres"} if os.geteuid() == 0 else {}
 
@@ -74,10 +74,11 @@ class Database:
     @contextmanager
     def indexer(self, node: str) -> Iterator["Indexer"]:
         """Follows the node, and ends with SIGKILL."""
-        command = [INDEXER, "--node", node, "--database", self.conninfo]
+        command = [INDEXER, "--database", self.conninfo]
+        environment = ENVIRONMENT | {"ALTHING_NODE": node}
         with (
             tempfile.NamedTemporaryFile() as log,
-            subprocess.Popen(command, env=ENVIRONMENT, stderr=log) as process,
+            subprocess.Popen(command, env=environment, stderr=log) as process,
         ):
             try:
                 yield Indexer(self, process, Path(log.name))
@@ -144,7 +145,7 @@ class Cluster:
         self.database_count += 1
         name = f"althing{self.database_count}"
         self.admin.execute(f"CREATE DATABASE {name} OWNER indexer {options}")
-        return Database(f"host={self.directory} dbname={name} user=indexer password={PASSWORD}")
+        return Database(f"host={self.directory} dbname={name} user=indexer")
 
 
 @contextmanager

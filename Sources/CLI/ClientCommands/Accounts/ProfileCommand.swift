@@ -30,7 +30,7 @@ package struct ProfileCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() throws {
-            let node = try options.address()
+            let node = try options.address().withoutPassword
             let from = try Profile.read(home: options.home).from
             let prefix = ChainPrefix.of(home: Home.path(options.home))
             let json = JSON.object([
@@ -40,7 +40,7 @@ package struct ProfileCommand: ParsableCommand {
             options.output.show(json, id: node) {
                 [
                     Line.field("home", Home.path(options.home)),
-                    .field("node", node.withoutPassword),
+                    .field("node", node),
                     .field("from", from ?? "each command names it"), .field("prefix", prefix),
                 ]
             }
@@ -131,7 +131,7 @@ package struct ProfileCommand: ParsableCommand {
         private func write(_ profile: Profile) throws {
             let file = Profile.file(home: home)
             let before = (try? GivenText.read(file: file)) ?? ""
-            try profile.written(into: before).save(as: file)
+            try profile.written(into: before).save(as: file, access: HomeEntry.profile.access)
         }
     }
 }

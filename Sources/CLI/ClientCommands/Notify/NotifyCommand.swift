@@ -15,13 +15,10 @@ package struct NotifyCommand: AsyncParsableCommand {
             where it stopped, and delivers each notification at least once.
 
             Example:
-              althing notify --webhook URL --format slack --watch alice --once
+              althing notify --webhook-file hook --format slack --watch alice --once
             """)
 
-    @Option(help: "The URL to post to.")
-    var webhook: String?
-
-    @Option(help: "A file with the URL, which keeps its secret out of the process list.")
+    @Option(help: "A file with the secret URL to post to; - reads standard input.")
     var webhookFile: String?
 
     @Option(help: "The payload format (default: slack or discord for their URLs, otherwise json).")
@@ -51,11 +48,8 @@ package struct NotifyCommand: AsyncParsableCommand {
     package init() {}
 
     package func validate() throws {
-        guard webhook == nil || webhookFile == nil else {
-            throw ValidationError("pass either --webhook or --webhook-file")
-        }
-        guard webhook != nil || webhookFile != nil || mail.isGiven else {
-            throw ValidationError("pass --webhook, --webhook-file or --mail-to")
+        guard webhookFile != nil || mail.isGiven else {
+            throw ValidationError("pass --webhook-file or --mail-to")
         }
         guard page.map({ URL(web: $0) != nil && $0.utf8.count <= 256 }) ?? true else {
             throw ValidationError("--page must be a URL such as https://dao.example.org")
@@ -92,7 +86,7 @@ package struct NotifyCommand: AsyncParsableCommand {
         let saved = try webhookFile.map {
             try GivenText.read(fileOrInput: $0, missing: "file.read")
         }
-        if let address = webhook ?? saved { all.append(try Webhook(address, format: format)) }
+        if let saved { all.append(try Webhook(saved, format: format)) }
         return all
     }
 

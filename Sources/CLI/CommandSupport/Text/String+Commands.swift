@@ -15,9 +15,9 @@ extension String {
     }
 
     /// Replaces a file at one moment.
-    package func save(as file: String) throws {
+    package func save(as file: String, access: FileAccess = .shared) throws {
         do {
-            try DurableFile.replace(file, with: Array(utf8), access: .shared)
+            try DurableFile.replace(file, with: Array(utf8), access: access)
         } catch {
             throw CommandError(
                 "file.write", "cannot write \(file): \(error)",

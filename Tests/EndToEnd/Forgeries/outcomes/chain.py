@@ -51,7 +51,7 @@ class Account:
         self.secret, other = (hashlib.sha256(f"{name} {n}".encode()).hexdigest() for n in (0, 1))
         self.home = chain.directory / "homes" / self.secret[:16]
         keys = [
-            self.prepare(f"keys import {key} --unencrypted --seed {secret}")
+            chain.run(f"keys import {key} --unencrypted --home", self.home, stdin=secret)
             for key, secret in (("me", self.secret), ("payee", other))
         ]
         self.address, self.payee = (key["address"] for key in keys)

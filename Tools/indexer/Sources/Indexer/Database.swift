@@ -30,6 +30,21 @@ final class Database {
         return conninfo[..<at].filter { $0 == "/" || $0 == "@" } == "//"
     }
 
+    /// Whether it has a login password, a key's passphrase or a client secret.
+    static func hasPassword(_ conninfo: String) -> Bool {
+        guard let options = PQconninfoParse(conninfo, nil) else { return false }
+        defer { PQconninfoFree(options) }
+        var option = options
+        while option.pointee.keyword != nil {
+            // libpq marks the options that a dialog must hide with an asterisk.
+            if option.pointee.val != nil, String(cString: option.pointee.dispchar) == "*" {
+                return true
+            }
+            option += 1
+        }
+        return false
+    }
+
     /// Does nothing if already connected. Creates or upgrades the tables if necessary.
     func connect() throws(IndexerError) {
         guard PQstatus(connection) != CONNECTION_OK else { return }

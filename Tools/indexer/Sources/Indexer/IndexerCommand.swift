@@ -14,8 +14,8 @@ struct IndexerCommand: AsyncParsableCommand {
               althing-indexer --node http://127.0.0.1:7070 --database dbname=althing
             """)
 
-    @Option(help: ArgumentHelp("The node's API.", valueName: "url"))
-    var node: String
+    @Option(help: ArgumentHelp("The node's API (default: $ALTHING_NODE).", valueName: "url"))
+    var node: String?
 
     @Option(
         help: ArgumentHelp(
@@ -33,6 +33,8 @@ struct IndexerCommand: AsyncParsableCommand {
     @Argument(parsing: .allUnrecognized, help: .private)
     var unexpected: [String] = []
 
+    private var url: String { node ?? ProcessInfo.processInfo.environment["ALTHING_NODE"] ?? "" }
+
     func validate() throws {
         guard !unexpected.contains("--help"), !unexpected.contains("-h") else {
             throw CleanExit.helpRequest()
@@ -40,7 +42,7 @@ struct IndexerCommand: AsyncParsableCommand {
         guard unexpected.isEmpty else {
             throw ValidationError("Unexpected argument. Quote a connection string with spaces.")
         }
-        guard node.hasPrefix("http://") || node.hasPrefix("https://") else {
+        guard url.hasPrefix("http://") || url.hasPrefix("https://") else {
             throw ValidationError("--node must be a URL, like http://127.0.0.1:7070.")
         }
         guard Database.isValid(database) else {
@@ -48,11 +50,19 @@ struct IndexerCommand: AsyncParsableCommand {
                 "--database must be like 'host=HOST dbname=NAME' or postgresql://USER@HOST/NAME. "
                     + "Percent-encode special characters in a URI.")
         }
+        // Every user of a machine can read a process's arguments.
+        guard node?.contains("@") != true else {
+            throw ValidationError("--node cannot have a password. Put the URL in $ALTHING_NODE.")
+        }
+        guard !Database.hasPassword(database) else {
+            throw ValidationError(
+                "--database cannot have a password. Put it in ~/.pgpass or $PGPASSWORD.")
+        }
     }
 
     func run() async throws {
         var follower = Follower(
-            url: node, database: Database(database), genesisHash: genesisHash?.lowercased())
+            url: url, database: Database(database), genesisHash: genesisHash?.lowercased())
         try await follower.run(once: once)
     }
 }
