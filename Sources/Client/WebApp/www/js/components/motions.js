@@ -83,12 +83,11 @@ const OUTFLOWS = new Set(
  */
 const outflowsIn = (actions) =>
   actions
-    .flatMap((action) => [
-      ...(action.payments ?? []),
-      { amount: action.deposit ?? action.depositMax ?? 0 },
-      OUTFLOWS.has(action.type) ? action : { amount: 0 },
-    ])
-    .filter(({ amount }) => BigInt(amount) > 0n)
+    .flatMap((action) => {
+      const deposit = action.deposit ?? action.depositMax ?? 0;
+      const own = OUTFLOWS.has(action.type) ? [action] : (action.payments ?? []);
+      return BigInt(deposit) > 0n ? [...own, { amount: deposit }] : own;
+    })
     .map(({ asset = 0, amount }) => ({ asset, amount }));
 
 /**
