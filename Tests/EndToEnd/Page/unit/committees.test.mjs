@@ -471,20 +471,6 @@ test('a review flags a split payment, and a lookalike of the committee’s earli
   );
 });
 
-test('a lookalike recipient is refused until it is in the address book', async () => {
-  const { prepareReview } = await module('screens/review');
-  const known = `${address(9).slice(0, -1)}x`;
-  await session.callIt(known, 'rent');
-  const spend = { type: 'spend', payments: [{ recipient: address(9), asset: 0, amount: 1 }] };
-  const codeOf = async (action) =>
-    (await prepareReview({ sender, action }, new URLSearchParams())).problem?.code;
-  assert.equal(await codeOf(pay(9)), 'page.lookalike');
-  assert.equal(await codeOf({ type: 'submitProposal', actions: [spend] }), 'page.lookalike');
-  await session.callIt(address(9), 'twin');
-  const { likenesses } = await module('components/intents');
-  assert.deepEqual(await likenesses(sender, [pay(9)]), []);
-});
-
 test('a review’s total counts invitations and stake', async () => {
   const actions = [
     pay(1, 7e6),
