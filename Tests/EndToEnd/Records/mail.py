@@ -108,7 +108,7 @@ def keep_titles_out_of_headers(net: DAO) -> None:
     for message in box.messages:
         equal(message.keys(), HEADERS.split())
         assert message["Date"].datetime and not set("\r\n") & set(message["Subject"])
-    subject = box.messages[0]["Subject"]
+    subject = box.messages[0]["Subject"].replace("\u200b", "")
     assert "Bcc: thief" in subject and subject.endswith(TITLE), subject
 
 
