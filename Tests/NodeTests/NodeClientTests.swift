@@ -30,7 +30,7 @@ import Testing
     /// The name of the case that the work fails with.
     private static func failure(of work: () async throws -> Void) async -> String? {
         let error = await #expect(throws: NodeClientError.self) { try await work() }
-        return error.map { String("\($0)".prefix { $0 != "(" }) }
+        return error.flatMap { Mirror(reflecting: $0).children.first?.label }
     }
 
     @Test(.timeLimit(.minutes(10)))
@@ -66,6 +66,9 @@ import Testing
             try await Self.checkVerifiedReads(node)
             try await Self.checkSigners(node)
             try await Self.checkMotions(node)
+            try await Self.checkRepeats(node)
+            try await Self.checkOutcomes(node, address)
+            try await Self.checkConcurrentPayments(node)
             group.cancelAll()
         }
         try await network.waitUntilClosed()
@@ -74,7 +77,7 @@ import Testing
 
 extension NodeClientTests {
     @Test(.timeLimit(.minutes(10)))
-    func `a verified read refuses a genesis that is older than the trusting period`() async throws {
+    func `after the trusting period, a client only defends an account`() async throws {
         var network = try TestNetwork(validators: 4)
         defer { network.remove() }
         network.genesis.parameters = Parameters(kind: .test)
@@ -92,10 +95,23 @@ extension NodeClientTests {
             _ = try await TestClient(port: port.value()).waitForHeight(1)
             let node = try await NodeClient(
                 "127.0.0.1:\(try await port.value())", genesisHash: network.genesis.hash)
-            _ = try await Self.pay(70_000, node)
+            #expect(!node.canVerify)
             await #expect(throws: BlockTrustError.trustingPeriodExpired) {
-                try await node.verified(Routes.chain)
+                try await Self.pay(70_000, node)
             }
+            await #expect(throws: BlockTrustError.trustingPeriodExpired) {
+                try await node.get(Routes.chain)
+            }
+            #expect(node.unsettled.isEmpty)
+
+            let error = await #expect(throws: NodeClientError.self) {
+                try await node.send(
+                    [.account(.revokeAll)], signedBy: TestNetwork.userKey(0),
+                    feeLimit: Amount(100_000))
+            }
+            #expect(error?.description == NodeClientError.unproven.description)
+            let sent = try #require(node.unsettled.first)
+            #expect(try await node.unverified(Routes.transaction, sent.id.hex).status == "ok")
             group.cancelAll()
         }
         try await network.waitUntilClosed()
@@ -121,6 +137,55 @@ extension NodeClientTests {
         // The dissolution leaves only the motion's hash in the state.
         let archived = try await node.verified(Routes.motion, "1").value
         #expect(archived.status == .executed && archived.actions?.count == 1)
+    }
+
+    private static func signedPayment(_ memo: String, _ node: NodeClient) async throws
+        -> SignedTransaction
+    {
+        let transaction = try await node.build(
+            [.transfer(to: friend, asset: .native, amount: Amount(70_000))],
+            from: Address(TestNetwork.userKey(0).publicKey), feeLimit: Amount(1_000), memo: memo)
+        return node.sign(transaction, with: TestNetwork.userKey(0))
+    }
+
+    private static func checkRepeats(_ node: NodeClient) async throws {
+        let first = try await signedPayment("rent", node)
+        try await node.broadcast(first)
+        let second = try await signedPayment("deposit", node)
+        #expect(second.transaction.sequence == first.transaction.sequence + 1)
+        #expect(try await node.submit(second).status == "ok")
+        // The first has been executed, but the program has not learnt that.
+        #expect(await failure { _ = try await pay(70_000, node) } == "unsettled")
+        #expect(node.unsettled.map(\.id) == [first.id])
+        let status = try await node.status(of: first.transaction)
+        #expect(status.status == .succeeded && status.hash == first.id)
+        for _ in 0..<2 { #expect(try await pay(70_000, node).status == "ok") }
+        #expect(try await balances(of: friend, node) == [Amount(280_000)])
+    }
+
+    private static func checkOutcomes(_ node: NodeClient, _ address: String) async throws {
+        let loser = try await signedPayment("loser", node)
+        #expect(try await node.status(of: loser.transaction).status == .pending)
+        var late = loser.transaction
+        late.validUntil = node.light.height
+        #expect(try await node.status(of: late).status == .expired)
+
+        let winner = try await pay(1, node)
+        #expect(try await node.get(Routes.transaction, winner.hash.hex).status == "ok")
+        let other = try NodeClient(address, genesis: node.genesis)
+        let status = try await other.status(of: loser.transaction)
+        #expect(status.status == .replaced && status.hash == winner.hash)
+        #expect(await failure { _ = try await node.submit(loser) } == "notExecuted")
+        #expect(node.unsettled.isEmpty)
+    }
+
+    private static func checkConcurrentPayments(_ node: NodeClient) async throws {
+        try await withThrowingTaskGroup(of: TransactionJSON.self) { group in
+            for amount in 1...UInt64(8) { group.addTask { try await pay(amount, node) } }
+            for try await result in group { #expect(result.status == "ok") }
+        }
+        #expect(try await balances(of: friend, node) == [Amount(280_037)])
+        #expect(node.unsettled.isEmpty)
     }
 
     private struct WrongSigner: TransactionSigner {

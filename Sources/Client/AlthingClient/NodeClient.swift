@@ -7,32 +7,10 @@ import FoundationNetworking
 import LightClient
 import Synchronization
 
-/// Why a node's answer is not what was asked for. Where none comes at all, the error is a
-/// `URLError`; where a proof does not hold, a `LightClientError`.
-public enum NodeClientError: Error, Sendable {
-    /// The text is no address of an API.
-    case address(String)
-    /// The node's genesis has this hash, and not the one that was named.
-    case otherChain(Digest)
-    /// The node says no; programs compare the problem's `code`.
-    case refused(ProblemJSON)
-    /// An answer that is none of a node, or not of this version, by its HTTP status.
-    case unreadable(status: Int)
-    /// The transaction would not succeed now, so that nothing was signed.
-    case wouldFail(SimulationJSON)
-    /// The node asks for more than the limit.
-    case feeTooHigh(Amount)
-    /// The node built another transaction than requested, or one with an implausible sequence or
-    /// expiry.
-    case otherTransaction
-    /// The node's proof is missing or incomplete. After a submission, the outcome is unknown.
-    case unproven
-}
-
-/// A program's way to one chain, through any of its nodes (<doc:AlthingClient>).
+/// A client of one chain, through any of its nodes (<doc:AlthingClient>).
 ///
-/// `get` takes the node's word. What is signed is compared with what was asked for, and what
-/// `verified` returns is checked against the validators' signatures.
+/// State and transaction outcomes are verified against the validators' signatures. Share one
+/// client between your tasks: it remembers unsettled transactions, so that none is paid twice.
 public final class NodeClient: Sendable {
     public let genesis: Genesis
     let genesisHash: Digest
@@ -40,6 +18,7 @@ public final class NodeClient: Sendable {
     let followed: Mutex<LightClient>
     /// How long the chain has been stalled, which turns its deadlines into dates.
     let stood = Mutex<UInt64>(0)
+    let journal = Mutex(TransactionJournal())
 
     /// Downloads the genesis, which grows with the membership. To download it only once, save
     /// `genesis.encoded()` and connect with ``init(_:genesis:light:)``.
@@ -104,10 +83,20 @@ public final class NodeClient: Sendable {
         followed.withLock { $0 = light }
     }
 
-    /// Asks for what stands at a path.
+    /// Reads a route. State, and the result of a single transaction, are verified. Other routes,
+    /// such as the node's status and event lists, have no proofs.
     ///
     /// - Parameter names: what stands for each parameter of the path, in order.
     public func get<Answer>(
+        _ route: Route<Answer>, _ names: String..., query: [(String, String)] = []
+    ) async throws -> Answer {
+        if route.description.isOfState { return try await read(route, names, query).value }
+        let claim: Answer = try await answer(to: connection.request(route, names, query))
+        return try await proving(claim, about: names.first)
+    }
+
+    /// Reads a route without verification, so the node can forge the response.
+    public func unverified<Answer>(
         _ route: Route<Answer>, _ names: String..., query: [(String, String)] = []
     ) async throws -> Answer {
         try await answer(to: connection.request(route, names, query))
@@ -129,5 +118,4 @@ public final class NodeClient: Sendable {
         throw (try? JSONDecoder().decode(ProblemJSON.self, from: body))
             .map(NodeClientError.refused) ?? NodeClientError.unreadable(status: status)
     }
-
 }

@@ -4,12 +4,14 @@ import Codec
 import Cryptography
 import Foundation
 import FoundationNetworking
+import Synchronization
 
 extension NodeClient {
     /// Signs actions with an account's key, sends them, and waits until they are final. The receipt
     /// may still say that they failed: the state may change between the trial and the block.
     ///
     /// - Parameter feeLimit: in base units; the node names the fee, and gets no more than this.
+    /// - Throws: `NodeClientError.unsettled` while the outcome of an identical call is unknown.
     public func send(
         _ actions: [Action], signedBy key: borrowing SigningKey, feeLimit: Amount, memo: String = ""
     ) async throws -> TransactionJSON {
@@ -22,90 +24,100 @@ extension NodeClient {
         _ actions: [Action], signedBy key: borrowing SigningKey, feeLimit: Amount,
         memo: String = "", onSigned: (SignedTransaction) async throws -> Void
     ) async throws -> TransactionJSON {
-        let transaction = try await prepare(
+        let (draft, account) = try await draft(
             actions, from: Address(key.publicKey), feeLimit: feeLimit, memo: memo)
-        let signed = sign(transaction, with: key)
-        try await onSigned(signed)
+        // One critical section, so that concurrent calls get consecutive sequences.
+        let signed = try journal.withLock { journal in
+            let signed = sign(try journal.sequenced(draft, after: account), with: key)
+            journal.record(signed)
+            return signed
+        }
+        do {
+            try await onSigned(signed)
+        } catch {
+            journal.withLock { $0.releaseSequence(of: signed) }
+            throw error
+        }
         return try await submit(signed)
     }
 
-    /// Has the node find sequence, gas and fee for actions, and try them.
-    ///
-    /// - Parameter lane: of a session key, if one is to sign.
+    /// Like `build`, without a fee payer or an expiry time.
     public func prepare(
         _ actions: [Action], from sender: Address, lane: UInt16 = 0, feeLimit: Amount,
         memo: String = ""
     ) async throws -> Transaction {
-        let version = try await rightsVersion(for: actions, of: sender, isVerified: false)
-        return try await build(
-            actions, sender, lane, nil, feeLimit, memo, nil, rightsVersion: version)
+        try await build(actions, from: sender, lane: lane, feeLimit: feeLimit, memo: memo)
     }
 
-    /// Like `prepare`, with a fee payer, who must also sign, and an expiry time.
+    /// Builds a transaction with the proven sequence, or the next one after this client's unsettled
+    /// transactions. Only `broadcast` or `submit` reserves that sequence.
+    ///
+    /// - Parameters:
+    ///   - lane: of a session key, if one is to sign.
+    ///   - feePayer: must also sign.
+    /// - Throws: `NodeClientError.unsettled` while the outcome of an identical one is unknown.
     public func build(
         _ actions: [Action], from sender: Address, lane: UInt16 = 0, feePayer: Address? = nil,
         feeLimit: Amount, memo: String = "", expiresAt: Timestamp? = nil
     ) async throws -> Transaction {
-        let version = try await rightsVersion(for: actions, of: sender, isVerified: true)
-        return try await build(
-            actions, sender, lane, feePayer, feeLimit, memo, expiresAt, rightsVersion: version)
+        try await draft(
+            actions, from: sender, lane: lane, feePayer: feePayer, feeLimit: feeLimit, memo: memo,
+            expiresAt: expiresAt
+        ).transaction
     }
 
-    private func build(
-        _ actions: [Action], _ sender: Address, _ lane: UInt16, _ feePayer: Address?,
-        _ feeLimit: Amount, _ memo: String, _ expiresAt: Timestamp?, rightsVersion: UInt64?
-    ) async throws -> Transaction {
+    private func draft(
+        _ actions: [Action], from sender: Address, lane: UInt16 = 0, feePayer: Address? = nil,
+        feeLimit: Amount, memo: String, expiresAt: Timestamp? = nil
+    ) async throws -> (transaction: Transaction, account: ProvenAccount) {
+        var wanted = Transaction(
+            chainID: genesis.chainID, sender: sender, sequence: 0, lane: lane, validUntil: .genesis,
+            maxFee: .zero, gasLimit: 0, feePayer: feePayer, actions: actions, memo: Array(memo.utf8)
+        )
+        let trust: Trust = wanted.defendsAccount ? .expired : .recent(nil)
+        wanted.expiresAt = expiresAt
+        wanted.rightsVersion = try await rightsVersion(for: actions, of: sender, trust: trust)
+
         let chain = ChainDescription(genesis)
         let intent = Intent(
             sender: sender.text(prefix: genesis.prefix),
             actions: actions.map { ActionJSON($0, chain) }, memo: memo, lane: lane,
             feePayer: feePayer?.text(prefix: genesis.prefix), expiresAtMs: expiresAt,
-            rightsVersion: rightsVersion)
+            rightsVersion: wanted.rightsVersion)
         var request = try connection.request(Routes.build)
         request.post(API.json(intent), as: "application/json")
-        async let proven = provenSlot(of: intent.sender, lane: lane)
+        async let proven = provenAccount(sender, trust: trust)
         let built: BuildJSON = try await answer(to: request)
+        let account = try await proven
+        // The node's sequence serves only to compare its bytes.
+        (wanted.sequence, wanted.validUntil) = (built.sequence.value, built.validUntil)
+        (wanted.maxFee, wanted.gasLimit) = (built.maxFee, built.gasLimit.value)
+        // A repeat is reported first, because the earlier payment can make its dry run fail.
+        var transaction = try journal.withLock { try $0.sequenced(wanted, after: account) }
         guard built.simulation.code == ReceiptStatus.ok.code else {
             throw NodeClientError.wouldFail(built.simulation)
         }
-        var wanted = Transaction(
-            chainID: genesis.chainID, sender: sender, sequence: built.sequence.value, lane: lane,
-            validUntil: built.validUntil, maxFee: built.maxFee, gasLimit: built.gasLimit.value,
-            feePayer: feePayer, actions: actions, memo: Array(memo.utf8))
-        wanted.expiresAt = expiresAt
-        wanted.rightsVersion = intent.rightsVersion
-        guard built.unsigned == wanted.encoded().hex else { throw NodeClientError.otherTransaction }
-        guard wanted.maxFee <= feeLimit else { throw NodeClientError.feeTooHigh(wanted.maxFee) }
-        guard let (next, height) = try await proven else { return wanted }
-        guard let sequence = NodeProposal.sequence(wanted.sequence, proven: next),
-            NodeProposal.isValidity(wanted.validUntil, after: height)
+        guard built.unsigned == wanted.encoded().hex,
+            NodeProposal.isValidity(wanted.validUntil, after: account.header.height)
         else { throw NodeClientError.otherTransaction }
-        wanted.sequence = sequence
-        return wanted
-    }
-
-    private func provenSlot(of sender: String, lane: UInt16) async throws -> (UInt64, Height)? {
-        guard canVerify else { return nil }
-        if lane == 0 {
-            let account = try await verified(Routes.account, sender)
-            return (account.value.sequence.value, account.header.height)
+        // A thief's pending transaction may have this sequence.
+        if transaction.defendsAccount, let fee = try? await simulate(transaction).pool?.leastFee {
+            transaction.maxFee = max(transaction.maxFee, fee)
         }
-        let lanes = try await verified(Routes.lanes, sender, query: [("limit", "100")])
-        let next = lanes.value.items.first { $0.lane == lane }?.sequence.value
-        return (next ?? 0, lanes.header.height)
+        guard transaction.maxFee <= feeLimit else {
+            throw NodeClientError.feeTooHigh(transaction.maxFee)
+        }
+        return (transaction, account)
     }
 
-    /// - Parameter isVerified: false for `prepare`, which must work without a current checkpoint.
-    private func rightsVersion(for actions: [Action], of sender: Address, isVerified: Bool)
+    private func rightsVersion(for actions: [Action], of sender: Address, trust: Trust)
         async throws -> UInt64?
     {
         guard actions.contains(where: \.changesRights) else { return nil }
-        let upgrade = try await isVerified ? verified(Routes.upgrade).value : get(Routes.upgrade)
+        let upgrade = try await read(Routes.upgrade, trust: trust).value
         guard Revision(version: upgrade.version)?.checksPreconditions != false else { return nil }
         let name = sender.text(prefix: genesis.prefix)
-        let account =
-            try await isVerified ? verified(Routes.account, name).value : get(Routes.account, name)
-        return account.rightsVersion?.value ?? 0
+        return try await read(Routes.account, [name], trust: trust).value.rightsVersion?.value ?? 0
     }
 
     private struct Intent: Encodable {
@@ -145,27 +157,5 @@ extension NodeClient {
             to: connection.request(
                 Routes.simulate,
                 carrying: SignedTransaction(transaction: transaction, signatures: [])))
-    }
-
-    /// Sends a transaction without waiting. A node can execute it despite returning an error.
-    public func broadcast(_ transaction: SignedTransaction) async throws {
-        _ = try await Self.body(
-            of: connection.request(Routes.submit, carrying: transaction), connection)
-    }
-
-    /// Sends a transaction and waits until it is final. The same one happens once however often it
-    /// is sent, so that after any error it can be sent again.
-    ///
-    /// - Throws: `NodeClientError.unproven` if the node reports a result without its proof.
-    public func submit(_ transaction: SignedTransaction) async throws -> TransactionJSON {
-        let request = try connection.request(
-            Routes.submit, carrying: transaction, [("wait", "final")])
-        return try await confirm(try await answer(to: request), of: transaction.id)
-    }
-
-    /// What became of a transaction, whichever keys signed it. Ask before you repeat a payment.
-    public func status(of transaction: Transaction) async throws -> TransactionStatusJSON {
-        let unsigned = SignedTransaction(transaction: transaction, signatures: [])
-        return try await answer(to: connection.request(Routes.statusOfCopies, carrying: unsigned))
     }
 }

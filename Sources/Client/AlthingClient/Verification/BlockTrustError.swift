@@ -1,4 +1,5 @@
 import Chain
+import Foundation
 
 /// Why a correctly signed block cannot be used.
 public enum BlockTrustError: Error, Equatable, Sendable {
@@ -8,6 +9,23 @@ public enum BlockTrustError: Error, Equatable, Sendable {
     case staleBlock(Height)
     /// The node proved this height instead of the requested one.
     case wrongHeight(Height)
+}
+
+extension BlockTrustError: CustomStringConvertible, LocalizedError {
+    public var errorDescription: String? { description }
+
+    public var description: String {
+        switch self {
+        case .trustingPeriodExpired:
+            "Cannot verify the chain: the trusting period has expired. Run `althing node status` "
+                + "against a node that you trust, and connect with its `checkpoint:`."
+        case .staleBlock(let height):
+            "Block \(height) is too old: the node is behind, or the chain has stalled. Check your "
+                + "clock, or use another node. To read an old state, pass `maxAge:` to `verified`."
+        case .wrongHeight(let height):
+            "The node proved block \(height) instead of the requested one. Use another node."
+        }
+    }
 }
 
 extension Header {

@@ -31,30 +31,27 @@ extension NodeClient {
         at height: Height? = nil, maxAge: Duration? = nil
     ) async throws -> VerifiedResponse<Answer> {
         let query = query + (height.map { [("at", "\($0)")] } ?? [])
-        let floor = light.height
-        let (status, body) = try await connection.reply(
-            to: connection.request(route, names, query + [("proof", "1")]))
-        guard let proof = try? JSONDecoder().decode(Proven.self, from: body).proof else {
-            let problem = try? JSONDecoder().decode(ProblemJSON.self, from: body)
-            guard let problem, status != 404, problem.status != 404 else {
-                throw NodeClientError.unproven
-            }
-            throw NodeClientError.refused(problem)
-        }
-        let (state, header): (ProvenState, Header)
-        do {
-            (state, header) = try await trustedState(proof)
-        } catch NodeClientError.refused(let problem) where problem.status == 404 {
-            // A missing epoch proof must not pass for the subject's absence.
-            throw NodeClientError.unproven
-        }
-        try header.check(answers: query, floor: floor)
-        let limit = maxAge ?? (isDevnet ? nil : .milliseconds(Header.ageMax))
-        if let limit, !query.contains(where: { $0.0 == "at" }),
-            .milliseconds(Self.now.lowered(by: header.timestamp.value).value) > limit
-        {
-            throw BlockTrustError.staleBlock(header.height)
-        }
+        return try await read(route, names, query, trust: .recent(maxAge))
+    }
+
+    /// False once the trusting period has expired. Connect again from a recent checkpoint then.
+    public var canVerify: Bool { isDevnet || light.isTrusted(at: Self.now) }
+
+    /// Which correctly signed blocks a read accepts.
+    enum Trust: Sendable {
+        /// At most this old; nil for the default.
+        case recent(Duration?)
+        case anyAge
+        /// Even after the trusting period. Only for a transaction that defends an account, where
+        /// a forged sequence costs less than a delay.
+        case expired
+    }
+
+    func read<Answer>(
+        _ route: Route<Answer>, _ names: [String] = [], _ query: [(String, String)] = [],
+        trust: Trust = .recent(nil)
+    ) async throws -> VerifiedResponse<Answer> {
+        let (state, header, proof) = try await provenState(route, names, query, trust)
         let derived = await StateRequest(route, names, query).derive(
             from: state, after: header, proof)
         guard let derived else { throw NodeClientError.unproven }
@@ -67,39 +64,58 @@ extension NodeClient {
         }
     }
 
-    /// What a finalized transaction did. An error does not prove that it was not executed.
-    public func verifiedReceipt(of hash: Digest) async throws -> VerifiedReceipt {
-        let given = try await get(Routes.receiptProof, hash.hex)
-        let header = try await trustedState(given.proof).after
+    func provenAccount(_ address: Address, at height: Height? = nil, trust: Trust) async throws
+        -> ProvenAccount
+    {
+        let (state, header, _) = try await provenState(
+            Routes.account, [address.text(prefix: genesis.prefix)],
+            height.map { [("at", "\($0)")] } ?? [], trust)
+        guard let account = ProvenAccount(address, in: state, after: header) else {
+            throw NodeClientError.unproven
+        }
+        return account
+    }
+
+    /// Unlike `verifiedReceipt(of:)`, this settles nothing.
+    func receipt(of hash: Digest) async throws -> VerifiedReceipt {
+        let given: ReceiptProofJSON
+        do {
+            given = try await unverified(Routes.receiptProof, hash.hex)
+        } catch NodeClientError.refused(let problem) where problem.status == 404 {
+            throw NodeClientError.unproven
+        }
+        let header = try await trustedState(given.proof, .anyAge).after
         guard let receipt = VerifiedReceipt(given, of: hash, in: header) else {
             throw NodeClientError.unproven
         }
         return receipt
     }
 
-    /// False once the trusting period has expired. Sending then trusts the node.
-    public var canVerify: Bool { isDevnet || light.isTrusted(at: Self.now) }
+    func checkAge(of header: Header, maxAge: Duration? = nil) throws(BlockTrustError) {
+        guard let limit = maxAge ?? (isDevnet ? nil : .milliseconds(Header.ageMax)) else { return }
+        let age = Duration.milliseconds(Self.now.lowered(by: header.timestamp.value).value)
+        if age > limit { throw .staleBlock(header.height) }
+    }
 
-    /// The proven result of a transaction that the node reports as finalized.
-    func confirm(_ claimed: TransactionJSON, of hash: Digest) async throws -> TransactionJSON {
-        guard canVerify else { return claimed }
-        // Its proof also includes the chain's clock.
-        async let version = verified(Routes.upgrade).value.version
-        var proven: VerifiedReceipt?
-        // The node announces a block just before it has stored it.
-        for pause in [0, 100, 500] where proven == nil {
-            try await Task.sleep(for: .milliseconds(pause))
-            proven = try? await verifiedReceipt(of: hash)
+    private func provenState<Answer>(
+        _ route: Route<Answer>, _ names: [String], _ query: [(String, String)], _ trust: Trust
+    ) async throws -> (ProvenState, Header, ProofJSON) {
+        let floor = light.height
+        let (status, body) = try await connection.reply(
+            to: connection.request(route, names, query + [("proof", "1")]))
+        guard let proof = try? JSONDecoder().decode(Proven.self, from: body).proof else {
+            let problem = try? JSONDecoder().decode(ProblemJSON.self, from: body)
+            guard let problem, status != 404, problem.status != 404 else {
+                throw NodeClientError.unproven
+            }
+            throw NodeClientError.refused(problem)
         }
-        let revision = (try? await version).flatMap(Revision.init(version:))
-        guard let proven else {
-            guard revision?.servesReceiptProofs == false else { throw NodeClientError.unproven }
-            return claimed
+        let (state, header) = try await trustedState(proof, trust)
+        try header.check(answers: query, floor: floor)
+        if case .recent(let maxAge) = trust, !query.contains(where: { $0.0 == "at" }) {
+            try checkAge(of: header, maxAge: maxAge)
         }
-        return TransactionJSON(
-            proven.signed, proven.receipt,
-            at: TransactionPlace(height: proven.header.height, index: proven.index),
-            ChainDescription(genesis), DeadlineDates(stood: stood.withLock { $0 }))
+        return (state, header, proof)
     }
 
     /// The validators as far as they were followed, for the next run.
@@ -116,7 +132,7 @@ extension NodeClient {
         Timestamp(UInt64(clamping: Int64(Date().timeIntervalSince1970 * 1_000)))
     }
 
-    private func trustedState(_ proof: ProofJSON) async throws -> (
+    private func trustedState(_ proof: ProofJSON, _ trust: Trust) async throws -> (
         state: ProvenState, after: Header
     ) {
         guard light.genesisHash == genesisHash else {
@@ -126,13 +142,18 @@ extension NodeClient {
         let now =
             isDevnet ? max(Self.now, (given.descendants.last ?? given.header).timestamp) : Self.now
         var light = light
-        let block = try await light.check(given, at: now) {
-            try await epochProofs(from: $0)
-        }
-        guard isDevnet || !light.isForgeable else {
-            throw BlockTrustError.trustingPeriodExpired
+        let block: CheckedBlock
+        do {
+            block = try await light.check(given, at: now) { try await epochProofs(from: $0) }
+        } catch NodeClientError.refused(let problem) where problem.status == 404 {
+            // A missing epoch proof must not pass for the subject's absence.
+            throw NodeClientError.unproven
         }
         let state = try light.state(of: try proof.stateRecords(), after: block)
+        guard isDevnet || !light.isForgeable else {
+            guard case .expired = trust else { throw BlockTrustError.trustingPeriodExpired }
+            return (state, block.header)
+        }
         if let clock = state.proven(.chainClock, as: ChainClock.self) {
             stood.withLock { $0 = max($0, clock.stood) }
         }

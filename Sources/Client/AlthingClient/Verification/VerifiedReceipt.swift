@@ -29,7 +29,7 @@ public struct VerifiedReceipt: Sendable {
     /// Whether this proves that the actions of `other` did not take effect and never can, so that
     /// they may be signed again under another sequence.
     public func rulesOut(_ other: Transaction) -> Bool {
-        inclusion.rulesOut(other)
+        signed.transaction.isCopy(of: other) ? !receipt.status.isOK : inclusion.rulesOut(other)
     }
 
     package var inclusion: ProvenOutcome.Inclusion {
