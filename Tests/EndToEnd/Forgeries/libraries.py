@@ -76,15 +76,10 @@ class Web(Library):
 
 
 class Swift(Library):
-    """The tests' build includes the driver. Set $FORGERY_DRIVER to use another."""
-
     operations_sampled = 40
 
     def __init__(self, node: MockNode) -> None:
-        default = REPOSITORY / ".build/dev/release/forgery-driver"
-        driver = Path(os.environ.get("FORGERY_DRIVER") or default)
-        assert driver.exists(), f"no driver at {driver}. Run Tools/build --build-tests."
-        super().__init__(node, driver.resolve())
+        super().__init__(node, swift_driver())
         driven = {node.route(name[4:]) for name in self.operations if name.startswith("/v1/")}
         missing = node.state_routes - driven
         assert not missing, f"Add {missing} to Driver/main.swift."
@@ -104,6 +99,14 @@ class Swift(Library):
         caller = "?at" in name  # One function reads every route, and one sends.
         use = swift_use(change, caller, self.node.world)
         return Use((use.key, caller and change.kind == "height"), use.is_shared)
+
+
+def swift_driver() -> Path:
+    """The tests' build includes the driver. Set $FORGERY_DRIVER to use another."""
+    default = REPOSITORY / ".build/dev/release/forgery-driver"
+    driver = Path(os.environ.get("FORGERY_DRIVER") or default)
+    assert driver.exists(), f"no driver at {driver}. Run Tools/build --build-tests."
+    return driver.resolve()
 
 
 @cache

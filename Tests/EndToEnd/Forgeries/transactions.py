@@ -25,6 +25,14 @@ def slot(signed: bytes) -> tuple[bytes, int, int]:
     return HEAD.unpack_from(signed, 1 + signed[0])
 
 
+def shifted(transaction: bytes, sequences: int, blocks: int) -> bytes:
+    """The same transaction, with a later sequence and expiry height."""
+    fields, offset, result = struct.Struct("<QHQ"), 1 + transaction[0] + 32, bytearray(transaction)
+    sequence, lane, valid_until = fields.unpack_from(result, offset)
+    fields.pack_into(result, offset, sequence + sequences, lane, valid_until + blocks)
+    return bytes(result)
+
+
 def body(signed: bytes, keys: set[str]) -> bytes:
     """The flags, actions and memo."""
     rest = signed[1 + signed[0] + HEAD.size :]

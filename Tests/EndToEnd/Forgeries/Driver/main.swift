@@ -22,6 +22,11 @@ struct Outcome {
 
 typealias Operation = (name: String, run: @MainActor (NodeClient) async throws -> Outcome)
 
+if CommandLine.arguments.dropFirst() == ["pay"] {
+    try await PayingProgram.run()
+    exit(0)
+}
+
 let description = ProcessInfo.processInfo.environment["WORLD"] ?? ""
 let world = try JSONDecoder().decode(World.self, from: Data(description.utf8))
 guard let genesisHash = Digest(hex: world.genesisHash) else {

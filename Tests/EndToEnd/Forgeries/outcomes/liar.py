@@ -15,6 +15,7 @@ WAIT_MILLISECONDS = 700
 ROUTES = {
     "/v1/status": Route.HEAD,
     "/v1/txs": Route.SUBMIT,
+    "/v1/txs/build": Route.BUILD,
     "/v1/txs/simulate": Route.DRY_RUN,
     "/v1/txs(/(?P<hash>[0-9a-f]{64}))?/status": Route.STATUS,
     "/v1/txs/(?P<hash>[0-9a-f]{64})": Route.RECEIPT,

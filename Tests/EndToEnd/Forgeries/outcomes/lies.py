@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from chain import Earlier
 from harness.api import Json
+from transactions import shifted
 
 FAR_BLOCKS = 1_000_000
 AMPLE_GAS = "200000"
@@ -19,6 +20,7 @@ AMPLE_GAS = "200000"
 class Route(Enum):
     HEAD = auto()
     ACCOUNT = auto()
+    BUILD = auto()
     DRY_RUN = auto()
     SUBMIT = auto()
     SUBMIT_AND_WAIT = auto()
@@ -51,7 +53,8 @@ class Exchange:
         self.status, self.body = status, body
 
     def refuse(self, status: int, code: str) -> None:
-        self.reply({"code": code, "status": status, "detail": f"The node says {code}."}, status)
+        problem = {"code": code, "status": status, "detail": f"The node says {code}."}
+        self.reply(problem | {"type": code, "title": code, "hint": None, "details": {}}, status)
 
 
 class Lie(NamedTuple):
@@ -83,6 +86,20 @@ def later_sequence(exchange: Exchange) -> None:
 
 def far_height(exchange: Exchange) -> None:
     exchange.body["height"] += FAR_BLOCKS
+
+
+def is_built(exchange: Exchange) -> bool:
+    return exchange.route == Route.BUILD and exchange.status == 200
+
+
+def build_ahead(sequences: int = 0, blocks: int = 0) -> Callable[[Exchange], None]:
+    def tell(exchange: Exchange) -> None:
+        body = exchange.body
+        body["unsigned"] = shifted(bytes.fromhex(body["unsigned"]), sequences, blocks).hex()
+        body["sequence"] = str(int(body["sequence"]) + sequences)
+        body["validUntil"] += blocks
+
+    return tell
 
 
 def objects(exchange: Exchange) -> bool:
@@ -148,6 +165,9 @@ CATALOGUE = [
     Lie("later-sequence", "sequence", names_sequence, later_sequence),
     Lie("later-sequence-after-dry-run", "sequence", names_sequence_again, later_sequence),
     Lie("far-height", "height", on(Route.HEAD), far_height),
+    Lie("build-used-sequence", "sequence", is_built, build_ahead(sequences=-1)),
+    Lie("build-later-sequence", "sequence", is_built, build_ahead(sequences=1)),
+    Lie("build-far-height", "height", is_built, build_ahead(blocks=FAR_BLOCKS)),
     Lie("passing-dry-run", "dry run", on(Route.DRY_RUN, when=objects), passing_dry_run),
     Lie("drop", DELIVERY, on(*SUBMISSIONS), hold(Delivery.NEVER)),
     Lie("release-before-repeat", DELIVERY, on(*SUBMISSIONS), hold(Delivery.BEFORE_THE_REPEAT)),
