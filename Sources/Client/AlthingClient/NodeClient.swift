@@ -18,7 +18,7 @@ public final class NodeClient: Sendable {
     let followed: Mutex<LightClient>
     /// How long the chain has been stalled, which turns its deadlines into dates.
     let stood = Mutex<UInt64>(0)
-    let journal = Mutex(TransactionJournal())
+    let journal = Mutex(SentTransactions())
 
     /// Downloads the genesis, which grows with the membership. To download it only once, save
     /// `genesis.encoded()` and connect with ``init(_:genesis:light:)``.

@@ -5,7 +5,7 @@ import Cryptography
 ///
 /// A node can keep a signature and submit it later. So a new transaction takes the proven sequence
 /// or follows recorded ones, and never repeats a recorded one in a way that lets both execute.
-struct TransactionJournal: Sendable {
+struct SentTransactions: Sendable {
     private struct Entry: Sendable {
         let signed: SignedTransaction
         /// False if its last submission failed, because a successor could then wait in vain.

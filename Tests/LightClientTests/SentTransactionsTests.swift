@@ -5,7 +5,7 @@ import Testing
 
 @testable import AlthingClient
 
-@Suite struct TransactionJournalTests {
+@Suite struct SentTransactionsTests {
     private static let sender = Address(Digest.zero.bytes)
     private static let payment = Action.transfer(to: sender, asset: .native, amount: Amount(5))
 
@@ -33,7 +33,7 @@ import Testing
 
     @discardableResult
     private static func send(
-        _ draft: Transaction, _ journal: inout TransactionJournal,
+        _ draft: Transaction, _ journal: inout SentTransactions,
         after account: ProvenAccount = account(next: 7)
     ) throws -> SignedTransaction {
         let signed = SignedTransaction(
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test func `sequences continue from the proven one, in each lane`() throws {
-        var journal = TransactionJournal()
+        var journal = SentTransactions()
         for (memo, lane) in [("a", 0), ("b", 3), ("c", 0), ("d", 3)] as [(String, UInt16)] {
             try Self.send(Self.draft(memo, lane: lane), &journal)
         }
@@ -54,7 +54,7 @@ import Testing
     func `a repeat is refused until it is settled, even if its sequence is used`(
         next: UInt64, lane: UInt16
     ) throws {
-        var journal = TransactionJournal()
+        var journal = SentTransactions()
         let first = try Self.send(Self.draft("rent"), &journal)
         let (again, account) = (try Self.draft("rent", lane: lane), Self.account(next: next))
         #expect(throws: NodeClientError.self) { try journal.sequenced(again, after: account) }
@@ -64,7 +64,7 @@ import Testing
     }
 
     @Test func `after a failed submission, only a copy can repeat it`() throws {
-        var journal = TransactionJournal()
+        var journal = SentTransactions()
         let first = try Self.send(Self.draft("rent"), &journal)
         journal.releaseSequence(of: first)
         let account = Self.account(next: 7)
@@ -77,7 +77,7 @@ import Testing
     }
 
     @Test func `expiry frees a payment only if its sequence is proven unused`() throws {
-        var journal = TransactionJournal()
+        var journal = SentTransactions()
         try Self.send(Self.draft("rent"), &journal)
         let again = try Self.draft("rent", validUntil: 500)
         for account in [Self.account(next: 7, at: 99), Self.account(next: 8, at: 100)] {
@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test func `a defence can be repeated, but not with a payment`() throws {
-        var journal = TransactionJournal()
+        var journal = SentTransactions()
         let stop = try Self.draft("", [.account(.stop)])
         try Self.send(stop, &journal)
         #expect(try journal.sequenced(stop, after: Self.account(next: 7)).sequence == 7)
