@@ -26,7 +26,7 @@ import Testing
         let error = await #expect(throws: CommandError.self) { try await waiter.result(of: .zero) }
         #expect(error?.code == "tx.timeout")
         #expect(error?.message == "\(Digest.zero) is not final yet; \(reason)")
-        #expect(node.requests.count == (next < 7 ? 2 : 3))
+        #expect(node.requests.count == (next < 7 ? 2 : 4))
     }
 
     @Test func `a transaction that the node does not know is not called pending`() async throws {
@@ -36,7 +36,21 @@ import Testing
             client: try Client(base: node.address), timeoutMilliseconds: 0)
         let error = await #expect(throws: CommandError.self) { try await waiter.result(of: .zero) }
         #expect(error?.message == "\(Digest.zero) is unknown to this node")
-        #expect(error?.hint == "Pruned?")
+        #expect(error?.hint == CommandError.unknownTransactionHint)
+    }
+
+    @Test func `a stall is explained by its missing validators, not in the node's words`()
+        async throws
+    {
+        let missing = #"[{"index": 3, "moniker": "olga", "operator": null, "power": "1"}]"#
+        let standstill = try Sample.text(
+            StatusJSON.Standing.self, #"{"message": "Pay again.", "missing": \#(missing)}"#)
+        let status = try Sample.text(
+            StatusJSON.self, #"{"startsAt": null, "halt": null, "standstill": \#(standstill)}"#)
+        let node = try StubNode { _ in .answer(200, status) }
+        defer { withExtendedLifetime(node) {} }
+        let cause = try await Client(base: node.address).haltCause()
+        #expect(cause == "the chain has stalled; missing validators: olga")
     }
 
     @Test(.timeLimit(.minutes(1)))

@@ -69,7 +69,8 @@ import Testing
     ) async throws {
         let to = Address(SigningKey(seed: [UInt8](repeating: 7, count: 32)).publicKey).text()
         let words = [to, "1alt", "--from", "alice", "-q", "--home", home.path]
-        let command = try SendCommand.parse(words + ["--node", node.address] + flags)
+        let command = try SendCommand.parse(
+            words + ["--no-verify", "--node", node.address] + flags)
         try await command.run()
     }
 

@@ -13,7 +13,7 @@ import Testing
 
 @testable import CommandSupport
 
-/// What the program takes for true of a node that is not one's own.
+/// What the CLI accepts from a node.
 @Suite(.live) struct VerificationTests {
     /// The chain of <doc:Proofs#Worked-example>, with proofs that hold and others.
     private struct Vectors: Decodable {
@@ -57,11 +57,11 @@ import Testing
     }
 
     private static func ask(
-        _ node: StubNode, home: ScratchFolder, isDemanded: Bool = true,
-        from checkpoint: Checkpoint? = nil, witness: StubNode? = nil
+        _ node: StubNode, home: ScratchFolder, from checkpoint: Checkpoint? = nil,
+        witness: StubNode? = nil
     ) async throws -> String {
         let check = AnswerCheck(
-            home: home.path, isDemanded: isDemanded, from: checkpoint,
+            home: home.path, from: checkpoint,
             witness: try witness.map { Witness(node: try Client(base: $0.address)) })
         let client = try Client(base: node.address, check: check)
         defer { withExtendedLifetime((node, home)) {} }
@@ -71,15 +71,16 @@ import Testing
     @Test func `what a node proves counts, and not what it says`() async throws {
         let vectors = try Vectors.read()
         let home = try ScratchFolder()
-        let node = try Self.node(vectors, proofs: vectors.valid)
+        let rising = try vectors.valid.sorted {
+            try $0.block().header.height < $1.block().header.height
+        }
+        let node = try Self.node(vectors, proofs: rising)
         for _ in vectors.valid { #expect(try await Self.ask(node, home: home) == "20") }
-        // The second time, the home knows the validators.
-        #expect(node.requests.count { $0 == "GET /v1/genesis" } == 1)
+        // The home keeps the validators.
+        #expect(node.requests.count { $0 == "GET /v1/epochs/0/proof" } == 1)
     }
 
-    @Test func `a proof that does not hold is refused, whether one was asked for or not`()
-        async throws
-    {
+    @Test func `an invalid proof is refused`() async throws {
         let vectors = try Vectors.read()
         #expect(vectors.wrong.count > 10)
         let all = vectors.wrong.filter { $0.what != "a header ahead of the clock" }
@@ -87,20 +88,17 @@ import Testing
         for wrong in all {
             let home = try ScratchFolder()
             let error = await #expect(throws: CommandError.self, "\(wrong.what)") {
-                _ = try await Self.ask(node, home: home, isDemanded: false)
+                _ = try await Self.ask(node, home: home)
             }
             #expect(error?.code == "proof.refused", "\(wrong.what)")
             #expect(error?.exit == .refused)
         }
     }
 
-    @Test func `without a proof the node's word is taken only if nobody asked for one`()
-        async throws
-    {
+    @Test func `a missing proof is an error`() async throws {
         let vectors = try Vectors.read()
         let home = try ScratchFolder()
         let node = try Self.node(vectors, proofs: [nil])
-        #expect(try await Self.ask(node, home: home, isDemanded: false) == "7")
         let error = await #expect(throws: CommandError.self) {
             _ = try await Self.ask(node, home: home)
         }
@@ -233,11 +231,18 @@ import Testing
             checkpoint: "", valid: [ProofJSON(try vectors.valid[0].stateRecords(), block)],
             wrong: [])
         let node = try Self.node(forged, proofs: forged.valid)
-        let error = await #expect(throws: CommandError.self) {
+        let other = await #expect(throws: CommandError.self) {
             try await Self.ask(node, home: home)
         }
+        #expect(other?.code == "light.other_chain")
+        let empty = try ScratchFolder()
+        let error = await #expect(throws: CommandError.self) {
+            try await Self.ask(node, home: empty)
+        }
         #expect(error?.message.hasSuffix("does not match the signed state") == true)
-        #expect(!FileManager.default.fileExists(atPath: home.path + "/light/decoy"))
+        for each in [home, empty] {
+            #expect(!FileManager.default.fileExists(atPath: each.path + "/light/decoy"))
+        }
     }
 
     /// With status 200, the error answers the light client's own request instead.
@@ -245,7 +250,7 @@ import Testing
     func `an error cannot replace a proof of absence`(status: Int) async throws {
         let proof = String(decoding: API.json(try Vectors.read().valid[0]), as: UTF8.self)
         let body = #"{"code": "committee.not_found", "proof": \#(proof)}"#
-        let node = try StubNode { .answer($0.line == "GET /v1/chain" ? 404 : status, body) }
+        let node = try StubNode { .answer($0.line == "GET /v1/genesis" ? 404 : status, body) }
         let error = await #expect(throws: CommandError.self) {
             try await Self.ask(node, home: ScratchFolder())
         }
@@ -266,15 +271,16 @@ import Testing
         try Data(API.json(forged))
             .write(to: URL(fileURLWithPath: home.path + "/last-transaction.json"))
         let words = ["--home", home.path, "--node", node, "--from", "alice"]
-        #expect(try LastTransaction(before: WriteOptions.parse(words))?.chain.asset.decimals == 9)
-        #expect(try LastTransaction(before: WriteOptions.parse(words + ["--verify"])) == nil)
+        let trusting = try WriteOptions.parse(words + ["--no-verify"])
+        #expect(try LastTransaction(before: trusting)?.chain.asset.decimals == 9)
+        #expect(try LastTransaction(before: WriteOptions.parse(words)) == nil)
     }
 
-    @Test func `only nodes elsewhere are checked without being asked to`() throws {
+    @Test func `every node is verified unless the user opts out`() throws {
         func isChecked(_ words: String...) throws -> Bool {
             try ClientOptions.parse(words).client().isChecked
         }
-        #expect(try !isChecked("--node", "http://127.0.0.1:7070"))
+        #expect(try isChecked("--node", "http://127.0.0.1:7070"))
         #expect(try isChecked("--node", "http://127.0.0.1:7070", "--verify"))
         #expect(try isChecked("--node", "https://node.example.org"))
         #expect(try !isChecked("--node", "https://node.example.org", "--no-verify"))

@@ -13,7 +13,7 @@ package final class Client: Sendable {
     private static let hasWarnedOfLag = Atomic(false)
 
     private let connection: NodeConnection
-    /// Finds out what answers about the state should be; nil where the node's word is enough.
+    /// Finds out what answers about the state should be; nil with `--no-verify`.
     let check: AnswerCheck?
 
     /// - Parameters:
@@ -27,6 +27,12 @@ package final class Client: Sendable {
                 hint: "use a URL such as http://127.0.0.1:7070", exit: .usage)
         }
         self.init(connection, check: check)
+    }
+
+    /// A client that verifies against a home's pin, whatever the age of the node's newest block.
+    package convenience init(base: String, patience: Int, pinnedIn home: String) throws {
+        try self.init(
+            base: base, patience: patience, check: AnswerCheck(home: home, needsFreshBlock: false))
     }
 
     private init(_ connection: NodeConnection, check: AnswerCheck?) {
@@ -107,26 +113,26 @@ package final class Client: Sendable {
         _ route: Route<Answer>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = []
     ) async throws -> Unverified<Answered<Answer>> {
-        wrap(try Answered(try await trusting.answer(route, names, query)), from: route, names)
+        wrap(try Answered(try await trusting.answer(route, names, query)), from: route)
     }
 
     package func unverifiedList<List: Listing>(
         _ route: Route<List>, _ names: any CustomStringConvertible...,
         query: [(String, String)] = [], from cursor: String? = nil, limit: Int
     ) async throws -> Unverified<[Answered<List.Item>]> {
-        wrap(
-            try await trusting.items(route, names, query, from: cursor, limit: limit), from: route,
-            names)
+        wrap(try await trusting.items(route, names, query, from: cursor, limit: limit), from: route)
     }
 
-    private func wrap<Value, Answer>(
-        _ value: Value, from route: Route<Answer>, _ names: [any CustomStringConvertible] = []
-    ) -> Unverified<Value> {
-        let path = route.path(names.map(\.description))
+    private func wrap<Value, Answer>(_ value: Value, from route: Route<Answer>) -> Unverified<Value>
+    {
+        let path = route.description.path
         return Unverified(value) { self.noteUnverified(path) }
     }
 
-    func noteUnverified(_ subject: String) { check?.say("not verified: \(printable(subject))") }
+    /// - Parameter route: its path, with placeholders.
+    func noteUnverified(_ route: String) {
+        if let subject = UnverifiedSubject.of(route) { check?.say("not verified: \(subject)") }
+    }
 
     private func items<List: Listing>(
         _ route: Route<List>, _ names: [any CustomStringConvertible], _ query: [(String, String)],
@@ -177,7 +183,7 @@ package final class Client: Sendable {
     ) async throws -> Answered<QueryResultJSON> {
         var request = try request(Routes.contractQuery, [contract])
         request.post(API.json(query), as: "application/json")
-        noteUnverified(Routes.contractQuery.path([contract]))
+        noteUnverified(Routes.contractQuery.description.path)
         return try Answered(try await call(request))
     }
 
@@ -193,7 +199,7 @@ package final class Client: Sendable {
     package func send(_ transaction: SignedTransaction) async throws {
         do {
             _ = try await call(connection.request(Routes.submit, carrying: transaction))
-        } catch let error as CommandError where error.isOutage {
+        } catch let error as CommandError where error.isOutage || error.exit == .timedOut {
             throw CommandError(
                 error.code, error.message,
                 hint: "the transaction may have arrived; before you create a new one, run: "
@@ -209,6 +215,7 @@ package final class Client: Sendable {
     package func submit(
         _ transaction: SignedTransaction, waitingFor milliseconds: UInt64
     ) async throws -> Answered<TransactionJSON>? {
+        async let _ = announceWait()
         let wait = [("wait", "final"), ("timeout", String(max(1, milliseconds)))]
         do {
             return try Answered(
@@ -250,29 +257,27 @@ package final class Client: Sendable {
     private func answer<Answer>(
         _ route: Route<Answer>, _ names: [any CustomStringConvertible], _ query: [(String, String)]
     ) async throws -> JSON {
-        let plain = try request(route, names, query)
-        guard let check else { return try await call(plain) }
-        // Behind a load balancer, the next node may be a block behind.
-        for _ in 0..<4 {
+        guard let check else { return try await call(try request(route, names, query)) }
+        // A node can be a few blocks behind the one that took your transaction.
+        var pauses = [50, 100, 200, 400, 800, 1_500, 2_000][...]
+        while true {
             do {
                 return try await verified(route, names, query, by: check)
-            } catch let error as CommandError where error.code == "proof.stale" {
-                try await Task.sleep(for: .milliseconds(250))
+            } catch let transient as AnswerCheck.Transient {
+                guard let pause = pauses.popFirst() else { throw transient.error }
+                try await Task.sleep(for: .milliseconds(pause))
             }
         }
-        return try await verified(route, names, query, by: check)
     }
 
     private func verified<Answer>(
         _ route: Route<Answer>, _ names: [any CustomStringConvertible], _ query: [(String, String)],
         by check: AnswerCheck
     ) async throws -> JSON {
-        let (plain, floor) = (
-            try request(route, names, query), await check.newest?.height ?? .genesis
-        )
+        let floor = await check.newest?.height ?? .genesis
         let proving = try request(route, names, query + [("proof", "1")])
         let (status, data) = try await reached { try await connection.reply(to: proving) }
-        let checked: StateRequest<Answer>.Outcome?
+        let checked: StateRequest<Answer>.Outcome
         do {
             // That there is nothing is proven, too.
             guard (200..<300).contains(status) || status == 404 else {
@@ -280,22 +285,18 @@ package final class Client: Sendable {
             }
             checked = try await check.answer(
                 in: try? JSON(parsing: Array(data)),
-                to: StateRequest(route, names.map(\.description), query), at: plain.target,
-                floor: floor,
+                to: StateRequest(route, names.map(\.description), query), floor: floor,
                 through: trusting)
         } catch let error as CommandError
             where error.exit == .notFound || error.code.hasSuffix("not_found")
         {
             // Callers would take this unverified error for a proof of absence.
-            throw CommandError(
-                "proof.missing", "cannot verify the node's response: \(error.message)",
-                hint: error.hint ?? "try again, or use another node", exit: .refused)
+            throw AnswerCheck.missing(error.message)
         }
         switch checked {
         case .value(let value): return JSON(sent: value)
         case .problem(let problem):
             throw Client.error(status: Int(problem.status), body: Data(API.json(problem)))
-        case nil: return try value(of: try Client.success(status, data))
         }
     }
 
@@ -357,9 +358,18 @@ package final class Client: Sendable {
         var hint: String?
     }
 
+    /// Callers pass these on as the client's own findings, so a node must not be able to send them.
+    private static let ownCodes: Set = [
+        "node.unreachable", "node.answer", "tx.unconfirmed", "proof.fork", "proof.stale",
+        "light.restarted", "light.other_chain", "light.expired",
+    ]
+
     /// The error that a problem stands for.
     static func error(status: Int, body: Data) -> CommandError {
-        let problem = (try? JSONDecoder().decode(Problem.self, from: body)) ?? Problem()
+        var problem = (try? JSONDecoder().decode(Problem.self, from: body)) ?? Problem()
+        if ownCodes.contains(problem.code ?? "") { problem = Problem() }
+        // A timeout or an outage leaves the outcome open, so the advice must be the client's.
+        if status == 504 || problem.code?.hasPrefix("http.") == true { problem.hint = nil }
         if status == 401, problem.code == nil {
             return CommandError(
                 "http.401", "the server requires a valid user name and password (HTTP 401)",

@@ -1,5 +1,4 @@
 import API
-import AlthingClient
 import ArgumentParser
 import Chain
 import Cryptography
@@ -21,13 +20,13 @@ package final class ClientOptions: ParsableArguments {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Verify responses with the light client (default: for remote nodes only).")
-    var verify: Bool?
+        help: "Verify responses with the light client; --no-verify trusts the node.")
+    var verify = true
 
     @Option(
         help: """
-            Start verifying from this EPOCH:HASH, which `althing node status` prints for a node \
-            that you trust.
+            Pin this EPOCH:HASH of your chain, which `althing node status` prints for a node that \
+            you trust.
             """)
     package var checkpoint: String?
 
@@ -44,20 +43,18 @@ package final class ClientOptions: ParsableArguments {
 
     package var verbose: Bool { output.verbose }
 
-    var requiresProofs: Bool { verify == true || checkpoint != nil || witness != nil }
-
-    /// - Parameters:
-    ///   - signs: whether responses lead to a signature, so that a withheld proof is an error.
-    ///   - isRelay: whether responses are passed to a client that verifies them itself.
-    package func client(signs: Bool = false, isRelay: Bool = false) throws -> Client {
+    /// - Parameter needsFreshBlock: false only for commands that must work on a stalled chain, or
+    ///   with an expired pin. They still verify signatures and the chain, and print a warning.
+    package func client(needsFreshBlock: Bool = true) throws -> Client {
         DevnetClock.adopt(home: home)
-        let base = try address()
-        return try Client(base: base, check: isRelay ? nil : check(of: base, signs: signs))
+        return try Client(base: address(), check: check(needsFreshBlock: needsFreshBlock))
             .warningOfLag
     }
 
-    /// nil for a node whose word is enough: one's own.
-    private func check(of base: String, signs: Bool) throws -> AnswerCheck? {
+    /// For responses that the caller verifies itself, or that describe only the node.
+    package func unverifiedClient() throws -> Client { try client().trusting }
+
+    private func check(needsFreshBlock: Bool) throws -> AnswerCheck? {
         let checkpoint = try checkpoint.map { text in
             guard let checkpoint = Checkpoint(text) else {
                 throw CommandError(
@@ -66,19 +63,18 @@ package final class ClientOptions: ParsableArguments {
             }
             return checkpoint
         }
-        let isOwn = ProxyExemption.isThisMachine(URL(string: base)?.host ?? "")
-        guard witness == nil || verify != false else {
+        guard witness == nil || verify else {
             throw ValidationError("--witness cannot be used with --no-verify")
         }
-        guard verify ?? (requiresProofs || !isOwn) else { return nil }
+        guard verify else { return nil }
         return AnswerCheck(
-            home: Home.path(home), isDemanded: requiresProofs, signs: signs, from: checkpoint,
+            home: Home.path(home), needsFreshBlock: needsFreshBlock, from: checkpoint,
             witness: try witness.map { Witness(node: try Client(base: $0)) })
     }
 
     /// A client, and what its node says of the chain.
-    package func connect(signs: Bool = false) async throws -> (Client, ChainInfo) {
-        let client = try client(signs: signs)
+    package func connect(needsFreshBlock: Bool = true) async throws -> (Client, ChainInfo) {
+        let client = try client(needsFreshBlock: needsFreshBlock)
         let answer = try await client.get(Routes.chain).value
         return (client, try await ChainInfo(answer, committeesFrom: client.trusting))
     }

@@ -102,6 +102,12 @@ public struct LightClient: Hashable, Sendable {
         !isForgeable && now <= time.advanced(by: trustingPeriod)
     }
 
+    /// Whether it has checked no block since its genesis.
+    public var isAtGenesis: Bool { origin == .genesis && epochs.isEmpty }
+
+    /// Trusts the newest checked block, however long the gap before it was.
+    public mutating func renewTrust() { isForgeable = false }
+
     // MARK: Following
 
     /// Takes in the proofs of epochs, in order from `nextEpoch` on.

@@ -36,13 +36,14 @@ class CommitteeTests(ProxyTestCase):
         forger = self.serve(
             lambda request: relay(request, edit=lambda body: body.replace(b'"50000000"', b'"5"'))
         )
-        self.assertIn("motion.content_differs", run(approve, "--node", forger, code=6).stderr)
+        refusal = run(approve, "--no-verify", "--node", forger, code=6)
+        self.assertIn("motion.content_differs", refusal.stderr)
         quiet(approve, "--save", "approval.json")
         self.assertIn("50 ALT", run("tx show approval.json").stderr)
         self.assertIn("cannot show what motion", run("tx show approval.json --offline").stderr)
 
         approved = run(approve, "--verify")
-        for text in ("verified:", '"crew" (committee, self-declared', "50 ALT", "was executed"):
+        for text in ('"crew" (committee, self-declared', "50 ALT", "was executed"):
             self.assertIn(text, approved.stderr)
         self.assertEqual(value("tx show", json.loads(approved.stdout)["hash"])["memoText"], "Rent")
         self.assertEqual(tokens(crew), 150)
@@ -99,7 +100,8 @@ class CommitteeTests(ProxyTestCase):
 
         forger = self.serve(lambda request: relay(request, edit=redirect))
         created = run(
-            "committee create guild --members erin --threshold 1 --from erin --node", forger
+            "committee create guild --members erin --threshold 1 --from erin --no-verify --node",
+            forger,
         )
         self.assertIn(address(63_101), created.stdout)
         self.assertEqual(value("account show guild")["address"], quiet("committee show guild"))

@@ -138,15 +138,12 @@ class DishonestNode(ProxyTestCase):
         self.account("exact")
 
         def respond(request):
-            request.path = request.path.removeprefix("http://node.test").replace("proof=1", "")
-            request.headers.replace_header("Host", request.server.host)
+            request.path = request.path.replace("proof=1", "")
             relay(request, edit=lambda body: body.replace(b'"decimals":6', b'"decimals":7'))
 
-        # Through a proxy, the mock counts as a remote node, which is verified by default.
-        proxy = {"http_proxy": self.serve(respond), "no_proxy": "", "ALTHING_NODE": "node.test"}
-        self.assertIn("warning: not verified", run("account show exact", **proxy).stderr)
-        result = net.attempt(f"send {address(7914)} 1alt --from exact", env=proxy)
-        self.assertIn("proof.missing", result.stderr)
+        for command in "account show exact", f"send {address(7914)} 1alt --from exact":
+            result = run(command, "--node", self.serve(respond), code=6)
+            self.assertIn("proof.missing", result.stderr)
         self.assertEqual(balance(address(7914)), 0)
 
     def test_an_invented_success_stores_nothing(self):

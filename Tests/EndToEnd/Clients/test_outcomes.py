@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 from pathlib import Path
 
 from addresses import address
@@ -219,6 +220,8 @@ class ProvenOutcomes(ProxyTestCase):
         self.assertIn("not verified: the result", chain.attempt(pay, node).stderr)
         chain.output("devnet warp 11m")
         is_stale = True
+        self.assertIn("proof.stale", chain.attempt(pay, node).stderr)
+        shutil.rmtree(chain.home / "light")  # Only the pin rules out a devnet's old state.
         self.assertIn("tx.unconfirmed", chain.attempt(pay, node).stderr)
 
     # Remedy for ALT-25.
@@ -280,7 +283,7 @@ class ProvenOutcomes(ProxyTestCase):
             relay(request, edit=first_dry_run if route(request) == "/v1/txs/simulate" else bytes)
 
         revoke = f"account revoke --all --from lessor --node {self.serve(respond)}"
-        self.assertIn("pass --verify", run(revoke, "--no-verify", code=3).stderr)
+        self.assertIn("omit --no-verify", run(revoke, "--no-verify", code=3).stderr)
         run(revoke, "--verify")
         for name in "alice bob carol dave erin frank grace heidi".split():
             run(f"account grant {name} --may vote --until 1d --from lessor")

@@ -342,6 +342,9 @@ class Crew:
         restart, nodes = self.restarts[-1], self.reachable()
         self.stop(nodes)
         restart.file, self.genesis = self.derive(restart)
+        # No node runs yet, so the CLI gets the published genesis as a file.
+        published = (self.cluster.directory / restart.file).read_bytes()
+        (self.cluster.directory / "wallet/genesis.json").write_bytes(published)
         self.may_have_voted, self.statuses = set(), {}
         self.stale_backups |= set(self.nodes)
         hashes = self.cluster.hashes

@@ -1,4 +1,4 @@
-"""Runs every command that accepts --verify, each time in a fresh copy of one home directory."""
+"""Runs every verifying command with default options, each in a fresh copy of one pinned home."""
 
 import re
 import shlex
@@ -22,6 +22,24 @@ RECEIPT = re.compile(r"^(hash|final) .*\n", re.MULTILINE)
 COUNTDOWN = re.compile(r"(?<=\bin )(\d+d)?[\dhms]*\b|\b(\d+d)?[\dhms]*(?= ago)")
 REPORTED_STAKE = re.compile(r"(?<=reported stake) [\d.]+")  # A commenter's, which has no proof.
 RANDOM_BYTES = {"invite create": 32, "account grant": 2}  # A new key, and a session's lane.
+# The routes that each "not verified" line covers.
+SUBJECTS = {
+    "the dry run": r"txs/simulate|motions/.*dry-run",
+    "the history": r".*/(history|statement|report)|events",
+    "the transaction's status": r"txs/(status|{hash}|{hash}/status)",
+    "block details": r"blocks|blocks/{id}|validators",
+    "past ballots": r".*/votes",
+    "the motion details": r"motions|motions/{id}",
+    "the upgrade preview": r"upgrades/{version}",
+    "the contract's response": r".*/query",
+    "the result of": r"txs.*",
+    "anything on the dashboard": r".*",
+}
+# Proofs.md lists these as never verified: they add only names, forecasts, warnings and hints.
+ADVICE = re.compile(
+    r"status|peers|labels|txs/simulate|gov/opening-delay|blocks/{id}|keys/{key}/accounts"
+    r"|accounts/{address}/(history|former-keys)|gov/proposals/{id}/documents"
+)
 EXTRA_REQUESTS_MAX = 30  # A forgery can make a command poll forever.
 
 
@@ -64,7 +82,7 @@ class CLI:
         self.command, arguments = self.lines[name]
         self.must_fail, options = arguments.startswith("!"), self.table[self.command]
         arguments = Fixtures.of(self.world).fill(arguments.removeprefix("!"), self.node.address)
-        line = f"{self.command} {arguments} --verify --node {self.node.address} --home home"
+        line = f"{self.command} {arguments} --node {self.node.address} --home home"
         line += " --from alice" * ("fee" in options and "--from " not in line)
         # Otherwise the limit comes from the dry run, as the fee does.
         line += " --deposit-max 5alt" * ("deposit-max" in options)
@@ -77,6 +95,10 @@ class CLI:
             shutil.copytree(directory, self.start / "home" / directory.name)
         for file in "contacts.json", "conditions.json":  # The latter has a devnet's clock.
             shutil.copy(self.world.home / file, self.start / "home")
+        self.world.output("query supply")  # Moves the pin to the newest block.
+        pin = Path("light", self.world.get("status")["chainID"])
+        (self.start / "home/light").mkdir()
+        shutil.copy(self.world.home / pin, self.start / "home" / pin)
 
     def run(self, name: str) -> Outcome:
         copy = self.directory / "copy"
@@ -163,28 +185,17 @@ class CLI:
 
     def admits(self, forged: Outcome, change: Change) -> bool:
         marks = " ".join(filter(MARK.search, forged.notes.splitlines()))
-        path = f"/v1/{change.request.url.partition('?')[0]}"
-        if {change.route, path} & set(re.findall(r"/v1/[\w/{}-]+", marks)):
-            return True
-        if self.command == "monitor" and "anything on the dashboard" in marks:
-            return True
-        if change.route.startswith("/v1/txs") and "the result of" in marks:
+        route = change.route.removeprefix("/v1/")
+        covered = [routes for subject, routes in SUBJECTS.items() if subject in marks]
+        if any(re.fullmatch(routes, route) for routes in [ADVICE, *covered]):
             return True
         if self.command == "tx status" and "status unknown" in forged.shown:
             return True
-        if change.kind in ("error", "omission", "type"):
-            if change.route == "/v1/labels":
-                return True  # Without labels, it shows addresses and its own names.
-            shows_blocks = self.command.startswith("block ") and "/v1/blocks" in marks
-            if change.route == "/v1/validators" and shows_blocks:
-                return True  # Without monikers, it shows the seat number of the unverified block.
         if change.route.endswith("/comments") and change.kind == "gap":
             return any("comments available; try another" in each for each in forged.shown)
         if change.route.endswith("/dryrun") and "no current dry run" in forged.notes:
             return True
-        if change.kind == "height":
-            return bool(re.search(rf"block {change.detail}\b", forged.notes))
-        return change.hides_records and "omitted entries" in forged.notes
+        return change.hides_records  # No proof shows that a list is complete.
 
 
 class DevnetCLI(CLI):

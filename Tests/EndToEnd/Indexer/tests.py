@@ -566,6 +566,7 @@ def follows_a_confirmed_restart(f: Fixture) -> None:
         new = chain.run("genesis continue last.snapshot --write-to new.json")["hash"]
         node.output("snapshot restore last.snapshot --genesis new.json --yes")
         chain.start()
+        chain.follow(node)
         chain.send("send v1 1alt", "alice")
 
         for flags in ("", f"--genesis-hash {'0' * 64}"):

@@ -369,6 +369,7 @@ def go_back_past_rotation(cluster):
     node.stop()
     equal(warnings(node, f"{switch} {NEVER_VOTED}"), "")
     cluster.start(node)
+    cluster.follow(node)
 
     operator = Operator(node, trusted=node)
     operator.rotate()
@@ -404,6 +405,7 @@ def mistaken_restart(cluster):
 
 def assert_records_kept(node):
     node.cluster.start(node)
+    node.cluster.follow(node)
     equal([each["text"] for each in items(node.api, "gov/proposals/1/comments")], ["Before"])
     rows = statement(node.cluster, "alice")
     equal([row["memo"] for row in rows if row["kind"] == "transfer"], ["Rent"])

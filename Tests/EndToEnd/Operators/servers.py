@@ -323,7 +323,9 @@ def notifier_restart(cluster):
         equal([post["type"] for post in posts], ["chainChanged"])
         assert node.status()["genesisHash"][:16] not in json.dumps(posts)
         assert "genesis follow" in (cluster.directory / "background.log").read_text()
-        cluster.output("account show alice --verify")  # Trust on first use confirms nothing.
+        cluster.expect_error(f"{command} --once", "light.restarted")
+        shutil.rmtree(cluster.directory / "wallet/light")
+        cluster.output("account show alice")  # Trust on first use confirms nothing.
         cluster.expect_error(f"{command} --once", "light.restarted")
         cluster.output(f"genesis follow --genesis-hash {node.status()['genesisHash']}")
         for _ in range(2):

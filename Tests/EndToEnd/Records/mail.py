@@ -104,7 +104,7 @@ def keep_titles_out_of_headers(net: DAO) -> None:
         return body.replace(b"Lottery", rb"x\r\nBcc: thief\r\n\r\n.\r\nRSET\r\nLottery")
 
     with mailbox(net) as box, serve(lambda request: request.relay(net.node, forge)) as node:
-        net.run(f"{box.command} --since 0 --once --node {node}")
+        net.run(f"{box.command} --since 0 --once --no-verify --node {node}")
     for message in box.messages:
         equal(message.keys(), HEADERS.split())
         assert message["Date"].datetime and not set("\r\n") & set(message["Subject"])

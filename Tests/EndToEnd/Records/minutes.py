@@ -80,7 +80,8 @@ def export_ballots(net: DAO) -> None:
         return json.dumps({"items": page["items"][1:]} if b'"voter"' in body else page).encode()
 
     with serve(lambda request: request.relay(net.node, drop_a_ballot)) as node:
-        net.expect_error(f"{command} --csv short.csv --node {node}", "gov.ballots_missing")
+        export_short = f"{command} --csv short.csv --no-verify --node {node}"
+        net.expect_error(export_short, "gov.ballots_missing")
 
     def turn_no_into_abstain(body: bytes) -> bytes:
         page = json.loads(body)
@@ -90,7 +91,7 @@ def export_ballots(net: DAO) -> None:
 
     equal([row["vote"] for row in export(net, "gov votes 1")], ["split"])
     with serve(lambda request: request.relay(net.node, turn_no_into_abstain)) as node:
-        net.expect_error(f"gov votes 1 --node {node}", "gov.ballots_missing")
+        net.expect_error(f"gov votes 1 --no-verify --node {node}", "gov.ballots_missing")
 
 
 def list_a_budgets_payments(net: DAO) -> None:

@@ -40,6 +40,8 @@ def add_up_pages(net: DAO) -> None:
 
 def reject_an_unbalanced_report(net: DAO) -> None:
     def add_a_unit(lines: str, field: str, body: bytes) -> bytes:
+        if not body.startswith(b"{"):
+            return body
         page = json.loads(body)
         for line in page.get(lines, [])[:1]:
             line[field] = str(int(line[field]) + 1)

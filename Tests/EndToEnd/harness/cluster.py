@@ -136,6 +136,10 @@ class Cluster(Sandbox):
     def send(self, command: str, sender: str, node: Node | None = None) -> Json:
         return self.run(f"{command} --from {sender} --yes", node=node)
 
+    def follow(self, node: Node) -> None:
+        """Pins the node's chain in the CLI's home, as a member does after a restart."""
+        self.output(f"genesis follow --genesis-hash {node.status()['genesisHash']}", node=node)
+
     def assert_safe(self) -> None:
         """No double-signing, no halt, and no block that differs between nodes or between calls."""
         assert self.running(), "no node is running"

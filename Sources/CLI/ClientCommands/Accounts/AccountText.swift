@@ -113,7 +113,7 @@ struct AccountText {
     func wards(of guardian: String, _ client: Client) async -> [Line] {
         let history = try? await client.unverifiedList(
             Routes.history, guardian, query: [("kind", HistoryKind.keys.rawValue)], limit: 100
-        ).marked
+        ).unmarked(.advice)
         var wards: Set<String> = []
         for event in (history ?? []).flatMap(\.events) {
             if case .authorityPlanned(let ward, _, _) = event { wards.insert(ward.text) }

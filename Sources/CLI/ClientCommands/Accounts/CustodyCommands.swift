@@ -181,7 +181,7 @@ extension AccountCommand {
         @OptionGroup var options: WriteOptions
 
         func run() async throws {
-            let desk = try await RightsDesk(options, isUrgent: true)
+            let desk = try await RightsDesk(options, isUrgent: true, needsFreshBlock: false)
             if !desk.account.isChanging { Console.note("no key change is pending") }
             try await desk.builder.send(rights: [.stop])
             try await desk.checkIsStopped()

@@ -25,7 +25,7 @@ struct FormerKeys {
     func lines() async -> [Line] {
         let found = try? await client.unverifiedList(
             Routes.formerKeys, account, limit: Self.shownMax
-        ).marked
+        ).unmarked(.advice)
         let keys = (found ?? []).flatMap(\.keys).compactMap { AccountKey(text: $0) }
         return await lines(of: (found ?? []).map(\.address.text), accepting: keys)
     }
@@ -37,7 +37,7 @@ struct FormerKeys {
             guard
                 let found = try? await client.unverifiedList(
                     Routes.keyAccounts, key.text, limit: Self.shownMax
-                ).marked
+                ).unmarked(.advice)
             else {
                 return [
                     .sentence(

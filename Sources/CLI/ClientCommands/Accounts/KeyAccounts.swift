@@ -17,7 +17,7 @@ enum KeyAccounts {
         for key in keys {
             let found = try? await client.unverifiedList(
                 Routes.keyAccounts, key.accountKey.text, limit: shownMax
-            ).marked
+            ).unmarked(.advice)
             for account in found ?? [] where !shown.contains(account.address.text) {
                 let name = names.long(account.address.text)
                 isAnyUnnamed = isAnyUnnamed || name == account.address.text

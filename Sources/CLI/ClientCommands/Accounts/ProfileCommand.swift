@@ -85,7 +85,9 @@ package struct ProfileCommand: ParsableCommand {
             defer { lock.release() }
             var profile = try Profile.read(home: home)
             if let node {
-                let client = node.isEmpty ? nil : try Client(base: node, patience: 5)
+                let client =
+                    node.isEmpty
+                    ? nil : try Client(base: node, patience: 5, pinnedIn: Home.path(home))
                 profile.node = client?.base
                 profile.prefix = await chainPrefix(client)
             }
@@ -111,7 +113,7 @@ package struct ProfileCommand: ParsableCommand {
             Console.note(lines)
         }
 
-        /// nil if no node answers.
+        /// nil if no node proves it.
         private func chainPrefix(_ client: Client?) async -> String? {
             guard let client, let chain = try? await ChainInfo(client) else { return nil }
             return try? checked(chain.prefix)

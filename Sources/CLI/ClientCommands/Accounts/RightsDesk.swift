@@ -15,9 +15,13 @@ struct RightsDesk {
 
     /// - Parameter isUrgent: whether it goes before what waits in the pools, which a thief with the
     ///   key may have filled.
-    init(_ options: WriteOptions, isUrgent: Bool = false, hasOtherID: Bool = false) async throws {
+    init(
+        _ options: WriteOptions, isUrgent: Bool = false, hasOtherID: Bool = false,
+        needsFreshBlock: Bool = true
+    ) async throws {
         try options.refuseCommittee()
-        builder = try await TransactionBuilder(options, hasOtherID: hasOtherID, isUrgent: isUrgent)
+        builder = try await TransactionBuilder(
+            options, hasOtherID: hasOtherID, isUrgent: isUrgent, needsFreshBlock: needsFreshBlock)
         address = try builder.account(of: try builder.onlySender(orElse: "account.one_sender"))
         account = try await builder.client.get(Routes.account, builder.chain.text(address)).value
         if chain.revision.checksPreconditions {
@@ -83,7 +87,7 @@ struct RightsDesk {
         guard builder.options.sends, builder.options.wait == .final else { return }
         for _ in 0..<40 {
             let now = try await builder.client.unverified(Routes.account, chain.text(address))
-                .marked
+                .unmarked(.advice)
                 .value
             guard !now.isChanging else {
                 throw CommandError(
@@ -105,11 +109,11 @@ struct RightsDesk {
         let (client, own) = (builder.client, chain.text(address))
         let history = try? await client.unverifiedList(
             Routes.history, own, query: [("kind", HistoryKind.keys.rawValue)], limit: 300
-        ).marked
+        ).unmarked(.advice)
         var earlier: [AccountKey] = []
         for entry in history ?? [] where entry.sender?.text == own && entry.code == "ok" {
             guard entry.actions.contains("setAuthority"), let hash = entry.tx,
-                let found = try? await client.unverified(Routes.transaction, hash).marked
+                let found = try? await client.unverified(Routes.transaction, hash).unmarked(.advice)
             else { continue }
             for json in found.actions {
                 if case .account(.setAuthority(let old))? = try? Action(json, chain.description) {

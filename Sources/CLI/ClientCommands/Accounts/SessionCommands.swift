@@ -132,7 +132,7 @@ extension AccountCommand {
         }
 
         func run() async throws {
-            let desk = try await RightsDesk(options, isUrgent: true)
+            let desk = try await RightsDesk(options, isUrgent: true, needsFreshBlock: false)
             let named = try keys.flatMap { $0.split(separator: ",") }
                 .map { try desk.builder.keystore.accountKey(String($0)) }
             let ended = all ? (desk.account.sessions ?? []).compactMap(\.accountKey) : named
@@ -148,7 +148,7 @@ extension AccountCommand {
             guard !ended.isEmpty || mayBeHidden && canSweep else {
                 throw CommandError(
                     "account.no_session", "the account has no session key",
-                    hint: canSweep ? "pass --verify to revoke keys that the node omits" : nil,
+                    hint: canSweep ? "omit --no-verify to revoke keys that the node omits" : nil,
                     exit: .notFound)
             }
             // Naming a key beside the sweep would fail both if the node's list is out of date.

@@ -93,7 +93,7 @@ struct Attachments {
     /// What the node has of each file.
     private func held(_ id: UInt64, _ client: Client) async throws -> [Answered<HeldDocumentJSON>] {
         let all = try await client.unverifiedList(Routes.documents, id, limit: Document.countMax)
-            .marked
+            .unmarked(.advice)
         return try files.map { path, whole in
             let document = whole.document
             guard

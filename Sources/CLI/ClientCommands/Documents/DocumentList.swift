@@ -15,7 +15,8 @@ struct DocumentList {
         let held =
             documents.isEmpty
             ? []
-            : try await client.unverifiedList(Routes.documents, id, limit: Document.countMax).marked
+            : try await client.unverifiedList(Routes.documents, id, limit: Document.countMax)
+                .unmarked(.advice)
         entries = documents.map { document in
             let own = held.first { $0.root == document.root && $0.length == document.length }
             return (document, own?.value)

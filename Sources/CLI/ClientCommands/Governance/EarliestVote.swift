@@ -58,11 +58,12 @@ struct EarliestVote {
         var returns: [EscrowID: Timestamp] = [:]
         for escrow in escrows where chain.revision >= .two {
             let height = try await client.get(Routes.escrow, escrow).height
-            let block = try? await client.unverified(Routes.block, height).marked
+            let block = try? await client.unverified(Routes.block, height).unmarked(.advice)
             returns[escrow] = block?.timeMs.advanced(by: warmUp)
         }
         let query = id.map { [("proposal", "\($0)")] } ?? []
-        let delay = try await client.unverified(Routes.openingDelay, query: query).marked.value
+        let delay = try await client.unverified(Routes.openingDelay, query: query).unmarked(.advice)
+            .value
         self.init(delay, returns: returns)
     }
 

@@ -241,7 +241,8 @@ package struct GovernanceCommand: ParsableCommand {
             let proposal = try await client.get(Routes.proposal, id).value
             var times: Set<Timestamp> = []
             for height in GroupVote.heights(results) {
-                times.insert(try await client.unverified(Routes.block, height).marked.timeMs)
+                times.insert(
+                    try await client.unverified(Routes.block, height).unmarked(.advice).timeMs)
             }
             let isDecided = GroupVote.isDecided(proposal, byBlocksAt: times)
             return { GroupVote.excuse($0, isDecided: isDecided) }

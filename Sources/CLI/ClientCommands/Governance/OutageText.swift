@@ -17,7 +17,9 @@ enum OutageText {
             height > Height(1)
         else { return nil }
         // The node may have pruned it.
-        guard let block = try? await client.unverified(Routes.block, height.lowered(by: 1)).marked
+        guard
+            let block = try? await client.unverified(Routes.block, height.lowered(by: 1)).unmarked(
+                .advice)
         else {
             return nil
         }

@@ -121,6 +121,7 @@ extension GovernanceCommand {
             var view = ProposalView(chain, home: options.home)
             view.roundsAmounts = options.output.roundsAmounts
             var live = LiveView(options.output)
+            async let _ = client.announceWait()
             let clock = ContinuousClock()
             let deadline = try timeout.map { text in
                 clock.now

@@ -61,13 +61,13 @@ extension InviteCommand {
             let link = try readLink()
             let restart = try await options.client.restart(of: link.genesisHash)
             if let restart { try options.client.follow(restart, confirmedBy: genesisHash) }
+            let hash = restart?.hash ?? link.genesisHash
+            guard try await options.client.pinFirstChain(hash) else {
+                throw Self.wrongChain(link, try await ChainInfo(options.client.unverifiedClient()))
+            }
             let desk = try await StakeDesk(options, isForOne: true)
             let (builder, chain) = (desk.builder, desk.chain)
-            guard chain.genesisHash == restart?.hash ?? link.genesisHash else {
-                throw CommandError(
-                    "tx.wrong_chain", "the invitation is for a different chain",
-                    hint: Self.wrongChainHint(for: link, chain), exit: .refused)
-            }
+            guard chain.genesisHash == hash else { throw Self.wrongChain(link, chain) }
             let invitation = try await builder.client.get(Routes.invitation, link.funder, link.key)
                 .value
             var actions: [Action] = [.community(.acceptInvitation(invitation.id))]
@@ -114,6 +114,12 @@ extension InviteCommand {
             } catch let error as CommandError {
                 throw addingAdvice(to: error)
             }
+        }
+
+        private static func wrongChain(_ link: InvitationLink, _ chain: ChainInfo) -> CommandError {
+            CommandError(
+                "tx.wrong_chain", "the invitation is for a different chain",
+                hint: wrongChainHint(for: link, chain), exit: .refused)
         }
 
         private func openKeys(for link: InvitationLink, _ builder: TransactionBuilder) throws {

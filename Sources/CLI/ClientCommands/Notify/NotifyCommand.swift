@@ -96,7 +96,7 @@ package struct NotifyCommand: AsyncParsableCommand {
     ) {
         while true {
             do {
-                let (client, chain) = try await options.connect()
+                let (client, chain) = try await options.connect(needsFreshBlock: false)
                 let head = try await client.unverified(Routes.status).marked.height
                 let isNew = destinations.contains {
                     !NotifyProgress.exists(for: $0, on: chain.genesisHash, home: options.home)

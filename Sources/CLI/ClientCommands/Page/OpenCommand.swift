@@ -37,7 +37,7 @@ package struct OpenCommand: AsyncParsableCommand {
     }
 
     package func run() async throws {
-        let node = try options.client(isRelay: true)
+        let node = try options.unverifiedClient()
         let forwarder = NodeForwarder(node)
         if let target = await forwarder.redirectTarget() {
             throw CommandError(

@@ -150,7 +150,7 @@ package struct QueryCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let upgrade = try await options.client().get(Routes.upgrade)
+            let upgrade = try await options.client(needsFreshBlock: false).get(Routes.upgrade)
             options.output.show(upgrade, id: "\(upgrade.version)") {
                 let now =
                     // The number counts upgrades, and a chain may have skipped a version.

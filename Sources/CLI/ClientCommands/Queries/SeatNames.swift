@@ -21,7 +21,7 @@ struct SeatNames {
             let query = [("at", "\(block.height.lowered(by: 1))")]
             let validators = try? await client.unverifiedList(
                 Routes.validators, query: query, limit: ValidatorBook.validatorsMax
-            ).marked
+            ).unmarked(.advice)
             seats += (validators ?? []).compactMap { each in each.seat.map { (each.moniker, $0) } }
         }
     }

@@ -35,13 +35,8 @@ package struct TransactionCommand: Decodable {
             }
             let hash = try TransactionCommand.digest(hash)
             let client = try options.client()
-            let transaction = try await client.unverified(Routes.transaction, hash).marked
-            if client.isChecked {
-                Console.note(
-                    "this result is not verified; to prove it: "
-                        + NextCommand.text(["tx", "status", hash.hex, "--verify"]))
-            }
             let chain = try await ChainInfo(client)
+            let transaction = try await client.transaction(hash, chain)
             let interfaces = await client.interfaces(for: transaction.actions)
             let view = TransactionView(
                 chain: chain, names: await options.names(in: transaction.value, client, chain),
@@ -190,7 +185,8 @@ package struct TransactionCommand: Decodable {
             }
             // The very same bytes may be sent again: a script asks so what became of them.
             if trial.code != "ok",
-                (try? await client.unverified(Routes.transaction, signed.id).marked) == nil
+                (try? await client.unverified(Routes.transaction, signed.id).unmarked(.advice))
+                    == nil
             {
                 try await client.checkIsUsable(shared.transaction, dryRun: trial.code)
                 if let error = failure(of: trial.value) { throw error }

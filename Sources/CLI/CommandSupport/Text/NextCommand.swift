@@ -17,10 +17,7 @@ package enum NextCommand {
             from = given(["--as", "--from"], in: arguments)
         }
         let node = isOfHome ? [] : given(["--node"], in: arguments).map(\.withoutPassword)
-        // An outcome that needed a proof must not be settled without one.
-        let verifies = words.first == "tx" && arguments.contains("--verify")
-        let proof = verifies && !words.contains("--verify") ? ["--verify"] : []
-        return Shell.command(words + from + given(["--home"], in: arguments) + node + proof)
+        return Shell.command(words + from + given(["--home"], in: arguments) + node)
     }
 
     /// What starts the node that was asked, if the home of this call is the node's own.

@@ -63,7 +63,7 @@ extension TransactionBuilder {
         var parts: [(plan: TransactionPlan, before: [Line], after: [Line])] = []
         for plan in plans {
             let own = try await details(plan.outcome.value)
-            if !own.isEmpty || plan.motionSimulation != nil || options.dryRun {
+            if plan.motionSimulation != nil || options.dryRun {
                 client.noteUnverified(Routes.simulate.description.path)
             }
             parts.append((plan, own + (await motionLines(of: plan)), terms(of: plan)))

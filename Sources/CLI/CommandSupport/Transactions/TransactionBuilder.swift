@@ -40,14 +40,15 @@ package final class TransactionBuilder {
     ///   - loadsCommittees: whether an argument may name an elected committee.
     package init(
         _ options: WriteOptions, hasOtherID: Bool = false, isUrgent: Bool = false,
-        after last: LastTransaction? = nil, loadsCommittees: Bool = true
+        after last: LastTransaction? = nil, loadsCommittees: Bool = true,
+        needsFreshBlock: Bool = true
     ) async throws {
         self.options = options
         self.hasOtherID = hasOtherID
         // Who signs and how long to wait is settled before anything is asked.
         let from = try options.from()
         _ = try options.timeoutMilliseconds()
-        client = try options.client.client(signs: true)
+        client = try options.client.client(needsFreshBlock: needsFreshBlock)
         keystore = try Keystore.open(home: options.client.home)
         if let last {
             answer = (last.chain, last.askedMs)

@@ -43,13 +43,15 @@ package struct TransactionWaiter {
     package func result(
         of hash: Digest, sent: SignedTransaction? = nil, since start: ContinuousClock.Instant = .now
     ) async throws -> Answered<TransactionJSON> {
+        let client = client
+        async let _ = client.announceWait()
         let clock = ContinuousClock()
         let deadline = start + .milliseconds(Int64(clamping: timeoutMilliseconds))
         var pause: Duration = .milliseconds(20)
         while true {
             var reason = "it may still be included"
             var pending: TransactionJSON?
-            var unknown: CommandError?
+            var isUnknown = false
             do {
                 let answer = try await client.unverified(Routes.transaction, hash).unmarked(
                     .checkedLocally)
@@ -59,39 +61,33 @@ package struct TransactionWaiter {
                 try checkFate(error)
                 if let sent { try await checkExpiry(of: sent) }
                 if error.code != "tx.not_found" {
-                    reason = "the node says: \(error.message)"
+                    reason = "the node reports \(error.code), but it may still be included"
                 } else if sent == nil {
-                    unknown = error
+                    isUnknown = true
                 }
                 // A node that had no place for it may have one now, and one that was started anew
                 // has forgotten what waited. It happens once, however often it is sent.
                 if TransactionWaiter.curable.contains(error.code), let sent {
                     let status = try await resubmit(sent)
-                    if status == .unknown, error.code == "tx.not_found" { unknown = error }
+                    if status == .unknown, error.code == "tx.not_found" { isUnknown = true }
                 }
             } catch let error as CommandError
                 where TransactionPlanner.takenSequence.contains(error.code)
             {
-                reason = "the node says: \(error.message)"
+                reason = "the node reports \(error.code), but it may still be included"
             } catch let error as CommandError
-                where error.exit == .notReached || error.code.hasPrefix("http.5")
+                where [.notReached, .timedOut].contains(error.exit) || error.isOutage
             {
                 reason = "the node is not responding"
             }
             guard clock.now < deadline else {
                 // It may be final already, in a block that this node has pruned or not yet synced.
-                if let unknown {
+                if isUnknown {
                     throw CommandError(
-                        "tx.timeout", "\(hash) is unknown to this node", hint: unknown.hint,
-                        exit: .timedOut)
+                        "tx.timeout", "\(hash) is unknown to this node",
+                        hint: CommandError.unknownTransactionHint, exit: .timedOut)
                 }
-                if let pending, let missing = await missingSequence(before: pending) {
-                    reason = "it has sequence \(pending.sequence.value), but \(missing) is missing"
-                } else if pending != nil,
-                    (try? await client.unverified(Routes.gas).unmarked(.advice))?.congestion != nil
-                {
-                    reason = "blocks are full, and transactions with a higher --fee go first"
-                }
+                if let pending { reason = await obstacle(to: pending) ?? reason }
                 throw CommandError(
                     "tx.timeout", "\(hash) is not final yet; \(reason)",
                     hint: "check again: " + NextCommand.text(["tx", "wait", hash.hex]),
@@ -102,18 +98,30 @@ package struct TransactionWaiter {
         }
     }
 
+    /// Why a pending transaction is in no block, as far as the node tells.
+    private func obstacle(to pending: TransactionJSON) async -> String? {
+        if let missing = await missingSequence(before: pending) {
+            return "it has sequence \(pending.sequence.value), but \(missing) is missing"
+        }
+        if let cause = await client.haltCause() { return cause }
+        let gas = try? await client.unverified(Routes.gas).unmarked(.advice)
+        return gas?.congestion == nil
+            ? nil : "blocks are full, and transactions with a higher --fee go first"
+    }
+
     /// - Returns: the transaction's status, if the node reports that its sequence is used.
     /// - Throws: only if another transaction has certainly taken its place.
     private func resubmit(_ sent: SignedTransaction) async throws -> TransactionStatusJSON.Status? {
         do {
             try await client.send(sent)
         } catch let error as CommandError where error.code == "tx.sequence_too_low" {
-            guard let found = try? await client.status(of: sent).marked.value else { return nil }
+            let found = try? await client.status(of: sent).unmarked(.checkedLocally).value
+            guard let found else { return nil }
             guard found.status == .replaced, found.mayRevive != true else { return found.status }
             throw CommandError(
                 "tx.superseded",
                 "\(sent.id) was replaced by \(found.hash?.hex ?? "another transaction")",
-                hint: printable(found.detail))
+                hint: TransactionStatusJSON(.replaced).detail)
         } catch {}
         return nil
     }
@@ -151,7 +159,8 @@ package struct TransactionWaiter {
         let time = sent.transaction.expiresAt.flatMap { $0 <= status.timeMs ? $0 : nil }
         guard time != nil || status.height > validUntil else { return }
         // It may have been included in the meantime, or in a block that is pruned by now.
-        guard (try? await client.status(of: sent).marked.status) == .expired else { return }
+        let fate = try? await client.status(of: sent).unmarked(.checkedLocally).status
+        guard fate == .expired else { return }
         let end = time.map { WhenText.time($0) } ?? "height \(validUntil)"
         throw CommandError(
             "tx.expired", "\(sent.id) was valid until \(end) and was not included in a block",
@@ -194,7 +203,16 @@ extension Client {
                     hash, { try await provenOutcome(of: sent.transaction, claim, chain) }),
                 outcome == .expired || outcome == .replaced
             {
-                throw error
+                // The node's own words could describe the other outcome.
+                let isExpired = outcome == .expired
+                throw CommandError(
+                    isExpired ? "tx.expired" : "tx.superseded",
+                    isExpired
+                        ? "\(hash) expired before a block included it"
+                        : "\(hash) was replaced by \(claim.hash?.hex ?? "another transaction")",
+                    hint: isExpired
+                        ? "it was not executed; send it again"
+                        : TransactionStatusJSON(.replaced).detail)
             }
             guard await !requiresProof(on: chain) else {
                 throw CommandError.unproven(hash, as: "rejected (\(error.code))")

@@ -4,118 +4,150 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import Ledger
 import LightClient
 import StateTree
 import Synchronization
 import Terminal
 
-/// Finds out by this program what a node should have answered: from records of the state that a
-/// quorum of the validators signed (<doc:Proofs>). So the word of the node counts for nothing.
+/// Derives each response from state records that a validator quorum signed (<doc:Proofs>), or
+/// fails. It is silent when it succeeds.
 package actor AnswerCheck {
-    /// How far a node's newest state may be behind the epochs that this home has followed.
-    private static let lagEpochsMax: UInt64 = 8
+    /// An error that an honest node recovers from within moments, such as a lag of one block.
+    struct Transient: Error {
+        let error: CommandError
+    }
 
     private let home: String
-    /// Whether the person asked for it: then an answer without a proof is an error.
-    private let isDemanded: Bool
+    private let needsFreshBlock: Bool
     private let checkpoint: Checkpoint?
     private let witness: Witness?
     private var chain: FollowedChain?
-    private let signs: Bool
     private let said = Mutex<Set<String>>([])
     private var lastState: ProvenState?
-    private var reportedHeight: Height?
+    /// The state of the last response, if the chain has no block yet.
+    private var launchState: MemoryState?
     /// The highest block that this command has verified.
     private(set) var newest: Header?
     /// How long the chain has stood still, which turns its deadlines into dates.
     private(set) var stood: UInt64?
-    /// Whether this command has accepted a response without a proof.
-    private(set) var lacksProof = false
     /// Whether it has accepted an old state as the newest, whose rules may have been replaced.
     private(set) var hasOldState = false
 
+    /// - Parameter needsFreshBlock: false turns a stale block and an expired pin into a warning.
     init(
-        home: String, isDemanded: Bool, signs: Bool = false, from checkpoint: Checkpoint?,
+        home: String, needsFreshBlock: Bool = true, from checkpoint: Checkpoint? = nil,
         witness: Witness? = nil
     ) {
         self.home = home
-        self.isDemanded = isDemanded
-        self.signs = signs
+        self.needsFreshBlock = needsFreshBlock
         self.checkpoint = checkpoint
         self.witness = witness
     }
 
-    /// What stands at a path by the state that the node proves.
+    /// The response to a request, derived from the state that the node proves.
     ///
     /// - Parameters:
-    ///   - body: the node's answer, with its proof.
-    ///   - target: path and query of the request, for messages.
+    ///   - body: the node's response, with its proof.
     ///   - floor: the height of `newest` when the request was sent.
     ///   - node: without checks of its own.
-    /// - Returns: nil if the node gives no proof that this program understands, and nobody asked
-    ///   for one.
+    /// - Throws: `CommandError` or `Transient`.
     func answer<Answer>(
-        in body: JSON?, to request: StateRequest<Answer>, at target: String, floor: Height,
-        through node: Client
-    ) async throws -> StateRequest<Answer>.Outcome? {
+        in body: JSON?, to request: StateRequest<Answer>, floor: Height, through node: Client
+    ) async throws -> StateRequest<Answer>.Outcome {
+        let isLatest = !request.query.contains { $0.0 == "at" }
         guard let proof = body?["proof"], !proof.isNull else {
-            return try giveUp("it returned no proof for \(target)")
+            guard isLatest, body?["code"]?.shown == ProblemKind.blockNotFound.code else {
+                throw Self.missing("it returned no proof")
+            }
+            return try await answerBeforeLaunch(request, floor: floor, through: node)
         }
         let state: ProvenState
-        let block: CheckedBlock
+        let header: Header
         let given: ProofJSON
         do {
             given = try JSONDecoder().decode(ProofJSON.self, from: Data(proof.compact.utf8))
-            (block, state) = try await verify(given, through: node)
-            try block.header.check(answers: request.query, floor: floor)
-            if !request.query.contains(where: { $0.0 == "at" }) { try checkAge(of: block.header) }
+            let verified = try await verify(given, isLatest: isLatest, through: node)
+            (header, state) = (verified.block.header, verified.state)
+            try header.check(answers: request.query, floor: floor)
         } catch is BlockTrustError {
-            throw CommandError(
-                "proof.stale", "the node proved an outdated or wrong block for \(target)",
-                hint: "try again, or use another node", exit: .refused)
-        } catch  where !(error is CommandError) {
-            return try giveUp("its proof for \(target) has an unsupported format")
+            throw Transient(error: Self.stale("the node proved an outdated or wrong block"))
+        } catch let error as CommandError where error.code == ProblemKind.epochProofPruned.code {
+            // A node rebuilds the validator sets that its home lacks.
+            throw Transient(error: Self.missing(error.message))
+        } catch  where !(error is CommandError || error is Transient) {
+            throw Self.missing("its proof has an unsupported format")
         }
-        let derived = await request.derive(from: state, after: block.header, given)
-        guard let derived else { throw Self.missing("its proof for \(target) is incomplete") }
-        lastState = state
-        report(block, for: request.route.description.path, at: target)
-        if derived.hasLists, isDemanded {
-            say("each list entry is verified, but the node could have omitted entries")
-        }
-        if derived.usesArchive {
-            say("not verified: the timeline, effects and ballots of archived proposals")
+        let derived = await request.derive(from: state, after: header, given)
+        guard let derived else { throw Self.missing("its proof is incomplete") }
+        (lastState, launchState) = (state, nil)
+        if derived.usesArchive, request.route.description.path == Routes.proposal.description.path {
+            say("not verified: the timeline, effects and ballots of an archived proposal")
         }
         return derived.outcome
     }
 
-    private func checkAge(of header: Header) throws(BlockTrustError) {
-        guard header.epoch.advanced(by: Self.lagEpochsMax) >= chain?.client.nextEpoch ?? .zero
-        else { throw .staleBlock(header.height) }
-        if header.timestamp.advanced(by: Header.ageMax) < .now { hasOldState = true }
+    /// Before the first block there is nothing to sign, but the genesis defines the whole state.
+    private func answerBeforeLaunch<Answer>(
+        _ request: StateRequest<Answer>, floor: Height, through node: Client
+    ) async throws -> StateRequest<Answer>.Outcome {
+        let hash = try await node.get(Routes.chain).genesisHash
+        var chain: FollowedChain
+        do {
+            chain = try await opened(hash, through: node)
+        } catch let error as LightClientError {
+            throw Self.refused(error, by: node)
+        } catch  where !(error is CommandError) {
+            throw Self.missing("its proof has an unsupported format")
+        }
+        let genesis = try await node.genesis(chain.client.genesisHash, home: home)
+        guard floor == .genesis, genesis.continuation == nil, genesis.check().isEmpty else {
+            throw Transient(error: Self.stale("the node has no block of this chain yet"))
+        }
+        var state = launchState ?? MemoryState()
+        if state.version == nil { state.apply(Ledger.genesis(genesis).changes) }
+        let header = Header(launching: genesis, stateRoot: state.root)
+        if try await isFresh(header, on: &chain, through: node) { pin(chain) }
+        guard let outcome = await request.derive(fromWhole: state, after: header) else {
+            throw Self.missing("the chain has no block yet")
+        }
+        (self.chain, launchState, newest) = (chain, state, newest ?? header)
+        return outcome
     }
 
     /// A record from the proof of the last response; nil if its absence is proven.
     func lastProven(_ key: StateKey) throws -> [UInt8]? {
+        if let launchState { return launchState.value(for: key.bytes) }
         guard let entry = lastState?.entry(for: key.bytes) else {
             throw Self.missing("its proof is incomplete")
         }
         return entry.value
     }
 
-    /// - Throws: `DecodeError` for an unknown format, and otherwise `CommandError`.
-    func verify(_ proof: ProofJSON, through node: Client) async throws -> (
+    /// - Parameter isLatest: whether the node offers this block as the chain's newest.
+    /// - Throws: `DecodeError` for an unknown format, `Transient` only if `isLatest`, and otherwise
+    ///   `CommandError`.
+    func verify(_ proof: ProofJSON, isLatest: Bool = false, through node: Client) async throws -> (
         block: CheckedBlock, state: ProvenState
     ) {
+        let offered = try proof.block()
         do {
-            var chain = try await opened(through: node)
+            var chain = try await opened(offered.header.genesisHash, through: node)
             let trusted = chain
-            let block = try await chain.check(try proof.block(), through: node)
+            let block = try await chain.check(offered, through: node)
             // A witness proves blocks through their state, which it keeps only for recent ones.
             if !proof.records.isEmpty || block.header.height > newest?.height ?? .genesis {
                 try await witness?.confirm(block, from: trusted, home: home)
             }
             let state = try chain.state(of: try proof.stateRecords(), after: block)
+            // A first pin needs a recent block.
+            var mayPin = !trusted.client.isAtGenesis && (needsFreshBlock || !hasOldState)
+            if isLatest { mayPin = try await isFresh(block.header, on: &chain, through: node) }
+            if chain.client.isForgeable {
+                try refuseUnlessTolerated(expired)
+            } else if mayPin {
+                pin(chain)
+            }
             self.chain = chain
             if block.header.height >= newest?.height ?? .genesis {
                 newest = block.header
@@ -128,70 +160,106 @@ package actor AnswerCheck {
             {
                 throw CommandError.unconfirmedRestart
             }
-            throw CommandError(
-                "proof.refused", "invalid proof from \(node.displayedBase): \(error.sentence)",
-                hint: error.advice, exit: .refused)
+            throw Self.refused(error, by: node)
         }
     }
 
-    private func opened(through node: Client) async throws -> FollowedChain {
+    private func opened(_ hash: Digest, through node: Client) async throws -> FollowedChain {
         if let chain { return chain }
-        let new = try await FollowedChain.open(home: home, checkpoint: checkpoint, through: node)
-        // Another question may have been as quick.
+        let new = try await FollowedChain.open(
+            hash, home: home, checkpoint: checkpoint, through: node)
+        // Another request may have been as quick.
         if let chain { return chain }
         chain = new
         return new
     }
 
-    private func giveUp<Value>(_ reason: String) throws -> Value? {
-        guard !isDemanded, !signs else { throw AnswerCheck.missing(reason) }
-        lacksProof = true
-        say("warning: not verified: \(reason)")
-        return nil
+    /// Whether a block can be the chain's newest. If not, throws unless the command tolerates it.
+    private func isFresh(_ header: Header, on chain: inout FollowedChain, through node: Client)
+        async throws -> Bool
+    {
+        if header.height < chain.pinnedHeight {
+            let error = Self.stale(
+                "the node is at block \(header.height), but you have already verified block "
+                    + "\(chain.pinnedHeight)")
+            guard !needsFreshBlock else { throw Transient(error: error) }
+            try refuseUnlessTolerated(error)
+            return false
+        }
+        guard header.timestamp.advanced(by: Header.ageMax) < .now else { return true }
+        hasOldState = true
+        if await chain.skipsTimeChecks(through: node) { return true }
+        let cause = await node.haltCause().map { "; \($0)" } ?? ""
+        let error = CommandError(
+            "proof.stale",
+            "the node's newest block is from \(WhenText.time(header.timestamp))" + cause,
+            hint: "check this machine's clock and `node status`, or use another node. To read the "
+                + "last state of a stalled chain, pass --no-verify", exit: .refused)
+        // A chain that launches late makes its first block at once.
+        guard !needsFreshBlock || header.height > .genesis else { throw Transient(error: error) }
+        try refuseUnlessTolerated(error)
+        return false
     }
 
-    private static func missing(_ reason: String) -> CommandError {
-        CommandError(
-            "proof.missing", "cannot verify the node's response: \(reason)",
-            hint: "the node may run a different version; --no-verify skips verification",
-            exit: .refused)
+    private func refuseUnlessTolerated(_ error: CommandError) throws {
+        guard !needsFreshBlock else { throw error }
+        hasOldState = true
+        say("warning: \(error.message)", oncePer: error.code)
     }
 
-    // MARK: What the person reads, each once
-
-    private func report(_ block: CheckedBlock, for route: String, at target: String) {
-        let height = block.header.height
-        guard let client = chain?.client, reportedHeight == nil else {
-            if isDemanded, height != reportedHeight {
-                say("verified: \(target.prefix { $0 != "?" }) at block \(height)", oncePer: route)
-            }
-            return
-        }
-        reportedHeight = height
-        let share = PercentText.print(block.power, of: block.totalPower)
-        let origin =
-            switch client.origin {
-            case .genesis: "genesis \(client.genesisHash.hex.prefix(8))…"
-            case .checkpoint(let checkpoint): "checkpoint of epoch \(checkpoint.epoch)"
-            }
-        Console.note(
-            "verified: \(share) of the voting power of \(client.chainID) signed block "
-                + "\(block.header.height), traced from its \(origin)")
-        if let witness {
-            Console.note("verified: \(witness.node.displayedBase) has the same block")
-        }
-        if client.isForgeable {
-            Console.note(
-                "warning: the trusting period has expired, so former validators could have forged "
-                    + "this response. Pass a current --checkpoint from `althing node status` "
-                    + "on a trusted node.")
-        }
-        if block.header.timestamp.advanced(by: Header.ageMax) < .now {
-            Console.note("warning: that block is from \(WhenText.time(block.header.timestamp))")
-        }
+    private func pin(_ chain: FollowedChain) {
+        // An unwritable pin still holds until it expires.
+        let isSaved = (try? chain.pin()) != nil
+        guard chain.isTrustedOnFirstUse else { return }
+        let name = "\(chain.client.chainID) at block \(chain.client.height)"
+        let start = isSaved ? "pinned \(name)" : "warning: cannot write \(home) to pin \(name)"
+        say(
+            "\(start); compare its genesis hash with a trusted source: "
+                + chain.client.genesisHash.hex, oncePer: "pin")
     }
 
+    /// Prints a line once for each command.
     nonisolated func say(_ line: String, oncePer key: String? = nil) {
         if said.withLock({ $0.insert(key ?? line).inserted }) { Console.note(line) }
+    }
+
+    // MARK: Errors
+
+    private var expired: CommandError {
+        CommandError(
+            "light.expired",
+            "\(checkpoint == nil ? "the last block that you verified" : "the checkpoint") is older "
+                + "than the trusting period, so former validators could have forged later blocks",
+            hint: "repeat this command with a current --checkpoint EPOCH:HASH, which `althing node "
+                + "status` prints for a node that you trust", exit: .refused)
+    }
+
+    private static func stale(_ message: String) -> CommandError {
+        CommandError("proof.stale", message, hint: "try again, or use another node", exit: .refused)
+    }
+
+    private static func refused(_ error: LightClientError, by node: Client) -> CommandError {
+        CommandError(
+            "proof.refused", "invalid proof from \(node.displayedBase): \(error.sentence)",
+            hint: error.advice, exit: .refused)
+    }
+
+    static func missing(_ reason: String) -> CommandError {
+        CommandError(
+            "proof.missing", "cannot verify the node's response: \(reason)",
+            hint: "try again, or use another node. If you trust this one, pass --no-verify",
+            exit: .refused)
+    }
+}
+
+extension Header {
+    /// Stands in for block 0, which nobody signs.
+    fileprivate init(launching genesis: Genesis, stateRoot: Digest) {
+        self.init(
+            genesisHash: genesis.hash, epoch: .zero, height: .genesis, view: .zero,
+            parentView: .zero, parentHash: .zero, timestamp: genesis.time, proposer: 0,
+            transactionsRoot: .zero, stateRoot: stateRoot, receiptsRoot: .zero, setHash: .zero,
+            nextSetHash: .zero, evidenceRoot: .zero, participationRoot: .zero, gasUsed: 0,
+            gasLimit: 0)
     }
 }

@@ -3,8 +3,6 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
-import GenesisTool
-import HomeDirectory
 import KeyTool
 import Synchronization
 import Terminal
@@ -18,22 +16,30 @@ extension Client {
     package func lineage(of chain: ChainInfo, home: String?) async throws
         -> [Continuation.Ancestor]
     {
-        let home = Home.path(home)
-        let cached = FileManager.default.contents(
-            atPath: Self.genesisFile(chain.genesisHash, home: home))
-        if let genesis = cached.flatMap({ try? Genesis(decoding: Array($0)) }),
-            genesis.hash == chain.genesisHash
+        try await genesis(chain.genesisHash, home: Home.path(home)).lineage
+    }
+
+    /// The genesis with this hash: from the home's cache or genesis file, or else from the node.
+    func genesis(_ hash: Digest, home: String) async throws -> Genesis {
+        let pins = PinnedChains(home: home)
+        let cached = FileManager.default.contents(atPath: pins.genesisFile(hash))
+        if let genesis = cached.flatMap({ try? Genesis(decoding: Array($0)) }), genesis.hash == hash
         {
-            return genesis.lineage
+            return genesis
         }
-        let genesis = try await offeredGenesis()
-        guard genesis.hash == chain.genesisHash else {
+        let genesis: Genesis
+        if let own = pins.ownGenesis(), own.hash == hash {
+            genesis = own
+        } else {
+            genesis = try await offeredGenesis()
+        }
+        guard genesis.hash == hash else {
             throw CommandError(
                 "proof.refused", "the node's genesis does not match the chain's genesis hash",
                 hint: "do not trust this node; use another one", exit: .refused)
         }
         Self.cache(genesis, home: home)
-        return genesis.lineage
+        return genesis
     }
 
     /// Unverified until its hash is compared.
@@ -62,11 +68,8 @@ extension Client {
     static func cache(_ genesis: Genesis, home: String) {
         let bytes = genesis.encoded()
         guard bytes.count > largeGenesisBytes else { return }
-        try? FollowedChain.write(bytes, to: genesisFile(genesis.hash, home: home), home: home)
-    }
-
-    private static func genesisFile(_ hash: Digest, home: String) -> String {
-        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/genesis-\(hash.hex)"
+        let pins = PinnedChains(home: home)
+        try? pins.write(bytes, to: pins.genesisFile(genesis.hash))
     }
 }
 

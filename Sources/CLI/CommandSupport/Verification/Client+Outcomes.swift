@@ -25,9 +25,9 @@ extension Client {
     /// Whether an outcome without a proof is unknown. Nodes of older chains may serve no receipts.
     package func requiresProof(on chain: ChainInfo) async -> Bool {
         guard let check else { return false }
-        // An old or unproven state could name a version that the chain has left.
-        let (isUnproven, isOld) = await (check.lacksProof, check.hasOldState)
-        return chain.revision.servesReceiptProofs || isUnproven || isOld
+        // An old state could name a version that the chain has left.
+        let isOld = await check.hasOldState
+        return chain.revision.servesReceiptProofs || isOld
     }
 
     /// The node's status of a transaction, corrected by proofs, or unknown if it needs one.
@@ -48,9 +48,18 @@ extension Client {
             let executed = status == .expired ? nil : own == nil ? hash : claim.hash
             return try Answered(JSON(sent: TransactionStatusJSON(status, hash: executed)))
         }
+        guard isChecked else { return claim }
         let isOpen = [.pending, .unknown].contains(claim.status)
-        guard !isOpen, await requiresProof(on: chain) else { return claimed.marked }
-        let note = "The node reports \"\(claimed.marked.status.rawValue)\", but does not prove it."
+        guard !isOpen, await requiresProof(on: chain) else {
+            // The advice comes from this client, not from the node.
+            if claim.status != .unknown || claim.unused { _ = claimed.marked }
+            var status = TransactionStatusJSON(
+                claim.status, hash: claim.hash,
+                unused: claim.unused && claim.status == .unknown, queued: claim.queued)
+            status.mayRevive = claim.mayRevive
+            return try Answered(JSON(sent: status))
+        }
+        let note = "The node reports \"\(claim.status.rawValue)\", but does not prove it."
         return try Answered(JSON(sent: TransactionStatusJSON(.unknown, note: note)))
     }
 
@@ -92,6 +101,27 @@ extension Client {
         Console.note(
             "warning: not verified: the result of \(hash); check it on a node that you trust")
         return claimed
+    }
+
+    /// A transaction with its proven result, or marked as unverified while it is pending.
+    package func transaction(_ hash: Digest, _ chain: ChainInfo) async throws
+        -> Answered<TransactionJSON>
+    {
+        let claimed: Unverified<Answered<TransactionJSON>>
+        do {
+            claimed = try await unverified(Routes.transaction, hash)
+        } catch let error as CommandError where isChecked && !error.isOutage {
+            throw CommandError(
+                error.exit == .notFound ? ProblemKind.transactionNotFound.code : error.code,
+                "the node does not show \(hash) (\(error.code))",
+                hint: CommandError.unknownTransactionHint, exit: error.exit)
+        }
+        let claim = claimed.unmarked(.checkedLocally)
+        let hasResult = claim.height != nil || claim.code != nil || claim.fee != nil
+        guard claim.status == "pending", !hasResult, claim.events.isEmpty, claim.hint == nil else {
+            return try await confirm(claim, of: hash, sent: nil, chain)
+        }
+        return claimed.marked
     }
 
     /// Whether the state shows a used sequence and, after a success, every created account.
@@ -153,8 +183,7 @@ extension Client {
             return ProvenOutcome(of: own, try await verifiedReceipt(of: hash)?.inclusion, nil)
         }
         guard status.status == .expired else { return nil }
-        let slot = try? await provenSlot(of: own, chain)
-        return await check?.lacksProof == false ? ProvenOutcome(of: own, nil, slot) : nil
+        return ProvenOutcome(of: own, nil, try? await provenSlot(of: own, chain))
     }
 
     private func provenSlot(of own: Transaction, _ chain: ChainInfo) async throws
@@ -203,6 +232,10 @@ extension Client {
 }
 
 extension CommandError {
+    static let unknownTransactionHint =
+        "it may be in a pruned block, or not have reached this node; try an archive node. "
+        + "Resubmitting the same transaction is safe, but a new one could pay twice"
+
     static func unproven(_ hash: Digest, as claim: String) -> CommandError {
         CommandError(
             "tx.unconfirmed", "the node reports \(hash) as \(claim), but does not prove it",

@@ -3,97 +3,100 @@ import AlthingClient
 import Chain
 import Codec
 import Cryptography
-import Foundation
-import GenesisTool
-import HomeDirectory
 import LightClient
 import StateTree
 import Terminal
 
-/// The validators of a chain as this home has followed them, from its genesis or a checkpoint on.
-///
-/// They are kept in the home, so that no node can show it another chain of the same name later.
+/// One command's light client, which starts from the home directory's pin.
 struct FollowedChain {
-    private let home: String
+    private let pins: PinnedChains
     private(set) var client: LightClient
+    /// The newest block that earlier commands have verified.
+    let pinnedHeight: Height
+    /// Whether the user must hear of the pin, because it rests on this node's word.
+    private(set) var isTrustedOnFirstUse = false
+    private var replacesPins = false
+    /// Nil until a time check needs it.
+    private var isDevnet: Bool?
+
+    private init(_ client: LightClient, _ pins: PinnedChains) {
+        (self.client, self.pins, pinnedHeight) = (client, pins, client.height)
+    }
 
     /// - Parameters:
-    ///   - checkpoint: what the person trusts; the home begins anew with it.
-    ///   - node: any node; nothing that it says is taken for true but on the first contact
-    ///     with a chain whose genesis the home does not have.
-    /// - Throws: `CommandError`.
+    ///   - hash: the genesis hash of the node's chain, as the node claims it.
+    ///   - checkpoint: a block that the user trusts, which replaces the pinned block.
+    /// - Throws: `light.other_chain` or `light.restarted` if the home trusts another chain.
     static func open(
-        home: String, checkpoint: Checkpoint?, through node: Client
+        _ hash: Digest, home: String, checkpoint: Checkpoint?, through node: Client
     ) async throws -> FollowedChain {
-        guard let chainID = ChainID(try await node.get(Routes.chain).chainID) else {
+        let pins = PinnedChains(home: home)
+        let known = try await known(hash, pins, through: node)
+        if let checkpoint {
+            let client = try await start(at: checkpoint, of: known?.client.chainID, through: node)
+            guard client.genesisHash == hash else {
+                throw LightClientError.otherCheckpoint(found: checkpoint.hash)
+            }
+            var chain = FollowedChain(client, pins)
+            chain.replacesPins = known?.replacesPins ?? false
+            return chain
+        }
+        guard var chain = known else {
+            let genesis = try await node.genesis(hash, home: home)
+            var chain = FollowedChain(try LightClient(genesis), pins)
+            (chain.isTrustedOnFirstUse, chain.isDevnet) = (true, genesis.kind == .development)
+            return chain
+        }
+        // An operator's node has kept up with the chain while the CLI was not used.
+        if !chain.client.isTrusted(at: .now), let own = pins.ownCheckpoint(),
+            let client = try? await start(at: own, of: chain.client.chainID, through: node),
+            client.genesisHash == hash, client.isTrusted(at: .now)
+        {
+            chain.client = client
+        }
+        return chain
+    }
+
+    /// Nil if the home trusts no chain yet.
+    private static func known(_ hash: Digest, _ pins: PinnedChains, through node: Client)
+        async throws -> FollowedChain?
+    {
+        let pinned = try pins.all()
+        if let client = pinned.first(where: { $0.genesisHash == hash }) {
+            return FollowedChain(client, pins)
+        }
+        // Installing a genesis is the user's own choice, unless `genesis follow` has overridden it.
+        let own = pins.ownGenesis()
+        let followed = pinned.map(\.genesisHash).filter(pins.isConfirmed)
+        if let own, own.hash == hash, followed.allSatisfy(own.continues) {
+            var chain = FollowedChain(try LightClient(own), pins)
+            (chain.replacesPins, chain.isDevnet) = (true, own.kind == .development)
+            return chain
+        }
+        guard let name = pinned.first?.chainID ?? own?.chainID else { return nil }
+        let hashes = pinned.map(\.genesisHash) + (own.map { [$0.hash] } ?? [])
+        if let offered = try? await node.offeredGenesis(), hashes.contains(where: offered.continues)
+        {
+            throw CommandError.unconfirmedRestart
+        }
+        throw CommandError(
+            "light.other_chain",
+            "\(node.displayedBase) does not serve \(name), the chain that \(pins.home) trusts",
+            hint: "check --node, or use a separate --home for each chain. To switch this home to "
+                + "the node's chain: " + NextCommand.text(["genesis", "follow"]), exit: .refused)
+    }
+
+    private static func start(at checkpoint: Checkpoint, of known: ChainID?, through node: Client)
+        async throws -> LightClient
+    {
+        let name = if let known { known.text } else { try await node.get(Routes.chain).chainID }
+        guard let chainID = ChainID(name) else {
             throw CommandError(
                 "node.answer", "the node returned an invalid chain ID", exit: .notReached)
         }
-        if let checkpoint {
-            let client = try await LightClient(checkpoint, of: chainID) {
-                try await proofs(from: $0, limit: 1, through: node).first
-            }
-            return FollowedChain(home: home, client: client)
+        return try await LightClient(checkpoint, of: chainID) {
+            try await proofs(from: $0, limit: 1, through: node).first
         }
-        if let client = try pinned(chainID, home: home) {
-            return FollowedChain(home: home, client: client)
-        }
-        let genesis = try await firstGenesis(of: chainID, through: node)
-        Client.cache(genesis, home: home)
-        return FollowedChain(home: home, client: try LightClient(genesis))
-    }
-
-    static func file(of chainID: ChainID, home: String) -> String {
-        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/\(chainID)"
-    }
-
-    /// What the home has followed so far, or else its own genesis.
-    static func pinned(_ chainID: ChainID, home: String) throws -> LightClient? {
-        let (file, files) = (file(of: chainID, home: home), NodeHome(home))
-        if let kept = FileManager.default.contents(atPath: file) {
-            guard let client = try? LightClient(decoding: Array(kept)) else {
-                throw CommandError(
-                    "light.damaged", "\(file) is corrupt",
-                    hint: "delete it, and pass --checkpoint EPOCH:HASH", exit: .storage)
-            }
-            return client
-        }
-        guard files.exists(files.genesis), let own = try? GenesisFile.readChecked(files.genesis),
-            own.chainID == chainID
-        else { return nil }
-        return try LightClient(own)
-    }
-
-    static func pin(_ client: LightClient, home: String) throws {
-        try write(client.encoded(), to: file(of: client.chainID, home: home), home: home)
-    }
-
-    /// An empty file, which says that the user has entered this restart's genesis hash.
-    static func confirmation(of genesis: Digest, home: String) -> String {
-        "\(HomeEntry.lightClients.path(in: NodeHome(home).path))/confirmed-\(genesis.hex)"
-    }
-
-    static func write(_ bytes: [UInt8], to file: String, home: String) throws {
-        guard FileManager.default.contents(atPath: file) != Data(bytes) else { return }
-        do {
-            try HomeEntry.lightClients.createDirectory(in: NodeHome(home).path)
-            try DurableFile.replace(file, with: bytes, access: HomeEntry.lightClients.access)
-        } catch {
-            throw CommandError("file.write", "cannot write \(file): \(error)", exit: .storage)
-        }
-    }
-
-    private static func firstGenesis(of chainID: ChainID, through node: Client) async throws
-        -> Genesis
-    {
-        let bytes = try await node.genesisBytes()
-        guard let genesis = try? Genesis(decoding: bytes), genesis.chainID == chainID else {
-            throw LightClientError.invalidGenesis
-        }
-        Console.note(
-            "first connection to \(chainID): the node reports the genesis hash "
-                + "\(genesis.hash.hex); compare it with a trusted source")
-        return genesis
     }
 
     static func proofs(
@@ -104,17 +107,36 @@ struct FollowedChain {
         return try EpochProofs(decoding: bytes).items
     }
 
-    /// Checks that a block is final, and follows the validators as far as that needs.
+    /// Whether the pinned genesis is a devnet's, whose clock can stop and jump. The state does not
+    /// count, because former validators could forge it.
+    mutating func skipsTimeChecks(through node: Client) async -> Bool {
+        if isDevnet == nil,
+            let genesis = try? await node.genesis(client.genesisHash, home: pins.home)
+        {
+            isDevnet = genesis.kind == .development
+        }
+        return isDevnet == true
+    }
+
+    /// Checks that a block is final, and follows the validators as far as that needs. Afterwards,
+    /// `client.isForgeable` says whether the pin had expired.
     ///
     /// - Throws: `LightClientError`, `DecodeError`, or what the node refuses.
     mutating func check(
         _ block: BlockProof, through node: Client
     ) async throws -> CheckedBlock {
         // A devnet may have been warped since this command started.
-        DevnetClock.adopt(home: home)
-        return try await client.check(block, at: .now) {
+        DevnetClock.adopt(home: pins.home)
+        let (now, signed) = (Timestamp.now, (block.descendants.last ?? block.header).timestamp)
+        let isAhead = signed > now.advanced(by: LightClient.driftMilliseconds)
+        if isAhead || !client.isTrusted(at: now) { _ = await skipsTimeChecks(through: node) }
+        let (isFirst, isUntimed) = (client.isAtGenesis, isDevnet == true)
+        let checked = try await client.check(block, at: isUntimed ? signed : now) {
             try await FollowedChain.proofs(from: $0, through: node)
         }
+        if isFirst, client.isForgeable, !isUntimed { isTrustedOnFirstUse = true }
+        if isFirst || isUntimed { client.renewTrust() }
+        return checked
     }
 
     /// - Returns: the part of the state after a block that records prove.
@@ -129,8 +151,11 @@ struct FollowedChain {
         {
             throw .notInState(key: StateKey.chainFacts.bytes)
         }
-        // A home that cannot be written follows the chain again the next time.
-        try? Self.pin(client, home: home)
         return state
+    }
+
+    /// Moves the home's pin to the newest verified block.
+    func pin() throws {
+        if replacesPins { try pins.replace(with: client) } else { try pins.save(client) }
     }
 }

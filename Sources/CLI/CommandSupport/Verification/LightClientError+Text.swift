@@ -31,8 +31,8 @@ extension LightClientError {
         case .needsEpochs, .otherCheckpoint:
             "use another node, or pass a newer --checkpoint"
         case .otherChain, .otherValidators:
-            "use another node. To trust a different chain with this ID, delete its file from "
-                + "`light` in your home directory, and replace any genesis.json there"
+            "use another node. If the chain was replaced, or a devnet was restored, pin it again: "
+                + NextCommand.text(["genesis", "follow"])
         case .invalidGenesis: "update this binary, or use another node"
         case .otherEpoch, .otherParent, .otherFinalization, .notFinal, .notInState,
             .repeatedRecord:

@@ -17,7 +17,7 @@ package struct Unverified<Value> {
         self.mark = mark
     }
 
-    /// For output, never for a signature. A verifying command says that this was not verified.
+    /// For output, never for a signature. A verifying command names its `UnverifiedSubject`.
     package var marked: Value {
         mark()
         return value

@@ -24,8 +24,9 @@ extension DevnetCommand {
             let chain = try await chainInfo(of: devnet)
             // The keys of people are in another home than the faucet's.
             let address = chain.text(try chain.address(account, home: devnet.path))
+            // The faucet's home has no genesis, and a pin there would outlast a reset.
             var words = [
-                "--from", DevnetFounder.faucet, "--yes",
+                "--from", DevnetFounder.faucet, "--yes", "--no-verify",
                 "--home", "\(devnet.path)/\(DevnetFounder.faucet)", "--node", devnet.nodes[0].api,
             ]
             if let format = options.output.output { words += ["--output", format.rawValue] }

@@ -109,9 +109,11 @@ extension Devnet {
         }
         try? manager.removeItem(atPath: path + "/restored")
         try change { $0.listen = listen }
-        // These know transactions that the chain has forgotten.
+        // These know blocks and transactions that the chain has forgotten.
         for home in [path, "\(path)/\(DevnetFounder.faucet)"] {
-            for entry in [HomeEntry.lastTransaction, .payments, .notify, .unconfirmed] {
+            for entry in [
+                HomeEntry.lightClients, .lastTransaction, .payments, .notify, .unconfirmed,
+            ] {
                 try? manager.removeItem(atPath: entry.path(in: home))
             }
         }

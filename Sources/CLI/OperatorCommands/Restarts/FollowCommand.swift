@@ -8,16 +8,17 @@ import Terminal
 struct FollowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "follow",
-        abstract: "Review a restart of your chain, and confirm its new genesis hash.",
+        abstract: "Pin a node's chain by its genesis hash, as after a restart.",
         discussion: """
-            Anyone can derive a restart, so get the hash from a source other than the node. Your \
-            keys, contacts and payment journals are kept.
+            This replaces the chain that your home directory trusts. Anyone can create a chain or \
+            derive a restart, so get the hash from a source other than the node. Your keys, \
+            contacts and payment journals are kept.
 
             Example:
               althing genesis follow --node https://dao.example.org
             """)
 
-    @Option(help: "The new genesis hash, if you do not want to enter it at the prompt.")
+    @Option(help: "The genesis hash, if you do not want to enter it at the prompt.")
     var genesisHash: String?
 
     @OptionGroup var options: ClientOptions
@@ -28,10 +29,13 @@ struct FollowCommand: AsyncParsableCommand {
         if options.checkpoint != nil { _ = try await options.connect() }
         options.output.show(JSON.object(["hash": .string(genesis.hash.hex)]), id: genesis.hash.hex)
         {
-            [
-                .sentence(
-                    "You now follow the restarted chain. Sign any saved transaction files again.")
-            ]
+            genesis.continuation == nil
+                ? [.sentence("You now follow \(genesis.chainID).")]
+                : [
+                    .sentence(
+                        "You now follow the restarted chain. Sign any saved transaction files again."
+                    )
+                ]
         }
     }
 }

@@ -47,7 +47,7 @@ extension ValidatorCommand {
             let start = ["node", "start", "--home", home.path]
             let rotate = ["validator", "rotate-key", "--node-home", home.path, "--from", "NAME"]
             let point = try await Resumer(
-                client: try options.client(),
+                client: try options.unverifiedClient(),
                 keys: try home.consensusKeys.map { try home.readKey($0).publicKey },
                 networkKey: try home.readKey(.network).publicKey,
                 isOnChain: { $0.genesisHash == genesis.hash }, isQuiet: options.quiet,

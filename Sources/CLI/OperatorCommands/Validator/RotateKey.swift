@@ -118,7 +118,8 @@ extension ValidatorCommand {
             try home.requireLocalSigner(
                 otherwise: "no action is needed: it switches keys automatically")
             let next = try home.readKey(.nextConsensus).publicKey
-            guard let validator = try await options.client().validator(withKey: next),
+            let client = try options.client(needsFreshBlock: false)
+            guard let validator = try await client.validator(withKey: next),
                 validator.publicKey == next
             else {
                 throw CommandError(

@@ -30,7 +30,7 @@ package struct ValidatorCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let (client, chain) = try await options.connect()
+            let (client, chain) = try await options.connect(needsFreshBlock: false)
             var list = try await ValidatorBook(client, chain, home: options.home).validators
             if options.showsNames { list.sort { $0.moniker < $1.moniker } }
             list.sort {
@@ -146,7 +146,7 @@ package struct ValidatorCommand: ParsableCommand {
         @OptionGroup var options: ClientOptions
 
         func run() async throws {
-            let (client, chain) = try await options.connect()
+            let (client, chain) = try await options.connect(needsFreshBlock: false)
             let validator = try await find(client, chain)
             let line = ValidatorLine(validator: validator.value, chain: chain)
             options.output.show(validator, id: printable(validator.operator)) {

@@ -34,7 +34,7 @@ class Run:
         return SECONDS_WITH_LIES if self.liar.lies else SECONDS_WITHOUT_LIES
 
     def command(self, command: str, node: str) -> Result:
-        result = self.account.attempt(f"{command} --verify", node)
+        result = self.account.attempt(command, node)
         self.record(command, node, f"{result.stderr}{result.stdout}exit {result.returncode}")
         self.judge.expect(result.returncode >= 0, "crashes")
         return result

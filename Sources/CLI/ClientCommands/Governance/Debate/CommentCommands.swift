@@ -69,8 +69,7 @@ extension GovernanceCommand {
         static let configuration = CommandConfiguration(
             commandName: "comments", abstract: "Read a proposal's comments and voters' reasons.",
             discussion: """
-                Comments are always checked against the hash in the proposal's record. Add \
-                --verify to prove that record too.
+                Comments are checked against the hash in the proposal's record.
 
                 Example:
                   althing gov comments 1

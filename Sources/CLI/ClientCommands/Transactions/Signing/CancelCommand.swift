@@ -30,7 +30,7 @@ extension TransactionCommand {
 
         package func run() async throws {
             try options.refuseCommittee()
-            let (client, chain) = try await options.client.connect(signs: true)
+            let (client, chain) = try await options.client.connect()
             var target = try await target(client, chain)
             guard
                 try options.sender.map({ try chain.address($0, home: options.client.home) })

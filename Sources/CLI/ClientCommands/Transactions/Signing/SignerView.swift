@@ -36,8 +36,11 @@ struct SignerView {
         home = options.client.home
         var connection: (client: Client, chain: ChainInfo)?
         do {
-            if !options.offline { connection = try await options.client.connect(signs: true) }
-        } catch let error as CommandError where error.code == "node.unreachable" {
+            if !options.offline { connection = try await options.client.connect() }
+        } catch let error as CommandError
+            where ["node.unreachable", "proof.stale", "light.expired"].contains(error.code)
+        {
+            // A signature needs no fresh block, so the review continues as it does offline.
             Console.note(error.message)
         }
         client = connection?.client

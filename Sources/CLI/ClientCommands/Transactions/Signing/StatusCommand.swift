@@ -99,7 +99,7 @@ extension Client {
     func orderError(for transaction: Transaction) async -> CommandError? {
         let unsigned = SignedTransaction(transaction: transaction, signatures: [])
         guard transaction.lane != 0, transaction.sequence > 0,
-            (try? await status(of: unsigned).marked.queued) == true
+            (try? await status(of: unsigned).unmarked(.ledgerChecksIt).queued) == true
         else { return nil }
         return CommandError(
             "tx.queued",
