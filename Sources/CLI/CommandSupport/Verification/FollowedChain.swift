@@ -15,7 +15,6 @@ struct FollowedChain {
     let pinnedHeight: Height
     /// Whether the user must hear of the pin, because it rests on this node's word.
     private(set) var isTrustedOnFirstUse = false
-    private var replacesPins = false
     /// Nil until a time check needs it.
     private var isDevnet: Bool?
 
@@ -37,9 +36,7 @@ struct FollowedChain {
             guard client.genesisHash == hash else {
                 throw LightClientError.otherCheckpoint(found: checkpoint.hash)
             }
-            var chain = FollowedChain(client, pins)
-            chain.replacesPins = known?.replacesPins ?? false
-            return chain
+            return FollowedChain(client, pins)
         }
         guard var chain = known else {
             let genesis = try await node.genesis(hash, home: home)
@@ -70,7 +67,7 @@ struct FollowedChain {
         let followed = pinned.map(\.genesisHash).filter(pins.isConfirmed)
         if let own, own.hash == hash, followed.allSatisfy(own.continues) {
             var chain = FollowedChain(try LightClient(own), pins)
-            (chain.replacesPins, chain.isDevnet) = (true, own.kind == .development)
+            chain.isDevnet = own.kind == .development
             return chain
         }
         guard let name = pinned.first?.chainID ?? own?.chainID else { return nil }
@@ -155,7 +152,5 @@ struct FollowedChain {
     }
 
     /// Moves the home's pin to the newest verified block.
-    func pin() throws {
-        if replacesPins { try pins.replace(with: client) } else { try pins.save(client) }
-    }
+    func pin() throws { try pins.save(client) }
 }

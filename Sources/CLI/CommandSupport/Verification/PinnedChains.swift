@@ -7,8 +7,8 @@ import HomeDirectory
 import LightClient
 import Terminal
 
-/// The chain that a home directory trusts, stored as a light client under its chain ID. Homes from
-/// release 0.6 and earlier can have several, until `genesis follow` selects one.
+/// The chain that a home directory trusts, stored as a light client under its chain ID. A home can
+/// have more from earlier releases or a genesis file, until `genesis follow` selects one.
 struct PinnedChains {
     let home: String
 

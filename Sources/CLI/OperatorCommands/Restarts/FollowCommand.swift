@@ -27,15 +27,10 @@ struct FollowCommand: AsyncParsableCommand {
         let genesis = try await options.offeredGenesis()
         try options.follow(genesis, confirmedBy: genesisHash)
         if options.checkpoint != nil { _ = try await options.connect() }
-        options.output.show(JSON.object(["hash": .string(genesis.hash.hex)]), id: genesis.hash.hex)
-        {
-            genesis.continuation == nil
-                ? [.sentence("You now follow \(genesis.chainID).")]
-                : [
-                    .sentence(
-                        "You now follow the restarted chain. Sign any saved transaction files again."
-                    )
-                ]
+        let advice = genesis.continuation == nil ? "" : " Sign any saved transaction files again."
+        let hash = genesis.hash.hex
+        options.output.show(JSON.object(["hash": .string(hash)]), id: hash) {
+            [.sentence("You now follow \(genesis.chainID)." + advice)]
         }
     }
 }
