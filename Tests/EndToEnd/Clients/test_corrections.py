@@ -160,7 +160,10 @@ class PayrollTests(unittest.TestCase):
         pay({4200: 1})
         pay({4201: 1})
         self.assertIn("paid 1 ALT, but the list has 2 ALT", pay({4200: 1, 4201: 2}, code=6))
-        self.assertIn("warning: this pays accounts again", pay({4201: 2}))
+        self.assertIn("paid 1 ALT, but the list has 2 ALT", pay({4201: 2}, code=6))
+        self.assertIn("bulk.already_paid", pay({4200: 3, 4202: 1}, code=6))
+        pay({4202: 1})
+        self.assertEqual({balance(address(number)) for number in (4200, 4201, 4202)}, {1_000_000})
 
     def test_replaced_file_that_can_revive_is_not_paid_again(self):
         Path("revive.csv").write_text(f"{address(4100)},1\n")

@@ -1,4 +1,4 @@
-"""Choosing a list's columns, with flags or in a terminal, pays nobody twice without a warning."""
+"""Choosing a list's columns, with flags or in a terminal, pays nobody twice."""
 
 import os
 import subprocess
@@ -19,7 +19,7 @@ class ColumnTests(unittest.TestCase):
 
         self.assertNotIn("paid twice", pay("old", "due"))
         self.assertIn("bulk.already_paid", pay(1, 4, code=6))
-        self.assertIn("pays accounts again", pay("old", "score", "--dry-run"))
+        self.assertIn("bulk.already_paid", pay("old", "score", code=6))
         self.assertIn("line 2 may be paid twice", pay("new", "due", code=6))
 
     def test_another_name_column_of_an_invited_list_is_noticed(self):

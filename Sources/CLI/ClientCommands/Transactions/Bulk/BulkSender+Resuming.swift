@@ -51,8 +51,8 @@ extension BulkSender {
             throw refusal(
                 "some rows have already been \(settled) as part of a different list", rows, amounts,
                 hint: "remove these rows, and any total, to pay the rest. To correct an amount, "
-                    + "send only the difference. Pass a different --memo only if every row is a "
-                    + "new payment, as in the next month's payroll")
+                    + "send only the difference, with another --memo. Another --memo pays every "
+                    + "row of its list, as in the next month's payroll")
         }
         let doubtful = rows.filter { unknown.contains($0.action) }
         if !doubtful.isEmpty {
@@ -68,11 +68,6 @@ extension BulkSender {
                 hint: links == nil
                     ? "for a new payment to the same accounts, pass a different --memo"
                     : "everyone on it has a funded link")
-        }
-        // Scripts may pay the same accounts other amounts under one memo, so this is no error.
-        let again = describe(rows.filter { !payees.contains($0.action.payee) }, amounts)
-        if !again.isEmpty {
-            Console.note("warning: this pays accounts again under the same memo:" + again)
         }
         let skipped = repeated.count - doubtful.count
         if skipped > 0 {
@@ -121,15 +116,11 @@ extension BulkSender {
 
     /// The positions of the batches that concern this list.
     ///
-    /// An unfinished batch matches by payee alone, because a corrected list has other amounts.
+    /// A batch matches by payee alone, because a corrected list has other amounts.
     func overlap(in journal: BulkJournal) -> [Int] {
-        let wanted = Set(rows.map(\.action))
-        let payees = Set(wanted.map(\.payee) + (links?.saved ?? []).map(Action.invitation))
+        let payees = Set(rows.map(\.action.payee) + (links?.saved ?? []).map(Action.invitation))
         return journal.batches.indices.filter { index in
-            let batch = journal.batches[index]
-            return batch.stage == .finished && links == nil
-                ? batch.actions.contains(where: wanted.contains)
-                : batch.actions.contains { payees.contains($0.payee) }
+            journal.batches[index].actions.contains { payees.contains($0.payee) }
         }
     }
 
