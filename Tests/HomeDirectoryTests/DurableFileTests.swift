@@ -98,6 +98,22 @@ import Testing
         }
     }
 
+    @Test func `a backup has contacts and journals, without their locks`() throws {
+        try withScratchDirectory { home in
+            for entry in [HomeEntry.lanes, .payments, .unconfirmed] {
+                try entry.createDirectory(in: home)
+                for name in ["a", ".a.lock", "a.7.tmp"] {
+                    try DurableFile.create("\(entry.path(in: home))/\(name)", with: [])
+                }
+            }
+            try HomeEntry.contacts.replace(in: home, with: [])
+            #expect(
+                HomeEntry.backedUpFiles(in: home) == [
+                    "contacts.json", "lanes/a", "payments/a", "unconfirmed/a",
+                ])
+        }
+    }
+
     @Test func `a backup has every key once, and never the signing record`() throws {
         try withScratchDirectory { home in
             try HomeEntry.signer.createDirectory(in: home)

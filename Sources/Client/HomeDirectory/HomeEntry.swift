@@ -13,6 +13,8 @@ public enum HomeEntry: CaseIterable, Sendable {
         case file
         /// The directory's key files, including retired keys.
         case keyFiles
+        /// The directory's files, apart from locks and unfinished writes.
+        case journal
         /// Copied consistently by the code that owns it, even while the node runs.
         case byOwner
         case never
@@ -29,12 +31,12 @@ public enum HomeEntry: CaseIterable, Sendable {
         case .peers: ("peers", .shared, .never)
 
         case .keys: ("keys", .secret, .keyFiles)
-        case .contacts: ("contacts.json", .owner, .never)
+        case .contacts: ("contacts.json", .owner, .file)
         case .lightClients: ("light", .shared, .never)
         case .lastTransaction: ("last-transaction.json", .shared, .never)
-        case .lanes: ("lanes", .shared, .never)
-        case .payments: ("payments", .owner, .never)
-        case .unconfirmed: ("unconfirmed", .owner, .never)
+        case .lanes: ("lanes", .shared, .journal)
+        case .payments: ("payments", .owner, .journal)
+        case .unconfirmed: ("unconfirmed", .owner, .journal)
         case .notify: ("notify", .owner, .never)
 
         case .signer: ("signer", .secret, .keyFiles)
@@ -92,6 +94,10 @@ public enum HomeEntry: CaseIterable, Sendable {
                 let all = try? FileManager.default.contentsOfDirectory(atPath: entry.path(in: home))
                 let keys = (all ?? []).filter { $0.hasSuffix(".json") }
                 names += keys.sorted().map { "\(entry.name)/\($0)" }
+            case .journal:
+                let all = try? FileManager.default.contentsOfDirectory(atPath: entry.path(in: home))
+                let files = (all ?? []).filter { !$0.hasPrefix(".") && !$0.hasSuffix(".tmp") }
+                names += files.sorted().map { "\(entry.name)/\($0)" }
             case .byOwner, .never: break
             }
         }

@@ -35,6 +35,11 @@ package struct BackupCommand: ParsableCommand {
         }.joined()
     }
 
+    private static func copy(_ source: String, to path: String) throws {
+        try DurableFile.createDirectory((path as NSString).deletingLastPathComponent)
+        try FileManager.default.copyItem(atPath: source, toPath: path)
+    }
+
     private static func writing(to path: String, _ work: () throws -> Void) throws {
         do {
             try work()
@@ -170,8 +175,14 @@ package struct BackupCommand: ParsableCommand {
         private func save(_ home: StoredHome, to part: NodeHome) throws -> Height? {
             try writing(to: folder) {
                 for name in HomeEntry.backedUpFiles(in: home.files.path) {
-                    try FileManager.default.copyItem(
-                        atPath: "\(home.files.path)/\(name)", toPath: "\(part.path)/\(name)")
+                    let source = "\(home.files.path)/\(name)"
+                    do {
+                        try BackupCommand.copy(source, to: "\(part.path)/\(name)")
+                    } catch  where name.hasPrefix(HomeEntry.unconfirmed.name)
+                        && !home.files.exists(source)
+                    {
+                        // A running command has just settled this transaction.
+                    }
                 }
                 try sums(of: part).save(as: "\(part.path)/\(sumsFile)")
             }
@@ -217,8 +228,7 @@ package struct BackupCommand: ParsableCommand {
                     // A partial copy would keep a full disk full.
                     defer { try? FileManager.default.removeItem(atPath: path + ".part") }
                     try writing(to: path) {
-                        try FileManager.default.copyItem(
-                            atPath: "\(backup.path)/\(name)", toPath: path + ".part")
+                        try BackupCommand.copy("\(backup.path)/\(name)", to: path + ".part")
                         if name == database { try check(path + ".part", of: backup) }
                         try DurableFile.publish(path + ".part", as: path)
                     }
@@ -234,12 +244,14 @@ package struct BackupCommand: ParsableCommand {
         }
 
         private func checkWhole(_ backup: NodeHome) throws {
-            guard let listed = try? GivenText.read(file: "\(backup.path)/\(sumsFile)") else {
+            let file = "\(backup.path)/\(sumsFile)"
+            guard let listed = try? GivenText.read(file: file, atMost: GivenText.largeBytesMax)
+            else {
                 throw CommandError(
                     "backup.missing", "\(backup.path) is not a backup: \(sumsFile) is missing",
                     exit: .notFound)
             }
-            let found = sums(of: backup).split(separator: "\n")
+            let found = Set(sums(of: backup).split(separator: "\n"))
             let wrong = listed.split(whereSeparator: \.isNewline).filter { !found.contains($0) }
             guard !wrong.isEmpty else { return }
             let names = wrong.map { printable(String($0.dropFirst(66))) }.joined(separator: ", ")
