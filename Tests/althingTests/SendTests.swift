@@ -74,50 +74,6 @@ import Testing
         try await command.run()
     }
 
-    @Test func `the first transaction asks what it must know, and the next one only tries`()
-        async throws
-    {
-        let node = try StubNode(Self.answer)
-        let home = try Self.home()
-        try await Self.send(node, home)
-        let first = node.requests
-        #expect(first.count == 6)
-        #expect(first.first == "GET /v1/chain")
-        // The recipient is a stranger, whose address may imitate one that was paid before.
-        #expect(first[3] == "POST /v1/txs/simulate" && first[4].hasSuffix("/history"))
-        #expect(first.last == "POST /v1/txs")
-        try await Self.send(node, home)
-        #expect(node.requests.dropFirst(6) == ["POST /v1/txs/simulate", "POST /v1/txs"])
-        // A transaction that leaves in a file is checked by nobody.
-        try await Self.send(node, home, "--write-to", home.path + "/signed")
-        #expect(node.requests.dropFirst(8).first == "GET /v1/chain")
-    }
-
-    @Test(arguments: ["tx.sequence_too_low", "tx.wrong_chain", "fee.price_below_floor"])
-    func `what the home knows and is no longer so is asked for`(_ code: String) async throws {
-        let node = try StubNode { request in
-            request.line == "POST /v1/txs/simulate" && request.count == 1
-                ? Self.answer(SimulationJSON.self, #"{"code": "\#(code)"}"#) : Self.answer(request)
-        }
-        let home = try Self.home()
-        try await Self.send(node, home)
-        try await Self.send(node, home)
-        #expect(node.requests.dropFirst(7).first == "GET /v1/chain")
-        #expect(node.requests.last == "POST /v1/txs")
-    }
-
-    @Test func `a chain that was founded anew gets a signature of its own`() async throws {
-        let node = try StubNode { request in
-            request.line == "POST /v1/txs" && request.count == 1
-                ? Self.problem(422, "tx.bad_signature") : Self.answer(request)
-        }
-        let home = try Self.home()
-        try await Self.send(node, home)
-        try await Self.send(node, home)
-        #expect(node.requests.count { $0 == "GET /v1/chain" } == 2)
-        #expect(node.requests.last == "POST /v1/txs")
-    }
-
     @Test(
         arguments: [
             problem(504, "tx.timeout"), .answer(504, "<html>"), .answer(502, "<html>"), .silence,

@@ -258,24 +258,6 @@ import Testing
         #expect(error?.exit == .refused)
     }
 
-    @Test func `a verified payment ignores cached decimals`() throws {
-        let home = try ScratchFolder()
-        let keystore = Keystore(home: home.path)
-        try keystore.create("alice", key: SigningKey(seed: Array(1...32)), password: nil)
-        let sender = try keystore.address(named: "alice")
-        let node = "http://127.0.0.1:1"
-        let forged = LastTransaction(
-            node: node, timeMs: .now, sender: AddressJSON(sender.text(prefix: "alth")),
-            sequence: Digits(0), height: Height(1),
-            chain: try Sample.value(TestChain.changes().replacing("6", with: "9")), askedMs: .now)
-        try Data(API.json(forged))
-            .write(to: URL(fileURLWithPath: home.path + "/last-transaction.json"))
-        let words = ["--home", home.path, "--node", node, "--from", "alice"]
-        let trusting = try WriteOptions.parse(words + ["--no-verify"])
-        #expect(try LastTransaction(before: trusting)?.chain.asset.decimals == 9)
-        #expect(try LastTransaction(before: WriteOptions.parse(words)) == nil)
-    }
-
     @Test func `every node is verified unless the user opts out`() throws {
         func isChecked(_ words: String...) throws -> Bool {
             try ClientOptions.parse(words).client().isChecked

@@ -33,6 +33,7 @@ public enum HomeEntry: CaseIterable, Sendable {
         case .keys: ("keys", .secret, .keyFiles)
         case .contacts: ("contacts.json", .owner, .file)
         case .lightClients: ("light", .shared, .never)
+        // Only earlier releases wrote it.
         case .lastTransaction: ("last-transaction.json", .shared, .never)
         case .lanes: ("lanes", .shared, .journal)
         case .payments: ("payments", .owner, .journal)

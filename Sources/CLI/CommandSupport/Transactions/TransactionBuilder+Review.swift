@@ -8,11 +8,8 @@ import Texts
 
 // What the user sees and confirms before anything is signed.
 extension TransactionBuilder {
-    /// - Returns: the sender's earlier recipients, if they were looked up.
-    @discardableResult
-    package func warn(about plans: [TransactionPlan]) async throws -> [Address]? {
-        let known = try planner.last?.recipients?.map(chain.address)
-        var lookAlikes = LookAlikes(chain, home: options.client.home, client, recipients: known)
+    package func warn(about plans: [TransactionPlan]) async throws {
+        var lookAlikes = LookAlikes(chain, home: options.client.home, client)
         if let motion = plans[0].transaction.openedMotion {
             try LookAlikes.refuse(
                 await lookAlikes.warnings(about: motion.actions, of: motion.committee))
@@ -28,7 +25,6 @@ extension TransactionBuilder {
                     + "to add some, raise --fee or --fee-limit, or use --fee-payer"
             ])
         }
-        return lookAlikes.recipients
     }
 
     /// - Returns: the identical transactions that have succeeded, which need only one warning.

@@ -31,17 +31,13 @@ package final class TransactionBuilder {
     var shownWarnings: Set<String> = []
     /// The last review, whose label column the hash and the results continue.
     package internal(set) var review: [Line] = []
-    /// The node's answer about its chain, and when it was asked.
-    let answer: (chain: ChainJSON, time: Timestamp)
 
     /// - Parameters:
     ///   - isUrgent: whether it takes the place of what is next in the pools.
-    ///   - last: what the home knows, so that the chain need not be asked for.
     ///   - loadsCommittees: whether an argument may name an elected committee.
     package init(
         _ options: WriteOptions, hasOtherID: Bool = false, isUrgent: Bool = false,
-        after last: LastTransaction? = nil, loadsCommittees: Bool = true,
-        needsFreshBlock: Bool = true
+        loadsCommittees: Bool = true, needsFreshBlock: Bool = true
     ) async throws {
         self.options = options
         self.hasOtherID = hasOtherID
@@ -50,19 +46,15 @@ package final class TransactionBuilder {
         _ = try options.timeoutMilliseconds()
         client = try options.client.client(needsFreshBlock: needsFreshBlock)
         keystore = try Keystore.open(home: options.client.home)
-        if let last {
-            answer = (last.chain, last.askedMs)
-        } else {
-            answer = (try await client.get(Routes.chain).value, .now)
-        }
+        let answer = try await client.get(Routes.chain).value
         chain =
-            try await loadsCommittees && last == nil
-            ? ChainInfo(answer.chain, committeesFrom: client) : ChainInfo(answer.chain)
+            try await loadsCommittees
+            ? ChainInfo(answer, committeesFrom: client) : ChainInfo(answer)
         let groups: KeyGroups =
             from.contains("@") ? try await KeyGroups(client, chain) : .unknown
         signers = try groups.names(in: from, in: keystore)
         planner = TransactionPlanner(
-            options: options, client: client, chain: chain, keystore: keystore, last: last,
+            options: options, client: client, chain: chain, keystore: keystore,
             isUrgent: isUrgent && options.file == nil)
         planner.acting = try await ActingCommittee(options, members: signers, client, chain)
     }
@@ -157,7 +149,7 @@ package final class TransactionBuilder {
             }
         }
         guard !plans.isEmpty else { throw failures.error }
-        let recipients = isReviewed ? nil : try await warn(about: plans)
+        if !isReviewed { try await warn(about: plans) }
         let repeated = try await warnOfRepeats(by: plans)
         review =
             try await lines(of: plans, summary: summary, effects: effects, details: details)
@@ -190,11 +182,10 @@ package final class TransactionBuilder {
         }
         try await didSubmit?()
         if let motion = plans[0].transaction.openedMotion {
-            let opened = try await sender.settle(sent, &failures, { _ in { _ in nil } }, paid: nil)
+            let opened = try await sender.settle(sent, &failures, { _ in { _ in nil } })
             return try await conclude(motion, openedBy: opened.first)
         }
-        let results = try await sender.settle(
-            sent, &failures, excuse, paid: senders.count == 1 ? recipients : nil)
+        let results = try await sender.settle(sent, &failures, excuse)
         try failures.check()
         return results
     }

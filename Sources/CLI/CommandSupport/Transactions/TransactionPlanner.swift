@@ -67,8 +67,6 @@ package struct TransactionPlanner {
     let client: Client
     let chain: ChainInfo
     let keystore: Keystore
-    /// What the home knows without a question.
-    let last: LastTransaction?
     /// Whether it takes the place of what is next in lane 0: a thief with the key could else keep
     /// the owner waiting behind his own transactions.
     let isUrgent: Bool
@@ -95,18 +93,14 @@ package struct TransactionPlanner {
         var keys: [KeyEntry] = []
         var reservation: TransactionPlan.Reservation?
 
-        init(sequence: UInt64, balance: Amount, after height: Height, blocks: UInt64 = 0) {
-            let validity = TransactionPlanner.validityHeights
+        init(sequence: UInt64, balance: Amount, after height: Height) {
             self.sequence = sequence
             self.balance = balance
-            let least = min(validity.lowerBound + blocks, validity.upperBound)
-            validUntil = height.advanced(by: .random(in: least...validity.upperBound))
+            validUntil = height.advanced(by: .random(in: TransactionPlanner.validityHeights))
         }
     }
 
     /// With `--as`, plans the member's transaction that opens a motion with these actions.
-    ///
-    /// - Throws: also `LastTransaction.Outdated`.
     package func plan(
         _ actions: @escaping TransactionPlan.Actions, of sender: Address, named name: String
     ) async throws -> TransactionPlan {
@@ -128,18 +122,6 @@ package struct TransactionPlanner {
         _ actions: @escaping TransactionPlan.Actions, of sender: Address, named name: String
     ) async throws -> TransactionPlan {
         var trial = GasTrial(most: chain.parameters.blockGasLimit)
-        if let last {
-            var standing = Standing(
-                sequence: last.nextSequence, balance: .zero, after: last.height,
-                blocks: last.blocks(chain))
-            standing.keys = [try keystore.entry(name)]
-            let plan = try? await plan(actions, sender, name, standing, trial: trial)
-            // Another transaction may be waiting with this sequence.
-            guard let plan, plan.simulation.json["pool"]?.isNull == true else {
-                throw LastTransaction.Outdated()
-            }
-            return plan
-        }
         var shortage: CommandError?
         for _ in 1..<TransactionPlanner.attemptsMax {
             do {
@@ -158,14 +140,9 @@ package struct TransactionPlanner {
 
     private func plan(
         _ actions: @escaping TransactionPlan.Actions, _ sender: Address, _ name: String,
-        _ known: Standing? = nil, trial: GasTrial
+        trial: GasTrial
     ) async throws -> TransactionPlan {
-        let standing: Standing
-        if let known {
-            standing = known
-        } else {
-            standing = try await self.standing(of: sender, named: name, for: actions)
-        }
+        let standing = try await self.standing(of: sender, named: name, for: actions)
         // The dry run asks for the floor of the price, whatever is offered later.
         let trialFee = try FeeOffer(named: nil, floor: chain.parameters.priceFloor)
             .fee(forGas: trial.limit, chain.text)
@@ -191,7 +168,7 @@ package struct TransactionPlanner {
             isFull: plan.isUnwelcome, congestion: simulation.congestion?.offer)
         let needed = trial.finalLimit(simulated: simulation.gasUsed.value, of: [])
         let wanted = trial.finalLimit(simulated: simulation.gasUsed.value, of: transaction.actions)
-        let balance = known == nil && standing.payer == nil ? standing.balance : nil
+        let balance = standing.payer == nil ? standing.balance : nil
         if needed < wanted, let full = try await fitted(plan, gas: wanted, offer, within: balance) {
             plan = full
         } else {

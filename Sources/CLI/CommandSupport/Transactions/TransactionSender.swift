@@ -96,12 +96,6 @@ struct TransactionSender {
             } catch let error as CommandError where error.code == "pool.full" {
                 lock.release()
                 try await raise(&plan, after: error)
-            } catch let error as CommandError
-                where ["tx.bad_signature", "tx.wrong_signers", "account.not_allowed"].contains(
-                    error.code)
-                && builder.planner.last != nil
-            {
-                throw LastTransaction.Outdated()
             }
         }
         throw CommandError(
@@ -260,27 +254,8 @@ struct TransactionSender {
         }
     }
 
-    /// Lets the next payment take the short way, which signs with the first key of an account.
-    private func keep(_ result: TransactionJSON, _ signed: SignedTransaction, paid: [Address]?) {
-        let sender = signed.transaction.sender
-        guard signed.transaction.lane == 0, chain.text(sender) == result.sender.text,
-            signed.signatures.count == 1, signed.signatures[0].key.isFirst(of: sender)
-        else { return }
-        var recipients = paid
-        for case .transfer(let recipient, _, _) in signed.transaction.actions {
-            recipients = recipients.map { [recipient] + $0.filter { $0 != recipient } }
-        }
-        LastTransaction.keep(
-            result, builder.answer.chain, asked: builder.answer.time,
-            recipients: recipients?.prefix(LookAlikes.recipientsMax).map {
-                AddressJSON(chain.text($0))
-            },
-            options.client)
-    }
-
     func settle(
-        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: TransactionBuilder.Excuse,
-        paid: [Address]?
+        _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: TransactionBuilder.Excuse
     ) async throws -> [TransactionJSON] {
         guard options.wait == .final else {
             if options.client.format == .json, !options.client.quiet {
@@ -314,9 +289,6 @@ struct TransactionSender {
             }
         }
         let all = results.map(\.answer.value)
-        if let last = all.last, let signed = sent.last?.transaction {
-            keep(last, signed, paid: paid)
-        }
         TransactionView(chain: chain).showResults(results, options.client)
         let reason = try await excuse(all)
         for (sender, result) in results {

@@ -27,14 +27,6 @@ package struct Transfer {
             }
             return (try? Keystore.open(home: options.client.home).account(name)) == nil
         }
-        if !mayBeCommittee, let last = try LastTransaction(before: options) {
-            do {
-                try await send(TransactionBuilder(options, after: last))
-                return
-            } catch  where LastTransaction.explains(error) {
-                LastTransaction.forget(home: options.client.home)
-            }
-        }
         try await send(TransactionBuilder(options, loadsCommittees: mayBeCommittee))
     }
 

@@ -178,7 +178,8 @@ package struct BackupCommand: ParsableCommand {
                     let source = "\(home.files.path)/\(name)"
                     do {
                         try BackupCommand.copy(source, to: "\(part.path)/\(name)")
-                    } catch  where name.hasPrefix(HomeEntry.unconfirmed.name)
+                    } catch
+                        where name.hasPrefix(HomeEntry.unconfirmed.name)
                         && !home.files.exists(source)
                     {
                         // A running command has just settled this transaction.

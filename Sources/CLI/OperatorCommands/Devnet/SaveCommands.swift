@@ -111,9 +111,7 @@ extension Devnet {
         try change { $0.listen = listen }
         // These know blocks and transactions that the chain has forgotten.
         for home in [path, "\(path)/\(DevnetFounder.faucet)"] {
-            for entry in [
-                HomeEntry.lightClients, .lastTransaction, .payments, .notify, .unconfirmed,
-            ] {
+            for entry in [HomeEntry.lightClients, .payments, .notify, .unconfirmed] {
                 try? manager.removeItem(atPath: entry.path(in: home))
             }
         }
