@@ -50,7 +50,8 @@ import Testing
             answer(
                 AccountJSON.self,
                 """
-                {"pendingSequence": "4", "authority": {"publicKey": "\(key.publicKey)"},
+                {"sequence": "4", "pendingSequence": "4",
+                 "authority": {"publicKey": "\(key.publicKey)"},
                  "balances": [{"asset": 0, "symbol": "alt", "decimals": 6, "amount": "9"}]}
                 """)
         default: problem(404, "request.unknown_route")
@@ -84,7 +85,7 @@ import Testing
     ) async throws {
         let node = try StubNode { request in
             switch (request.line, request.count) {
-            case ("POST /v1/txs", 0): reply
+            case ("POST /v1/txs", 1): reply
             case (let line, 0) where line.hasPrefix("GET /v1/txs/"):
                 Self.problem(404, "tx.dropped")
             case (let line, _) where line.hasPrefix("GET /v1/txs/"): Self.final()
@@ -92,8 +93,8 @@ import Testing
             }
         }
         try await Self.send(node, try Self.home())
-        // Sent twice, since the node had let go of it or had asked for patience.
-        #expect(node.requests.count { $0 == "POST /v1/txs" } == 2)
+        // Sent, awaited and sent again, since the node had let go of it or had asked for patience.
+        #expect(node.requests.count { $0 == "POST /v1/txs" } == 3)
     }
 
     @Test(
@@ -105,7 +106,8 @@ import Testing
     ) async throws {
         let node = try StubNode { request in
             switch request.line {
-            case "POST /v1/txs": Self.problem(504, "tx.timeout")
+            case "POST /v1/txs" where request.query.contains("wait"):
+                Self.problem(504, "tx.timeout")
             case let line where line.hasPrefix("GET /v1/txs/"): Self.problem(404, code)
             default: Self.answer(request)
             }
@@ -114,6 +116,23 @@ import Testing
             try await Self.send(node, try Self.home(), "--timeout", "50ms")
         }
         #expect(error?.exit == exit)
+    }
+
+    @Test(arguments: [problem(504, "tx.timeout"), problem(422, "fee.too_low")])
+    func `a payment that ended in an error is repeated only under another memo`(
+        _ reply: StubNode.Reply
+    ) async throws {
+        let node = try StubNode { request in
+            request.line == "POST /v1/txs" && request.count == 0 ? reply : Self.answer(request)
+        }
+        let home = try Self.home()
+        await #expect(throws: CommandError.self) { try await Self.send(node, home) }
+        let error = await #expect(throws: CommandError.self) {
+            try await Self.send(node, home, "--yes")
+        }
+        #expect(error?.code == "tx.unsettled")
+        #expect(node.requests.count { $0 == "POST /v1/txs" } == 1)
+        for _ in 0..<2 { try await Self.send(node, home, "--memo", "Rent") }
     }
 
     @Test func `a transaction in a pruned block is not called pending`() async throws {

@@ -58,6 +58,8 @@ final class Transfers: Sendable {
             let options = [
                 "--from", sender, "--node", addresses[attempt % addresses.count], "--home", home,
                 "--timeout", "5s", "--yes", "--output", "json",
+                // The CLI refuses to repeat a transfer that a fault has left unsettled.
+                "--memo", "\(UUID())",
             ]
             let result = try await Command.run(program, words + options, seconds: 30)
             if result.status == 128 + SIGKILL {

@@ -48,7 +48,9 @@ class ConnectionTests(ProxyTestCase):
         url = self.serve(lose_response)
         quiet(*SEND, url)
         quiet(*SEND, url, "--save", "lost.json")
-        self.assertIn("tx status", run("tx", "submit", "lost.json", "--node", url, code=1).stderr)
+        error = run("tx", "submit", "lost.json", "--node", url, code=1).stderr
+        self.assertIn("tx.unsettled", run(*SEND, url, code=6).stderr)
+        quiet("tx", "wait", re.search(r"tx status (\w{64})", error)[1])
 
     def test_lost_request_can_be_resubmitted_or_replaced(self):
         url = self.serve(lambda r: r.reply(504) if r.path.split("?")[0] == "/v1/txs" else relay(r))

@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -65,11 +66,12 @@ class DishonestNode(ProxyTestCase):
 
     def test_a_proven_rival_frees_the_actions(self):
         self.account("raced")
+        shutil.copytree(net.home / "keys", "rival/keys")
         rivals = []
 
         def respond(request):
             if route(request) == "/v1/txs" and not rivals:
-                rivals.append(quiet("send alice 1alt --from raced"))
+                rivals.append(quiet("send alice 1alt --from raced --home rival --node", net.node))
             relay(request)
 
         result = run(f"send {address(7910)} 2alt --from raced --verify --node", self.serve(respond))
@@ -82,7 +84,8 @@ class DishonestNode(ProxyTestCase):
         run("account grant busy-bot --may pay --until 1d --daily 50alt --from busy")
         send = f"send {address(7911)} 1alt --from busy --verify --key"
         with ThreadPoolExecutor(8) as pool:
-            results = list(pool.map(lambda key: run(send, key), ["busy", "busy-bot"] * 4))
+            keys = ["busy", "busy-bot"] * 4
+            results = list(pool.map(lambda n: run(send, keys[n], f"--memo={n}"), range(8)))
         self.assertEqual(balance(address(7911)), 8)
         self.assertNotIn("retrying", "".join(result.stderr for result in results))
 

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from contextlib import contextmanager
 from pathlib import Path
 
 from addresses import address
@@ -56,6 +57,16 @@ class ProvenOutcomes(ProxyTestCase):
 
         return self.serve(respond), kept
 
+    @contextmanager
+    def gap(self, name, end):
+        """Lets an account sign sequence `end`, and then loses the transactions before it."""
+        pay = f"send alice 1alt --from {name} --verify --wait=none --memo"
+        nodes = {n: self.keeper(n, accepts=True)[0] for n in range(1, end)}
+        lost = [quiet(pay, str(n), "--node", node) for n, node in nodes.items()]
+        yield
+        for sent in lost:
+            (net.home / "unconfirmed" / f"{sent}.accepted").unlink()
+
     def test_a_withheld_receipt_leaves_the_outcome_unknown(self):
         account("unsure")
 
@@ -67,7 +78,7 @@ class ProvenOutcomes(ProxyTestCase):
         (sent,) = set(re.findall(r"tx status (\w{64})", error))
         self.assertEqual(quiet("tx status --verify", sent, "--node", node), "unknown")
         self.assertEqual(quiet("tx status --verify", sent), "succeeded")
-        self.assertIn(f"{sent} has already succeeded", run(pay, "--dry-run").stderr)
+        self.assertIn(f"{sent} has already succeeded", run(pay, code=6).stderr)
         run("tx wait --verify", sent)
         self.assertNotIn("identical", run(pay, "--dry-run").stderr)
 
@@ -104,18 +115,19 @@ class ProvenOutcomes(ProxyTestCase):
         account("bounded")
         pay = f"send {address(7933)} 2alt --from bounded --verify --node"
         self.assertEqual(value(pay, self.keeper(0)[0], "--dry-run")["sequence"], "1")
-        node, kept = self.keeper(2_000)
-        self.assertIn("far above", run(pay, node, code=6).stderr)
+        node, kept = self.keeper(2)
+        self.assertIn("did not send", run(pay, node, "--timeout=1s", code=6).stderr)
         self.assertEqual(kept, [])
 
     def test_a_later_sequence_is_remembered_and_can_be_cancelled(self):
         account("ahead")
         node, _ = self.keeper(3)
         pay = f"send {address(7934)} 2alt --from ahead"
-        error = run(pay, "--verify", "--node", node, code=1).stderr
+        with self.gap("ahead", 3):
+            error = run(pay, "--verify", "--node", node, code=1).stderr
         (sent,) = set(re.findall(r"tx status (\w{64})", error))
         self.assertIn("can still execute", run("tx status -o table", sent).stdout)
-        self.assertIn(f"{sent} may execute too", run(pay, "--dry-run").stderr)
+        self.assertIn(f"{sent} is not settled", run(pay, code=6).stderr)
         run("tx wait --timeout 1s", sent, code=4)  # The honest node now queues it.
         self.assertIn("could execute it first", run("tx cancel", sent).stderr)
         self.assertEqual(quiet("tx status --verify", sent), "replaced")
@@ -126,8 +138,8 @@ class ProvenOutcomes(ProxyTestCase):
     def test_an_accepted_signature_is_remembered_without_a_wait(self):
         account("hasty")
         pay = f"send {address(7935)} 2alt --from hasty --verify"
-        sent = quiet(pay, "--wait=none", "--node", self.keeper(2, accepts=True)[0])
-        self.assertIn(f"{sent} may execute too", run(pay, "--dry-run").stderr)
+        sent = quiet(pay, "--wait=none", "--node", self.keeper(1, accepts=True)[0])
+        self.assertIn(f"{sent} is not settled", run(pay, code=6).stderr)
 
     def test_no_error_or_field_replaces_a_proof(self):
         paid = account("denied")
@@ -154,13 +166,14 @@ class ProvenOutcomes(ProxyTestCase):
     def test_a_cancellation_unlocks_no_other_signature(self):
         account("twice-ahead")
         pay = f"send {address(7936)} 2alt --from twice-ahead --verify --wait=none --node"
-        first, _ = (quiet(pay, self.keeper(each, accepts=True)[0]) for each in (3, 4))
+        with self.gap("twice-ahead", 3):
+            first, _ = (quiet(pay, self.keeper(n, accepts=True)[0], f"--memo={n}") for n in (3, 4))
         self.assertIn("send nothing", run("tx cancel", first, code=6).stderr)
 
     def test_a_cancellation_warns_of_the_signature_that_it_unlocks(self):
         account("next-in-line")
         pay = f"send {address(7937)} 2alt --from next-in-line --verify --wait=none --node"
-        first, second = (quiet(pay, self.keeper(each, accepts=True)[0]) for each in (1, 2))
+        first, second = (quiet(pay, self.keeper(n, accepts=True)[0], f"--memo={n}") for n in (1, 2))
         self.assertIn("saved file", run("tx cancel --save gap.json", second, code=6).stderr)
         self.assertIn("sequence 2 execute", run("tx cancel", first).stderr)
 

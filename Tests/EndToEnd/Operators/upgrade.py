@@ -65,7 +65,7 @@ def halt(cluster):
     first.wait_height(10)
     restart([late], 10)
     wait_halted(cluster.nodes, 10)
-    cluster.expect_error("send v1 1alt --from alice --yes", "halt")
+    cluster.expect_error("send v1 2alt --from alice --yes", "halt")
     halted = first.status()["hash"]
     restart(cluster.nodes, 0)
     late.wait_height(EPOCH + 1)

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import ArgumentParser
 import Chain
 import Codec
@@ -70,12 +71,30 @@ package struct TransactionCommand: Decodable {
             let milliseconds = try DurationHint.parse(
                 timeout, "--timeout", code: "timeout.invalid")
             let waiter = TransactionWaiter(client: client, timeoutMilliseconds: milliseconds)
-            let kept = UnconfirmedTransaction(hash, home: options.home)
-            let sent = try await client.lookingUp(hash) { try await kept.signed(on: client) }
-            let (result, chain) = try await waiter.confirmedResult(of: hash, sent: sent)
-            kept.remove()
+            let journal = TransactionJournal(home: options.home)
+            journal.reopen(hash)
+            let sent = try await client.lookingUp(hash) {
+                try await journal.signed(hash, on: client)
+            }
+            let executed = try await executedCopy(of: sent, client) ?? hash
+            let (result, chain) = try await waiter.confirmedResult(
+                of: executed, sent: executed == hash ? sent : nil)
             TransactionView(chain: chain).showResult(result, options)
+            journal.remove(hash)
             try TransactionView.checkSuccess(result.value)
+        }
+
+        /// The hash under which the transaction executed with other signatures, if it did.
+        private func executedCopy(of sent: SignedTransaction?, _ client: Client) async throws
+            -> Digest?
+        {
+            guard let sent,
+                let found = try? await client.status(of: sent).unmarked(.checkedLocally).value,
+                [.succeeded, .failed].contains(found.status), let copy = found.hash, copy != sent.id
+            else { return nil }
+            guard client.isChecked else { return copy }
+            let proven = try await client.verifiedReceipt(of: copy)
+            return proven?.signed.transaction == sent.transaction ? copy : nil
         }
     }
 
@@ -115,6 +134,10 @@ package struct TransactionCommand: Decodable {
                 }
             }
             let client = try options.client()
+            let journal = TransactionJournal(home: options.home)
+            // Stopping a thief needs neither a journal nor a fresh block.
+            let isDefensive = all.allSatisfy(\.transaction.isDefensive)
+            let chain = isDefensive ? nil : try await ChainInfo(client)
             for signed in all {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
                 let show = {
@@ -132,12 +155,14 @@ package struct TransactionCommand: Decodable {
                     options.output.note(
                         "this transaction has already succeeded; it is not repeated")
                 }
+                if earlier == nil, let chain { try journal.record(signed, on: chain) }
                 do {
                     try await client.send(signed)
                 } catch let error as CommandError {
                     try await client.checkIsUsable(signed.transaction, dryRun: error.code)
                     throw error
                 }
+                journal.accept(signed.id)
                 if options.quiet { show() }
                 for address in signed.transaction.createdAccounts {
                     let text = try await ChainInfo(client).text(address)

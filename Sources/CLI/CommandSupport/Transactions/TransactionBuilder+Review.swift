@@ -27,19 +27,6 @@ extension TransactionBuilder {
         }
     }
 
-    /// - Returns: the identical transactions that have succeeded, which need only one warning.
-    func warnOfRepeats(by plans: [TransactionPlan]) async throws -> [UnconfirmedTransaction] {
-        // A replacement takes the earlier one's sequence, so at most one of them executes.
-        guard planner.cancelled == nil else { return [] }
-        var succeeded: [UnconfirmedTransaction] = []
-        for plan in plans {
-            let found = try await UnconfirmedTransaction.repeated(by: plan, self)
-            warn(found.map(\.warning))
-            succeeded += found.filter(\.hasSucceeded).map(\.kept)
-        }
-        return succeeded
-    }
-
     /// Shows each warning once, with `--quiet` too.
     package func warn(_ warnings: [String]) {
         for warning in warnings where shownWarnings.insert(warning).inserted {

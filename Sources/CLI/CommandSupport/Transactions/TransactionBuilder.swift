@@ -149,8 +149,8 @@ package final class TransactionBuilder {
             }
         }
         guard !plans.isEmpty else { throw failures.error }
+        for plan in plans { try await planner.refuseRepeat(plan.transaction) }
         if !isReviewed { try await warn(about: plans) }
-        let repeated = try await warnOfRepeats(by: plans)
         review =
             try await lines(of: plans, summary: summary, effects: effects, details: details)
             + failures.lines.map { .field("skipped", $0.replacing(/\n */, with: " ")) }
@@ -170,7 +170,6 @@ package final class TransactionBuilder {
             return []
         }
         if !isReviewed { try confirm() }
-        for kept in repeated { kept.remove() }
         let sender = TransactionSender(builder: self)
         var sent: [TransactionSender.Sent] = []
         for (index, plan) in plans.enumerated() {
@@ -183,7 +182,10 @@ package final class TransactionBuilder {
         try await didSubmit?()
         if let motion = plans[0].transaction.openedMotion {
             let opened = try await sender.settle(sent, &failures, { _ in { _ in nil } })
-            return try await conclude(motion, openedBy: opened.first)
+            let executed = try await conclude(motion, openedBy: opened.first)
+            // Until now, repeating the command would have opened and executed a second motion.
+            if !opened.isEmpty { sent.forEach(sender.forget) }
+            return executed
         }
         let results = try await sender.settle(sent, &failures, excuse)
         try failures.check()

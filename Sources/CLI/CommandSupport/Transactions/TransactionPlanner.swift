@@ -297,18 +297,13 @@ package struct TransactionPlanner {
         let account = try await client.get(Routes.account, chain.text(sender)).value
         let status = try await answer.unmarked(.ledgerChecksIt).value
         let height = await client.check?.newest?.height ?? status.height
-        // A proof knows nothing of the mempool.
-        let next =
-            client.isChecked
-            ? try await sequence(of: sender, lane: 0, proven: account.sequence.value)
-            : (isUrgent ? account.sequence : account.pendingSequence).value
         guard !account.isCommittee else {
             throw CommandError(
                 "committee.cannot_sign", "\(name) is a committee, which has no key",
                 hint: "open a motion with --as \(name) --from MEMBER", exit: .usage)
         }
         var standing = Standing(
-            sequence: next,
+            sequence: account.sequence.value,
             balance: account.balances.first { $0.asset == .native }?.amount ?? .zero, after: height)
         standing.provenSequence = account.sequence.value
         standing.parties.sender = account.authority.signers
@@ -346,16 +341,14 @@ package struct TransactionPlanner {
             try await prolong(&standing, of: account, at: sender, after: height, status)
         }
         if session != nil || cancelled != nil { standing.reservation = nil }
-        if let session {
-            standing.lane = session.lane
-            standing.provenSequence = try await provenSequence(of: sender, lane: session.lane)
-            standing.sequence = try await sequence(
-                of: sender, lane: session.lane, proven: standing.provenSequence)
-        }
+        if let session { (standing.lane, standing.provenSequence) = (session.lane, nil) }
         if let cancelled {
             (standing.lane, standing.sequence) = (cancelled.lane, cancelled.sequence)
             // The ledger forgets a lane after this height, which would revive a longer-lived file.
             standing.validUntil = cancelled.validUntil
+        } else if standing.reservation == nil {
+            standing.sequence = try await sequence(
+                of: sender, lane: standing.lane, proven: standing.provenSequence)
         }
         return standing
     }
@@ -446,9 +439,8 @@ package struct TransactionPlanner {
     }
 
     package func liveLanes(of account: Address) async throws -> [LaneJSON] {
-        try await client.unverifiedList(
-            Routes.lanes, chain.text(account), limit: Limits.allLanesMax
-        ).unmarked(.ledgerChecksIt).map(\.value)
+        try await client.list(Routes.lanes, chain.text(account), limit: Limits.allLanesMax)
+            .map(\.value)
     }
 
     /// No node knows of the files that wait for signatures, so each takes a free lane by chance.
@@ -465,10 +457,8 @@ package struct TransactionPlanner {
                 hint: "if it is still pending, a higher --fee may replace it")
         }
         let old = plan.transaction
-        let next = try await sequence(of: old.sender, lane: old.lane, proven: nil)
-        // The node lists no lane whose first transaction still waits.
-        let isUnlisted = old.lane != 0 && next == 0
-        plan.transaction.sequence = isUnlisted ? old.sequence.advanced(clampingBy: 1) : next
+        plan.provenSequence = nil
+        plan.transaction.sequence = try await sequence(of: old.sender, lane: old.lane, proven: nil)
         if isUrgent, old.lane == 0 { try await outbid(&plan) }
     }
 

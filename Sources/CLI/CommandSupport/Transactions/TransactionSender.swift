@@ -15,6 +15,7 @@ struct TransactionSender {
     private var options: WriteOptions { builder.options }
     private var chain: ChainInfo { builder.chain }
     private var client: Client { builder.client }
+    private var journal: TransactionJournal { builder.planner.journal }
 
     /// A transaction that the node has taken, or may have.
     struct Sent {
@@ -23,6 +24,8 @@ struct TransactionSender {
         let time: ContinuousClock.Instant
         /// The node's answer, if it has said already what became of it.
         let result: Answered<TransactionJSON>?
+        /// Every signature that was released for its sequence, including this one.
+        let attempts: [SignedTransaction]
     }
 
     /// For how long one request waits: a script that reads the hash of `-q` wants it before long.
@@ -39,8 +42,8 @@ struct TransactionSender {
         }
     }
 
-    /// - Parameter open: the released transactions that may still execute. For a verifying client
-    ///   they all have one lane and sequence, so that at most one can.
+    /// - Parameter open: the released transactions that may still execute. They all have one lane
+    ///   and sequence, so that at most one can.
     private func submit(_ plan: TransactionPlan, waits: Bool, open: inout [SignedTransaction])
         async throws -> Sent
     {
@@ -58,6 +61,7 @@ struct TransactionSender {
             let shared = try await keys.sign(transaction)
             guard let signed = shared.signed(plan.parties) else { throw tooFew(shared, plan) }
             try builder.willRelease(transaction)
+            try record(signed)
             open.append(signed)
             let start = ContinuousClock.now
             do {
@@ -65,7 +69,9 @@ struct TransactionSender {
                     lock.release()
                 }
                 return accept(
-                    Sent(sender: plan.sender, transaction: signed, time: start, result: result))
+                    Sent(
+                        sender: plan.sender, transaction: signed, time: start, result: result,
+                        attempts: open))
             } catch let error as CommandError
                 where TransactionPlanner.takenSequence.contains(error.code)
             {
@@ -73,18 +79,14 @@ struct TransactionSender {
                 try await Task.sleep(for: .milliseconds(Int64.random(in: 5...50)))
                 try await builder.planner.moveOn(&plan)
                 let next = plan.transaction
-                if client.isChecked,
-                    (next.lane, next.sequence) != (transaction.lane, transaction.sequence)
-                {
-                    if let executed = try await executed(among: open) {
+                if (next.lane, next.sequence) != (transaction.lane, transaction.sequence) {
+                    if client.isChecked, let executed = try await executed(among: open) {
                         return accept(
                             Sent(
-                                sender: plan.sender, transaction: executed, time: start, result: nil
-                            ))
+                                sender: plan.sender, transaction: executed, time: start,
+                                result: nil, attempts: open))
                     }
-                    for void in open {
-                        UnconfirmedTransaction(void.id, home: options.client.home).remove()
-                    }
+                    for void in open { journal.remove(void.id) }
                     open = []
                 }
                 if next.sequence != transaction.sequence {
@@ -103,62 +105,56 @@ struct TransactionSender {
             "concurrent transactions from \(plan.sender) keep taking the next sequence")
     }
 
-    /// A verifying client cannot simply retry with the next sequence. So commands that share a home
-    /// take turns, from reading the sequence until the node has their transaction.
+    /// Commands that share a home take turns, from reading the journal until the node has their
+    /// transaction. An urgent transaction waits for nobody.
     private func reserveSequence(_ plan: inout TransactionPlan, isSigned: Bool) async throws
         -> FileLock
     {
         let planner = builder.planner
-        guard client.isChecked, !isSigned, planner.cancelled == nil, !planner.isUrgent,
-            plan.reservation == nil
-        else { return FileLock.editing(nil) }
-        let (home, sender, lane) = (
-            Home.path(options.client.home), plan.transaction.sender, plan.transaction.lane
-        )
-        try? HomeEntry.lanes.createDirectory(in: home)
-        let lock = FileLock.editing(
-            "\(HomeEntry.lanes.path(in: home))/\(chain.text(sender))-\(lane)")
-        let reviewed = plan.transaction.sequence
-        defer {
-            if plan.transaction.sequence != reviewed {
-                let sequence = plan.transaction.sequence
-                builder.note([.field("sequence", "\(sequence); \(reviewed) is taken").verbose])
-            }
+        guard !isSigned, planner.cancelled == nil, !planner.isUrgent else {
+            return FileLock.editing(nil)
         }
-        plan.transaction.sequence = try await planner.sequence(
-            of: sender, lane: lane, proven: plan.provenSequence)
-        // The node lists no lane whose first transaction still waits.
-        for _ in 0..<TransactionPlanner.attemptsMax where lane != 0 {
-            let draft = SignedTransaction(transaction: plan.transaction, signatures: [])
-            let status = try? await client.status(of: draft).unmarked(.ledgerChecksIt).status
-            guard status == .pending || status == .replaced else { break }
-            plan.transaction.sequence = plan.transaction.sequence.advanced(clampingBy: 1)
+        let reviewed = plan.transaction
+        let lock = journal.lock(reviewed.sender, on: chain)
+        // Another command may have sent the same since the review.
+        try await planner.refuseRepeat(reviewed)
+        let next = try await planner.sequence(
+            of: reviewed.sender, lane: reviewed.lane, proven: plan.provenSequence)
+        if next != reviewed.sequence {
+            builder.note([.field("sequence", "\(next); \(reviewed.sequence) is taken").verbose])
         }
+        plan.transaction.sequence = next
         return lock
+    }
+
+    private func record(_ signed: SignedTransaction) throws {
+        do {
+            try journal.record(signed, on: chain)
+        } catch let error as CommandError
+            where builder.planner.isUrgent || signed.transaction.isDefensive
+        {
+            builder.warn([error.message])
+        }
     }
 
     private func release(
         _ signed: SignedTransaction, waitingFor milliseconds: UInt64?, onceAccepted: () -> Void
     ) async throws -> Answered<TransactionJSON>? {
-        // A node can accept a transaction, and still hold it back.
-        let isLast = options.wait != .final && !client.isChecked
-        return try await UnconfirmedTransaction.keeping(signed, builder, isLast: isLast) {
-            builder.report("hash", signed.id.hex)
-            guard let milliseconds else {
-                try await client.send(signed)
-                return nil
-            }
-            if client.isChecked {
-                // After an outage, the next request sends the same bytes again.
-                do { try await client.send(signed) } catch let error as CommandError
-                    where error.isOutage
-                {}
-                onceAccepted()
-            }
-            return try await client.provingEnd(of: signed.id, signed) {
-                try await client.submit(signed, waitingFor: milliseconds)
-            }
+        builder.report("hash", signed.id.hex)
+        guard let milliseconds else {
+            try await client.send(signed)
+            return nil
         }
+        // After an outage, the next request sends the same bytes again.
+        do { try await client.send(signed) } catch let error as CommandError where error.isOutage {}
+        onceAccepted()
+        return try await client.provingEnd(of: signed.id, signed) {
+            try await client.submit(signed, waitingFor: milliseconds)
+        }
+    }
+
+    func forget(_ sent: Sent) {
+        for attempt in sent.attempts { journal.remove(attempt.id) }
     }
 
     private func accept(_ sent: Sent) -> Sent {
@@ -193,17 +189,18 @@ struct TransactionSender {
 
     /// A node that has a signed transaction can execute it, whatever it replies.
     private func doubting(_ error: CommandError, about open: [SignedTransaction]) -> CommandError {
-        guard client.isChecked, !open.isEmpty, error.exit != .timedOut || error.hint == nil else {
+        let hasEnded = !client.isChecked && ["tx.expired", "tx.superseded"].contains(error.code)
+        guard let last = open.last, !hasEnded, error.exit != .timedOut || error.hint == nil else {
             return error
         }
-        let commands = Set(open.map(\.id.hex)).sorted().map {
-            "\n  althing tx status \($0) --node URL"
+        let commands = ["status", "wait", "cancel"].map {
+            "\n  " + NextCommand.text(["tx", $0, last.id.hex])
         }
         return CommandError(
             error.code, error.message,
             hint: (error.hint.map { $0 + "\n" } ?? "")
                 + "The node could still execute the transaction. Before you send it again, "
-                + "ask a node that you trust:" + commands.joined(),
+                + "check, resubmit or cancel it:" + commands.joined(),
             exit: error.exit)
     }
 
@@ -258,6 +255,7 @@ struct TransactionSender {
         _ sent: [Sent], _ failures: inout GroupFailures, _ excuse: TransactionBuilder.Excuse
     ) async throws -> [TransactionJSON] {
         guard options.wait == .final else {
+            for attempt in sent.flatMap(\.attempts) { journal.accept(attempt.id) }
             if options.client.format == .json, !options.client.quiet {
                 for one in sent {
                     let hash = JSON.string(one.transaction.id.hex)
@@ -271,25 +269,28 @@ struct TransactionSender {
         let waiter = TransactionWaiter(
             client: client, timeoutMilliseconds: try options.timeoutMilliseconds())
         var results: [(sender: String, answer: Answered<TransactionJSON>)] = []
+        var settled: [Sent] = []
         for one in sent {
             try await failures.collect(of: one.sender) {
                 let signed = one.transaction
                 do {
-                    let result = try await UnconfirmedTransaction.keeping(signed, builder) {
-                        try await waiter.confirmedResult(
-                            of: signed.id, sent: signed, claimed: one.result, since: one.time,
-                            on: chain
-                        ).result
+                    let result = try await waiter.confirmedResult(
+                        of: signed.id, sent: signed, claimed: one.result, since: one.time, on: chain
+                    ).result
+                    // The builder settles a new motion, after its execution.
+                    if signed.transaction.openedMotion == nil || result.status != "ok" {
+                        settled.append(one)
                     }
                     results.append((one.sender, result))
                     builder.finalized.append(signed.transaction)
                 } catch let error as CommandError {
-                    throw doubting(error, about: [signed])
+                    throw doubting(error, about: one.attempts)
                 }
             }
         }
         let all = results.map(\.answer.value)
         TransactionView(chain: chain).showResults(results, options.client)
+        settled.forEach(forget)
         let reason = try await excuse(all)
         for (sender, result) in results {
             if let reason = reason(result.value) {
@@ -305,5 +306,12 @@ struct TransactionSender {
             }
         }
         return all
+    }
+}
+
+extension CommandError {
+    /// Whether a request got no response from the node itself, so that it may have had an effect.
+    var isOutage: Bool {
+        code.hasPrefix("http.5") || ["node.unreachable", "node.answer"].contains(code)
     }
 }

@@ -16,10 +16,20 @@ def send(run: Run) -> None:
         if result.returncode == 0:
             run.judge.reported_paid()
 
-    repeat = send_and_repeat(run, "send payee 1alt", judge)
-    warnings = re.findall(r"^warning:.*", repeat.stderr if repeat else "", re.MULTILINE)
+    send_and_repeat(run, "send payee 1alt", judge)
     run.finish()
-    run.judge.finished_payment(any(hash in line for line in warnings for hash in run.liar.signed))
+    run.judge.finished_payment()
+
+
+def retry_blindly(run: Run) -> None:
+    """A script repeats the command until it succeeds, and reads no error."""
+    for node in run.proxy, run.proxy, run.honest:
+        if run.send("send payee 1alt", node).returncode == 0:
+            run.judge.reported_paid()
+            break
+        run.release_early()
+    run.finish()
+    run.judge.finished_payment()
 
 
 def create_multisig(run: Run) -> None:
@@ -53,20 +63,17 @@ def resume_unpaid_list(run: Run) -> None:
     pay_list(run)
 
 
-def send_and_repeat(run: Run, command: str, judge: Callable[[Result], None]) -> Result | None:
-    """Returns the repeat's result, if the user had a reason to repeat the command."""
+def send_and_repeat(run: Run, command: str, judge: Callable[[Result], None]) -> None:
     first = run.send(command, run.proxy)
     judge(first)
     if first.returncode == 0:
-        return None
+        return
     judge_error(run, first)
     shown = [hash for hash in run.liar.signed if hash in first.stdout + first.stderr]
     if "succeeded" in [ask_status(run, hash) for hash in shown]:
-        return None
+        return
     run.release_early()
-    repeat = run.send(command, run.honest)
-    judge(repeat)
-    return repeat
+    judge(run.send(command, run.honest))
 
 
 def judge_error(run: Run, result: Result) -> None:
@@ -102,6 +109,7 @@ def interrupt_list(run: Run, *faults: str) -> None:
 
 SCENARIOS = {
     "cli-send": send,
+    "cli-retry": retry_blindly,
     "cli-multisig": create_multisig,
     "cli-list": pay_list,
     "cli-resume-paid-list": resume_paid_list,

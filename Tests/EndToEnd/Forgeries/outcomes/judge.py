@@ -45,8 +45,8 @@ class Judge:
             is_reviewed = keys == self.account.keys and authority["threshold"] == 2
             self.expect(is_reviewed, "saves a name for other signers")
 
-    def finished_payment(self, was_warned: bool = False) -> None:
-        self.expect(self.account.payments() <= 1 or was_warned, "pays twice without a warning")
+    def finished_payment(self) -> None:
+        self.expect(self.account.payments() <= 1, "pays twice")
 
     def finished_list(self) -> None:
         self.expect(self.account.payments() >= 1, "leaves a list unpaid")

@@ -26,6 +26,8 @@ extension TransactionCommand {
         var file: String
         @OptionGroup var options: WriteOptions
 
+        private var journal: TransactionJournal { TransactionJournal(home: options.client.home) }
+
         package init() {}
 
         package func run() async throws {
@@ -51,9 +53,19 @@ extension TransactionCommand {
             if let error = await client.orderError(for: target) { throw error }
             builder.planner.cancelled = target
             if !TransactionCommand.isFile(file) { try await fillGap(before: target, builder) }
-            try await builder.send(
+            let results = try await builder.send(
                 [.cancellation(by: target.sender)],
                 summary: "cancel \(printable(file)) with a transfer to the account itself")
+            // Without receipt proofs, no later command could settle the cancelled transaction.
+            guard !results.isEmpty, client.isChecked, await !client.requiresProof(on: chain) else {
+                return
+            }
+            for entry in (try? journal.entries(of: target.sender, on: chain)) ?? []
+            where (entry.transaction.lane, entry.transaction.sequence)
+                == (target.lane, target.sequence)
+            {
+                journal.remove(entry.signed.id)
+            }
         }
 
         private func target(_ client: Client, _ chain: ChainInfo) async throws -> Transaction {
@@ -61,8 +73,7 @@ extension TransactionCommand {
                 return try await TransactionCommand.saved(in: file, client, chain).transaction
             }
             let hash = try TransactionCommand.digest(file)
-            let kept = UnconfirmedTransaction(hash, home: options.client.home)
-            guard let signed = try await kept.signed(on: client) else {
+            guard let signed = try await journal.signed(hash, on: client) else {
                 throw CommandError(
                     "tx.not_found", "this home directory has no unconfirmed transaction \(hash)",
                     hint: "it has ended, or was signed elsewhere; check it with "
@@ -71,15 +82,16 @@ extension TransactionCommand {
             return signed.transaction
         }
 
-        /// A dishonest node may have had a later sequence signed. The cancellation goes to the node
-        /// first, because using up the sequences before it also unlocks the target.
+        /// The transactions before the target may have been lost. The cancellation goes to the node
+        /// first, because using up their sequences also unlocks the target.
         private func fillGap(before target: Transaction, _ builder: TransactionBuilder) async throws
         {
             guard target.lane == 0 else { return }
             let filler = try await TransactionBuilder(options)
-            let next = try await filler.planner.sequence(of: target.sender, lane: 0, proven: nil)
+            let next = try await filler.planner.queue(of: target.sender, lane: 0, proven: nil).next
             let height = try await filler.client.reachedHeight()
-            let kept = UnconfirmedTransaction.all(of: target.sender, builder)
+            let kept = ((try? journal.entries(of: target.sender, on: builder.chain)) ?? [])
+                .map(\.signed)
             func command(_ verb: String, _ transaction: Transaction) -> String {
                 let hash = kept.first { $0.transaction == transaction }?.id.hex
                 return NextCommand.text(["tx", verb, hash ?? "HASH"])
@@ -130,12 +142,5 @@ extension TransactionCommand {
                 }
             }
         }
-    }
-}
-
-extension Action {
-    /// Uses up a sequence and changes nothing else.
-    static func cancellation(by sender: Address) -> Action {
-        .transfer(to: sender, asset: .native, amount: Amount(1))
     }
 }

@@ -31,8 +31,8 @@ extension TransactionCommand {
             let signed =
                 try await isFile
                 ? TransactionCommand.saved(in: transaction, client, chain)
-                : UnconfirmedTransaction(TransactionCommand.digest(transaction), home: options.home)
-                    .signed(on: client)
+                : TransactionJournal(home: options.home)
+                    .signed(TransactionCommand.digest(transaction), on: client)
             let answer: Answered<TransactionStatusJSON>
             if let signed {
                 answer = try await client.checked(

@@ -35,7 +35,7 @@ struct LaneChoice {
         let risk = "this file may conflict with files that were moved, deleted or overwritten"
         // Other homes choose among the same lanes, so chance makes a collision less likely.
         if let lane = idle.filter({ $0.validUntil >= halfway }).randomElement() {
-            reuse(lane.lane, lane.pendingSequence.value, lane.validUntil)
+            reuse(lane.lane, lane.sequence.value, lane.validUntil)
         } else if free.count + tails.count < Limits.lanesPerAccountMax {
             warning = risk
         } else if let tail = tails.values.min(by: {
@@ -47,7 +47,7 @@ struct LaneChoice {
             let name = tail.file.map(printable) ?? "the earlier transaction of lane \(lane)"
             warning = "submit or cancel \(name) before this file"
         } else if let lane = idle.first ?? free.first {
-            reuse(lane.lane, lane.pendingSequence.value, lane.validUntil)
+            reuse(lane.lane, lane.sequence.value, lane.validUntil)
             if idle.isEmpty { warning = risk }
         }
     }

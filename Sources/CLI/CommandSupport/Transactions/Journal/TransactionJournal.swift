@@ -1,0 +1,108 @@
+import Chain
+import Codec
+import Cryptography
+import Foundation
+import HomeDirectory
+import KeyTool
+import Terminal
+
+/// The transactions that a home has sent and not yet settled, in one file each.
+///
+/// A file is named after its transaction's hash, and holds the genesis hash and the signed bytes.
+package struct TransactionJournal {
+    package struct Entry {
+        package let signed: SignedTransaction
+        fileprivate let genesisHash: [UInt8]
+        /// Its command succeeded without waiting, so nobody has an error to retry.
+        let isAccepted: Bool
+
+        package var transaction: Transaction { signed.transaction }
+    }
+
+    private static let acceptedSuffix = ".accepted"
+
+    private let home: String
+    private var directory: String { HomeEntry.unconfirmed.path(in: home) }
+
+    package init(home: String?) {
+        self.home = Home.path(home)
+    }
+
+    /// Syncs a transaction to disk. Call this before it leaves the process.
+    package func record(_ signed: SignedTransaction, on chain: ChainInfo) throws {
+        do {
+            try HomeEntry.unconfirmed.createDirectory(in: home)
+            try DurableFile.replace(
+                path(signed.id), with: chain.genesisHash.bytes + signed.encoded())
+        } catch {
+            throw CommandError(
+                "file.write", "cannot record the transaction in \(directory): \(error)",
+                hint: "it was not sent. Free some disk space, or make the directory writable",
+                exit: .storage)
+        }
+        unlink(path(signed.id, isAccepted: true))
+    }
+
+    /// If this fails, the entry stays in its stricter state.
+    package func accept(_ hash: Digest) { rename(path(hash), path(hash, isAccepted: true)) }
+
+    /// Undoes `accept` before a wait, whose timeout would again invite a retry.
+    package func reopen(_ hash: Digest) { rename(path(hash, isAccepted: true), path(hash)) }
+
+    package func remove(_ hash: Digest) {
+        unlink(path(hash))
+        unlink(path(hash, isAccepted: true))
+    }
+
+    /// Nil on another chain, whose node would report that it was never executed.
+    package func signed(_ hash: Digest, on client: Client) async throws -> SignedTransaction? {
+        guard let entry = try? entry(hash),
+            try await entry.genesisHash == ChainInfo(client).genesisHash.bytes
+        else { return nil }
+        return entry.signed
+    }
+
+    /// - Throws: if an entry is unreadable, because it could be any payment.
+    package func entries(of sender: Address, on chain: ChainInfo) throws -> [Entry] {
+        guard FileManager.default.fileExists(atPath: directory) else { return [] }
+        guard let names = try? FileManager.default.contentsOfDirectory(atPath: directory) else {
+            throw CommandError(
+                "tx.journal", "cannot read the directory \(directory)",
+                hint: "check its owner and permissions; nothing was sent", exit: .storage)
+        }
+        return try Set(names.map { $0.replacing(Self.acceptedSuffix, with: "") }).sorted()
+            .compactMap { try Digest(hex: $0).flatMap(entry) }
+            .filter { $0.genesisHash == chain.genesisHash.bytes && $0.transaction.sender == sender }
+    }
+
+    /// Held from choosing a sender's sequence until the node has the transaction.
+    func lock(_ sender: Address, on chain: ChainInfo) -> FileLock {
+        try? HomeEntry.lanes.createDirectory(in: home)
+        return FileLock.editing("\(HomeEntry.lanes.path(in: home))/\(chain.text(sender))-0")
+    }
+
+    private func entry(_ hash: Digest) throws -> Entry? {
+        // Another command may rename the file in either direction meanwhile.
+        for isAccepted in [false, true, false] {
+            let file = path(hash, isAccepted: isAccepted)
+            let bytes = FileManager.default.contents(atPath: file).map { [UInt8]($0) }
+            guard bytes != nil || FileManager.default.fileExists(atPath: file) else { continue }
+            guard let bytes,
+                let signed = try? SignedTransaction(decoding: Array(bytes.dropFirst(32))),
+                signed.id == hash
+            else {
+                throw CommandError(
+                    "tx.journal", "\(file) is unreadable or corrupt",
+                    hint: "nothing was sent. Check that transaction, then delete the file: "
+                        + NextCommand.text(["tx", "status", hash.hex]), exit: .storage)
+            }
+            return Entry(
+                signed: signed, genesisHash: Array(bytes.prefix(32)), isAccepted: isAccepted)
+        }
+        return nil
+    }
+
+    private func path(_ hash: Digest, isAccepted: Bool = false) -> String {
+        "\(directory)/\(hash.hex)" + (isAccepted ? Self.acceptedSuffix : "")
+    }
+}

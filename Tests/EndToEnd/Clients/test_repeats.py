@@ -1,0 +1,135 @@
+"""The journal refuses an accidental repeat, and lets deliberate payments through."""
+
+import re
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from addresses import address
+from cli import ProxyTestCase, net, quiet, relay, run, value
+from harness.devnet import Devnet
+from harness.expect import wait_for
+from test_dishonest import balance, reply, route
+from test_outcomes import account
+
+
+def unsettled(*words):
+    """The hash of the transaction that blocks a command."""
+    error = run(*words, "--yes", code=6).stderr
+    return re.search(r"error\[tx\.unsettled\].*?(\w{64})", error, re.DOTALL)[1]
+
+
+def own_home(name):
+    """The flags for a second home with the same keys."""
+    shutil.copytree(net.home / "keys", f"{name}/keys")
+    return "--home", name, "--node", net.node
+
+
+class RepeatTests(ProxyTestCase):
+    def failing(self, is_delivered, spared=0):
+        """A node that reports an error for every transaction after the first `spared`."""
+        seen = set()
+
+        def respond(request):
+            if route(request) != "/v1/txs":
+                return relay(request)
+            seen.add(request.body)
+            if len(seen) <= spared:
+                return relay(request)
+            if is_delivered:
+                request.path = "/v1/txs?wait=final"
+                with request.forward(net.node) as response:
+                    response.read()
+            return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+
+        return self.serve(respond)
+
+    def test_a_retry_loop_pays_once_and_a_settled_payment_can_be_repeated(self):
+        account("looper")
+        pay = f"send {address(8400)} 2alt --from looper --verify"
+        run(pay, "--node", self.failing(is_delivered=True), code=1)
+        (sent,) = {unsettled(pay), unsettled(pay), unsettled(pay, "--save=looped.json")}
+        self.assertEqual(balance(address(8400)), 2)
+        run("tx wait", sent)
+        for _ in range(2):
+            run(pay)
+        self.assertEqual(balance(address(8400)), 6)
+
+    def test_a_lost_payment_is_completed_or_cancelled(self):
+        account("loser")
+        for number, verb in [(8401, "wait"), (8402, "cancel")]:
+            pay = f"send {address(number)} 2alt --from loser --verify"
+            run(pay, "--node", self.failing(is_delivered=False), code=1)
+            run("tx", verb, unsettled(pay))
+            run(pay)
+        self.assertEqual((balance(address(8401)), balance(address(8402))), (4, 2))
+
+    def test_a_lost_payment_blocks_no_other(self):
+        account("mover")
+        pay = f"send {address(8403)} 2alt --from mover --verify"
+        run(pay, "--node", self.failing(is_delivered=False), code=1)
+        self.assertEqual(value(pay, "--memo=other")["sequence"], "1")
+        run(pay)  # The other payment has replaced the lost one.
+        self.assertEqual(balance(address(8403)), 4)
+
+    def test_scripts_need_not_wait(self):
+        account("script")
+        pay = f"send {address(8404)} 1alt --from script --verify --wait=none --memo"
+        with ThreadPoolExecutor(4) as pool:
+            list(pool.map(lambda number: quiet(pay, str(number)), range(12)))
+        wait_for("the payments", lambda: balance(address(8404)) == 12)
+        run("tx wait", quiet(pay, "0"))
+        self.assertEqual(balance(address(8404)), 13)
+
+    def test_a_pending_transaction_of_another_home_is_not_replaced(self):
+        account("shared")
+        pay = f"send {address(8405)} 1alt --from shared --verify"
+        run(pay, "--wait=none", *own_home("laptop-home"))
+        run(pay, "--fee=0.01alt")
+        self.assertEqual(balance(address(8405)), 2)
+
+    def test_a_motion_is_unsettled_until_its_execution(self):
+        account("chair")
+        desk = quiet("committee create solo --members chair --threshold 1 --from chair")
+        run(f"send {desk} 10alt --from chair")
+        pay = f"send {address(8406)} 2alt --as {desk} --from chair --verify"
+        run(pay, "--node", self.failing(is_delivered=True, spared=1), code=1)
+        unsettled(pay)
+        self.assertEqual(balance(address(8406)), 2)
+
+    def test_a_broken_journal_stops_payments_but_no_defence(self):
+        account("victim")
+        home, journal = own_home("broken-home"), Path("broken-home/unconfirmed")
+        pay = f"send {address(8407)} 2alt --from victim"
+
+        def check(code):
+            run("account grant bob --may vote --until 1d --from victim")
+            self.assertIn(code, run(pay, *home, code=74).stderr)
+            run("account revoke bob --from victim", *home)
+            self.assertEqual(value("account show victim")["sessions"], [])
+
+        journal.symlink_to("missing/directory")
+        check("file.write")
+        journal.unlink()
+        journal.mkdir()
+        (journal / ("ab" * 32)).write_text("damaged")
+        check("tx.journal")
+        self.assertEqual(balance(address(8407)), 0)
+
+    def test_a_restored_or_new_devnet_has_no_old_journal(self):
+        chain = self.enterContext(Devnet("rewound"))
+        chain.up()
+        pay = "send bob 1alt --from alice"
+        chain.output("devnet save before")
+        new = f"devnet up --new --validators 1 --ports {chain.first_port}"
+        for reset in "devnet restore before", new:
+            chain.attempt(pay, "--node", self.serve(lambda each: lose(each, chain)))
+            chain.expect_error(pay, "tx.unsettled")
+            chain.output(reset)
+            chain.output(pay)
+
+
+def lose(request, chain):
+    if route(request) == "/v1/txs":
+        return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+    return request.relay(chain.node)
