@@ -80,6 +80,26 @@ import Testing
         #expect(node.requests.count { $0 == "GET /v1/epochs/0/proof" } == 1)
     }
 
+    @Test func `a slower command undoes neither a later pin nor a change of chain`() async throws {
+        let vectors = try Vectors.read()
+        let home = try ScratchFolder()
+        defer { withExtendedLifetime(home) {} }
+        let pins = PinnedChains(home: home.path)
+        var genesis = try Genesis(decoding: vectors.genesis.bytes)
+        let slower = try LightClient(genesis)
+        _ = try await Self.ask(Self.node(vectors, proofs: [vectors.valid[0]]), home: home)
+        let later = try pins.all()
+        try #require(later.contains { $0.height > slower.height })
+        try pins.advance(to: slower, since: [slower.genesisHash])
+        #expect(try pins.all() == later)
+
+        genesis.time = genesis.time.advanced(by: 1)
+        let followed = try LightClient(genesis)
+        try pins.replace(with: followed)
+        try pins.advance(to: later[0], since: [slower.genesisHash])
+        #expect(try pins.all().map(\.genesisHash) == [followed.genesisHash])
+    }
+
     @Test func `an invalid proof is refused`() async throws {
         let vectors = try Vectors.read()
         #expect(vectors.wrong.count > 10)

@@ -17,9 +17,12 @@ struct FollowedChain {
     private(set) var isTrustedOnFirstUse = false
     /// Nil until a time check needs it.
     private var isDevnet: Bool?
+    /// The pinned genesis hashes at the start; nil if the user's checkpoint replaces the pin.
+    private var earlier: [Digest]?
 
     private init(_ client: LightClient, _ pins: PinnedChains) {
         (self.client, self.pins, pinnedHeight) = (client, pins, client.height)
+        earlier = ((try? pins.all()) ?? []).map(\.genesisHash)
     }
 
     /// - Parameters:
@@ -36,7 +39,9 @@ struct FollowedChain {
             guard client.genesisHash == hash else {
                 throw LightClientError.otherCheckpoint(found: checkpoint.hash)
             }
-            return FollowedChain(client, pins)
+            var chain = FollowedChain(client, pins)
+            chain.earlier = nil
+            return chain
         }
         guard var chain = known else {
             let genesis = try await node.genesis(hash, home: home)
@@ -152,5 +157,8 @@ struct FollowedChain {
     }
 
     /// Moves the home's pin to the newest verified block.
-    func pin() throws { try pins.save(client) }
+    func pin() throws {
+        guard let earlier else { return try pins.save(client) }
+        try pins.advance(to: client, since: earlier)
+    }
 }

@@ -52,6 +52,19 @@ struct PinnedChains {
         try write(client.encoded(), to: "\(directory)/\(client.chainID)")
     }
 
+    /// Like `save`, unless another command has meanwhile pinned a later block or another chain.
+    ///
+    /// - Parameter earlier: the pinned genesis hashes when this command started.
+    func advance(to client: LightClient, since earlier: [Digest]) throws {
+        let pinned = try all()
+        if let same = pinned.first(where: { $0.genesisHash == client.genesisHash }) {
+            guard same.height <= client.height else { return }
+        } else {
+            guard pinned.map(\.genesisHash) == earlier else { return }
+        }
+        try save(client)
+    }
+
     /// Makes this the only pinned chain.
     func replace(with client: LightClient) throws {
         try save(client)
