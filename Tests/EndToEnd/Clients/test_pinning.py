@@ -100,6 +100,9 @@ class Mainnet(unittest.TestCase):
         for command in show, "send v1 1alt --from alice --yes":
             chain.expect_error(command, "light.expired")
         chain.output("account revoke --all --from alice --yes")
+        saved = chain.directory / "stop.json"
+        chain.output(f"account stop --from alice --yes --save {saved}")
+        chain.output(f"tx submit {saved}")
         self.assertEqual(pin.read_bytes(), stored)
         checkpoint = node.wait("a checkpoint", lambda: node.status()["checkpoint"])
         chain.output(f"{show} --checkpoint {checkpoint}")

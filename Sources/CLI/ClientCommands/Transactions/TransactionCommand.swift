@@ -133,10 +133,10 @@ package struct TransactionCommand: Decodable {
                         exit: .usage)
                 }
             }
-            let client = try options.client()
-            let journal = TransactionJournal(home: options.home)
             // Stopping a thief needs neither a journal nor a fresh block.
             let isDefensive = all.allSatisfy(\.transaction.isDefensive)
+            let client = try options.client(needsFreshBlock: !isDefensive)
+            let journal = TransactionJournal(home: options.home)
             let chain = isDefensive ? nil : try await ChainInfo(client)
             for signed in all {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
@@ -196,7 +196,8 @@ package struct TransactionCommand: Decodable {
                 return Submit.transactions(in: bytes)
             }
             try shared.checkIsWhole(file)
-            let (client, chain) = try await options.connect()
+            let (client, chain) = try await options.connect(
+                needsFreshBlock: !shared.transaction.isDefensive)
             let parties = try await shared.parties(client, chain)
             let trial = try await client.simulate(shared.transaction).unmarked(.ledgerChecksIt)
             guard let signed = shared.signed(parties) else {
