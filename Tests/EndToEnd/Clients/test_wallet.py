@@ -85,7 +85,6 @@ class WalletTests(unittest.TestCase):
         code = quiet("contract", "build", "vault")
         self.assertIn("SDK differs", run("contract", "verify", code, "vault").stderr)
 
-    # Remedy for ALT-41.
     @long
     def test_verifying_an_older_contract_reports_a_padded_key(self):
         quiet("contract", "new", "padded")

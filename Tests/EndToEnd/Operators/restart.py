@@ -101,7 +101,6 @@ def statement(cluster, account):
     return list(csv.DictReader(io.StringIO(cluster.output(f"account history {account} --csv -"))))
 
 
-# Remedy for ALT-28.
 @trial(gate=True)
 def go_back_with_amendments(cluster):
     node, *_ = cluster.found(SOLE, kind="rehearsal", settings={"disk.keep": "archive"})
