@@ -5,7 +5,7 @@ import { module, responses } from '../support/app.mjs';
 const { addressText } = await module('client/address');
 const { client } = await module('model/node');
 const { bytesOf } = await module('client/wire');
-const { broadcast, claimedOutcome, outcomeOfHash } = client.transactions;
+const { broadcast, claimedOutcome } = client.transactions;
 
 const sender = addressText(new Uint8Array(32), 'alth');
 const transfer = { type: 'transfer', to: sender, asset: 0, amount: 5 };
@@ -34,10 +34,8 @@ async function afterRejection(context, code, isFirst) {
 for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown']) {
   test(`the node reports ${state} without a proof`, async (context) => {
     responses['txs/status'] = { status: state, hash: 'aa', unused: false, detail: 'Why.' };
-    responses['txs/bb/status'] = responses['txs/status'];
     const expected = { state, hash: 'aa', detail: 'Why.' };
     assert.deepEqual(await claimedOutcome(file), expected);
-    assert.deepEqual(await outcomeOfHash('bb'), expected);
     responses['txs/aa'] = { hash: 'aa', code: state };
     const unknown = { state: 'unknown', ...(state === 'unknown' && { detail: 'Why.' }) };
     const shown = state === 'pending' ? expected : unknown;

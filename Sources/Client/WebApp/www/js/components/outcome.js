@@ -91,6 +91,19 @@ export function outcomeNotice({ state, hash, detail, isVerified }) {
 }
 
 /**
+ * A receipt proves that a transaction failed, but not the node's explanation.
+ * @param {Fields} result
+ */
+export const failureReason = ({ error, hint, code }) =>
+  error && [
+    paragraph([
+      sure(null, 'The node’s reason'),
+      `: “${localized(`${error} ${withoutCommands(hint)}`.trim())}”`,
+    ]),
+    small(code),
+  ];
+
+/**
  * Nodes keep statements across a restart, but not transactions.
  * @param {string} account
  */

@@ -1,52 +1,75 @@
-// One transaction: what was asked for, and what became of it.
+// One transaction. Its content and result come from its receipt's proof. Without a proof, the page
+// shows no result.
 
+import { apiForm, fromHex } from '../client/index.js';
 import { date } from '../model/text/format.js';
 import { client, get } from '../model/node.js';
-import { chain } from '../model/session.js';
+import { canVerify, chain } from '../model/session.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html } from '../components/dom.js';
-import { outcomeNotice, states } from '../components/outcome.js';
-import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, trouble,
-  userText, who } from '../components/parts.js';
+import { failureReason, outcomeNotice, states } from '../components/outcome.js';
+import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, userText,
+  who } from '../components/parts.js';
 import { eventText } from '../components/say.js';
+import { markedOnce, sure } from '../components/verification.js';
 
 export const title = () => 'Transaction';
 
+/** @param {Record<string, any>} problem */
+function ignoreMissing(problem) {
+  if (![404, 410].includes(problem.status)) throw problem;
+}
+
 export async function load({ id, data }) {
-  if (data?.height) return data;
-  try {
-    return await get(`txs/${id}`);
-  } catch (problem) {
-    if (![404, 410].includes(problem.status)) throw problem;
-    const { hash, ...outcome } = await client.transactions.outcomeOfHash(id);
-    return { outcome: { ...outcome, hash: hash === id ? null : hash } };
-  }
+  if (data?.receipt && data.reported) return data;
+  const hash = id.toLowerCase();
+  const reported = await get(`txs/${hash}`).catch(ignoreMissing);
+  const receipt = canVerify() ? await client.transactions.receiptOf(hash) : undefined;
+  return { reported, receipt };
 }
 
 /** An action as it was sent, field by field. */
 const plain = ({ type, ...fields }) => html`<b>${type}</b> ${mono(JSON.stringify(fields))}`;
 
-export function view({ id, data: transaction }) {
-  if (transaction.outcome) {
-    return column(heading('Transaction', mono(id)), outcomeNotice(transaction.outcome));
-  }
-  const { hash, status, height, sender, feePayer, fee, maxFee, memoText, actions, events, error,
-    hint, code, expiresAtMs, rightsVersion } = transaction;
-  const [tone, name, text] = states[status === 'ok' ? 'succeeded' : status];
-  return html`${heading(html`<span class="${tone || 'good'}">${icon(name)}</span> ${text}`,
-    html`Sent by ${who(sender)}.`)}
-    ${error && trouble({ message: error, hint, code })}
-    ${terms([
-    height && ['Block', link(`blocks/${height}`, height)],
-    events.length && ['Events', paragraphs(withoutStreamTransfers(events).map(eventText))],
-    ['Fee', fee ? chain.exact(fee) : html`${chain.exact(maxFee)} at most`],
+/** @param {{type: string}[]} [events] no proof covers the node's description of them */
+const eventsRow = (events) => events?.length > 0 && [sure(null, 'Events'),
+  paragraphs(withoutStreamTransfers(events).map(eventText))];
+
+/** @type {(hash: string, transaction: Record<string, any>, rows: unknown[]) => unknown} */
+function details(hash, { feePayer, memoText, actions, expiresAtMs, rightsVersion }, rows) {
+  return [terms([
+    ...rows,
     feePayer && ['Fee payer',
       actions[0]?.type === 'acceptInvitation' ? 'The invitation' : who(feePayer)],
     expiresAtMs != null && ['Expiry', date(expiresAtMs)],
     rightsVersion != null && ['Rights version', String(rightsVersion)],
     memoText && ['Public note', userText(memoText)],
     ['Hash', mono(hash)],
-  ])}
-    ${folded('Raw actions', listed('stack raw', actions, plain))}
-    ${terminal(`tx show ${hash}`)}`;
+  ]), folded('Raw actions', listed('stack raw', actions, plain)), terminal(`tx show ${hash}`)];
+}
+
+/** @type {(hash: string, reported?: Record<string, any>) => unknown} */
+function unprovenView(hash, reported) {
+  const notice = outcomeNotice({ state: reported?.status === 'pending' ? 'pending' : 'unknown' });
+  if (!reported) return column(heading('Transaction', mono(hash)), notice);
+  return [heading('Transaction'), notice, markedOnce('everything below', () =>
+    details(hash, reported, [[sure(null, 'Sender'), who(reported.sender)],
+      eventsRow(reported.events), ['Fee', [chain.exact(reported.maxFee), ' at most']]]))];
+}
+
+export function view({ id, data: { reported, receipt } }) {
+  if (!receipt) return unprovenView(id, reported);
+  const { transaction, isOK, height, fee } = receipt;
+  const [tone, name, text] = states[isOK ? 'succeeded' : 'failed'];
+  // A report that contradicts the proof describes something that did not happen.
+  const report = reported?.status === (isOK ? 'ok' : 'failed') ? reported : {};
+  const content = { ...transaction, actions: apiForm(transaction.actions, chain),
+    memoText: new TextDecoder().decode(fromHex(transaction.memo)) };
+  return [heading(html`<span class="${tone || 'good'}">${icon(name)}</span> ${text}`,
+    html`Sent by ${who(transaction.sender)}.`), !isOK && failureReason(report),
+  details(id, content, [
+    ['Block', link(`blocks/${height}`, height)],
+    isOK && eventsRow(report.events),
+    ['Fee', isOK ? chain.exact(fee) : [chain.exact(transaction.maxFee), ' at most']],
+  ])];
 }

@@ -70,6 +70,15 @@ async function provenReceipt({ chain, light, node }, hash) {
   return { transaction, isOK, height, fee, ...ids, hex, isTrusted: isTrusted(known) };
 }
 
+/**
+ * @type {(client: Client, hash: string) => Promise<Receipt | undefined>} undefined without a proof
+ * @throws only if the node is unreachable or busy
+ */
+export async function receiptOf(client, hash) {
+  const receipt = await provenReceipt(client, hash).catch(unproven);
+  return receipt?.isTrusted ? receipt : undefined;
+}
+
 /** @type {(one: Fields, other: Fields) => boolean} */
 const isCopy = (one, other) => isEqual(wire.bytesOf(one), wire.bytesOf(other));
 
@@ -241,8 +250,8 @@ async function createdIDs({ sender, actions }, receipt) {
  * @type {(client: Client, hash: string, funder: string, key: string) => Promise<boolean>}
  */
 export async function isCancelledBy(client, hash, funder, key) {
-  const receipt = await provenReceipt(client, hash).catch(unproven);
-  if (!receipt?.isOK || !receipt.isTrusted) return false;
+  const receipt = await receiptOf(client, hash);
+  if (!receipt?.isOK) return false;
   if (receipt.transaction.actions.some(({ type }) => type !== 'cancelInvitation')) return false;
   return eventID(receipt.hex, eventTags.invitationReturned, digits(funder) + key) !== undefined;
 }

@@ -21,10 +21,6 @@ function fromResponse(response) {
   return { state, hash: textOf(hash), detail: textOf(detail) };
 }
 
-/** @type {(client: Client, hash: string) => Promise<Outcome>} */
-export const outcomeOfHash = ({ node }, hash) =>
-  node.get(`txs/${hash}/status`).then(fromResponse, () => UNKNOWN);
-
 /**
  * Covers copies with other signatures, too.
  * @type {(client: Client, transaction: Transaction, signed?: Uint8Array) => Promise<Outcome>}

@@ -7,11 +7,11 @@ import { broadcast } from './broadcast.js';
 import { reserveLane } from './lanes.js';
 import { plan } from './plan.js';
 
-export { checkedOutcome, isCancelledBy, sequenceAtRestart } from '../light/receipts.js';
+export { checkedOutcome, isCancelledBy, receiptOf, sequenceAtRestart } from '../light/receipts.js';
 export { broadcast, outcomeOf, resultOfHash } from './broadcast.js';
 export { simulate } from './gas.js';
 export { reserveLane, unusedLane } from './lanes.js';
-export { claimedOutcome, outcomeOfHash } from './outcome.js';
+export { claimedOutcome } from './outcome.js';
 export { blockTime, plan, setsOf, signingTime } from './plan.js';
 
 /** @import {Client} from '../client.js' */
