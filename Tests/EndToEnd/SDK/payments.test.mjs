@@ -87,6 +87,16 @@ test('no rejection is final, because the node keeps the bytes', async () => {
   assert.equal((await fails(code, pay)).signed, mock.sent[0]);
 });
 
+test('a node’s sentences never replace the SDK’s advice', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const lie = { code: 'fee.too_low', detail: 'It was dropped.', hint: 'Pay again.' };
+  mock.replies.txs = (response) => response.writeHead(422).end(JSON.stringify(lie));
+  const { message, hint, signed } = await fails(lie.code, () => wallet.transfer(v1.address, 1));
+  mock.edits['txs/status'] = set({ status: 'pending', unused: false, detail: lie.hint });
+  for (const text of [message, hint, (await own.transactionStatus(signed)).detail])
+    assert.ok(text.includes('do not create a new one') && !text.includes(lie.hint), text);
+});
+
 test('a rejected resubmission of an executed transaction returns its receipt', async () => {
   const { mock, wallet } = await behindMock();
   mock.edits.txs = (_, response) => {
@@ -210,7 +220,7 @@ test('a proof that is late still counts, also after lost submissions', async () 
   assert.equal((await wallet.transfer(v1.address, 1)).code, 'ok');
 });
 
-test('from version 5, a used sequence does not replace a result’s proof', async () => {
+test('a used sequence does not replace a result’s proof', async () => {
   const { mock, wallet } = await behindMock();
   mock.edits.txs = ({ hash }) => {
     mock.replies[`txs/${hash}/proof`] = reject('not_found');
@@ -218,14 +228,13 @@ test('from version 5, a used sequence does not replace a result’s proof', asyn
   await fails('wallet.outcome_unknown', () => wallet.transfer(v1.address, 1));
 });
 
-test('before version 5, a result without its proof needs a used sequence', async () => {
+test('a result needs its proof before version 5 too', async () => {
   const mock = await mockNode(dev);
   const wallet = await (await open(mock)).wallet(await dev.cli('keys export alice'));
+  assert.equal((await wallet.transfer(wallet.address, 1)).code, 'ok');
   mock.edits.txs = ({ hash }) => {
     mock.replies[`txs/${hash}/proof`] = reject('not_found');
   };
-  assert.equal((await wallet.transfer(wallet.address, 1)).code, 'ok');
-  invent(mock, 'ok');
   await fails('wallet.outcome_unknown', () => wallet.transfer(wallet.address, 1));
 });
 

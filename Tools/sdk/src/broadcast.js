@@ -34,7 +34,7 @@ import {
 const TIMEOUT_MS = 120_000;
 /** A signature list of this length or more names the kind of each key. */
 const KINDED_SIGNATURES = 64;
-const UNPROVEN = 'The node gives no proof of the outcome.';
+const UNPROVEN = 'The node gives no proof of the outcome, so it may have been executed.';
 const OPEN = 'It may still be executed. Broadcast it again; do not create a new one.';
 
 /** @type {(bytes: Uint8Array) => Promise<Sent>} */
@@ -68,15 +68,15 @@ async function readSigned({ chain, ancestry }, signed) {
 
 /** @type {(outcome: Outcome | undefined, predatesRestart: boolean) => SDK.TransactionStatus} */
 function statusOf(outcome, predatesRestart) {
-  const { state = 'unsent', hash = null, detail, isVerified: verified = false } = outcome ?? {};
+  const { state = 'unsent', hash = null, isVerified: verified = false } = outcome ?? {};
   if (state === 'unsent' || state === 'queued' || state === 'pending')
-    return { status: 'pending', hash: null, detail: detail ?? OPEN, verified };
-  if (outcome?.isVerified === false)
-    return { status: 'unknown', hash: null, detail: LAPSED, verified };
+    return { status: 'pending', hash: null, detail: OPEN, verified };
+  if (outcome?.hasLapsed) return { status: 'unknown', hash: null, detail: LAPSED, verified };
   const effect = verified ? 'a proof shows that it has no effect' : 'may have been executed';
+  const current = verified ? `A proof shows the status “${state}”.` : UNPROVEN;
   const text = predatesRestart
     ? `The transaction predates a chain restart, and ${effect}.`
-    : (detail ?? (verified ? `A proof shows the status “${state}”.` : UNPROVEN));
+    : current;
   return { status: state, hash, detail: text, verified };
 }
 
@@ -101,10 +101,14 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
     const message = `The outcome of ${sent.hash} is unknown. Broadcast \`signed\` again.`;
     throw new AlthingError('wallet.unconfirmed', message, { cause, ...sent });
   }
+  if (outcome?.hasLapsed) throw new AlthingError('trust.expired', LAPSED, sent);
   const predatesRestart = code === 'client.restarted';
   const { status, hash, detail, verified } = statusOf(outcome, predatesRestart);
-  // Nothing with this sequence is in the mempool, so the node's reason stands.
-  if (isFirst || status === 'pending') throw Object.assign(cause, sent);
+  // The node's code stands, but not its advice: it may have kept the transaction.
+  if (isFirst || status === 'pending') {
+    const message = `The transaction is not confirmed. ${OPEN} Reported reason: “${cause.message}”`;
+    throw Object.assign(cause, sent, { message, hint: OPEN });
+  }
   const fields = predatesRestart ? {} : { cause };
   if (verified && status === 'expired') throw new AlthingError('wallet.expired', detail, fields);
   if (verified) throw new AlthingError('wallet.replaced', detail, { ...fields, replacedBy: hash });
@@ -120,8 +124,7 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
  * @type {(verifier: Verifier, transaction: Transaction, result: Result, sent: Sent) =>
  *   Promise<SDK.Receipt>}
  */
-export async function receiptOf({ chain }, transaction, { receipt, ...result }, sent) {
-  if (receipt && !receipt.isTrusted) throw new AlthingError('trust.expired', LAPSED, sent);
+export async function receiptOf({ chain }, transaction, { receipt: _, ...result }, sent) {
   const { code, error, hint } = Object(result);
   const reason = isNodeCode(code) ? code : 'tx.failed';
   if (code !== 'ok') throw new AlthingError(reason, error, { hint, receipt: result, ...sent });

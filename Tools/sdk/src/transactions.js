@@ -13,7 +13,15 @@ import {
   toHex,
   utf8,
 } from './client/index.js';
-import { AlthingError, checkOptions, ensure, isNodeCode, rethrow, unsigned } from './errors.js';
+import {
+  AlthingError,
+  LAPSED,
+  checkOptions,
+  ensure,
+  isNodeCode,
+  rethrow,
+  unsigned,
+} from './errors.js';
 import { readAccount } from './reads.js';
 
 /** @import * as SDK from './types.js' */
@@ -116,6 +124,7 @@ export function rethrowFromPlan(error) {
   const { code, message } = Object(error);
   ensure(code !== 'client.cannot_sign', message, 'wallet.cannot_sign');
   ensure(code !== 'client.unverified', message, 'proof.invalid');
+  ensure(code !== 'client.trust_expired', LAPSED, 'trust.expired');
   ensure(code !== 'client.stale', message, 'proof.stale');
   rethrow(error);
 }

@@ -262,8 +262,8 @@ export interface UnsignedTransaction {
 }
 
 /**
- * Returned only with a proof of its success, height and fee, except by a node without receipt proofs
- * before protocol version 5. Its other fields, including `events`, are **unverified**.
+ * Returned only with a proof of its success, height and fee. Its other fields, including `events`,
+ * are **unverified**.
  */
 export type Receipt = API.Transaction & {
   /** The committees, contracts and multisigs created, derived from the signed bytes. */

@@ -49,7 +49,7 @@ const OPENING_POLL = { intervalMs: 200, countMax: 150 };
 
 /**
  * @type {(context: Context, account: Account, actions: unknown, options?: SDK.SubmitOptions) =>
- *   Promise<{receipt: any, proven?: import('./client/index.js').Receipt}>}
+ *   Promise<{receipt: any, proven: import('./client/index.js').Receipt}>}
  */
 async function signAndSend({ verifier, queues, subscriptions }, account, actions, options = {}) {
   checkOptions(options, SUBMIT_OPTIONS);
@@ -82,7 +82,7 @@ async function signAndSend({ verifier, queues, subscriptions }, account, actions
       })
       .catch((error) => fail(error));
     const receipt = await receiptOf(verifier, transaction, Object(result), await identified(bytes));
-    return { receipt, proven: result?.receipt };
+    return { receipt, proven: Object(result).receipt };
   }
   // Concurrent transactions of one account would get the same sequence.
   const result = Promise.resolve(queues.get(account.address)).then(run, run);
@@ -130,7 +130,7 @@ async function create(context, account, given, options) {
       : found.contentHash ===
         (await contentHash({ ...completed(action, found), id, proposer: account.address }));
     ensure(isOwn, `The receipt names another ${noun}.`, 'proof.invalid');
-    const isNew = !proven || proven[noun] === id;
+    const isNew = proven[noun] === id;
     ensure(isNew, `No proof shows that the transaction created ${noun} ${id}.`, 'proof.invalid');
     return id;
   } catch (error) {

@@ -34,7 +34,7 @@ def sign(browser, result):
     browser.wait("Signing account")
     browser.press("Sign and send")
     browser.wait(result)
-    assert "This status is unverified" not in browser.text()
+    assert "Unknown to this node" not in browser.text()
     browser.check()
 
 

@@ -15,14 +15,14 @@ const key = await invitationKey('02'.repeat(32));
 const start = { epoch: 0 };
 const validators = [{ key: fromHex(key.publicKey), power: 1n }];
 
-/** @param {string} [kind] any other than `dev` is past its trusting period */
-export const trustChain = (kind = 'dev') =>
+/** @param {string} [kind] without `unbonding`, any other than `dev` is past its trusting period */
+export const trustChain = (kind = 'dev', unbonding = 0) =>
   client.light.startFrom({
     kind,
     genesisHash: ZERO,
     height: 0,
     time: 0,
-    unbonding: 0,
+    unbonding,
     epochs: [{ epoch: 0, instance: ZERO, validators, start }],
     next: start,
   });
@@ -57,13 +57,6 @@ async function recordProof(key, value, absent, height) {
 export function accountProof(address, { sequence = 0, height } = {}) {
   const [key, lanes] = ['010000', '010001'].map((kind) => kind + digits(address));
   return recordProof(key, `${toHex(integer(sequence, 8))}00${ZERO}`, lanes, height);
-}
-
-/** The proof of a protocol version, with the number 4, as after an upgrade from version 3. */
-export async function versionProof(name) {
-  if (name === '1') return recordProof('ff', '00', '050047');
-  const hash = await hashOf('alt.version.v1', utf8(name));
-  return recordProof('050047', `0400${hash}${'00'.repeat(8)}`, 'ff');
 }
 
 /** The response of an honest node to a submission. */

@@ -6,7 +6,7 @@ import { clearSiteData, mainText, markup, module, responses } from '../support/a
 import { disk } from '../support/indexeddb.mjs';
 import { account, address, sender } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
-import { accountProof, execute, finalize, trustChain, versionProof } from '../support/prover.mjs';
+import { accountProof, execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { earlierAttempt, recordAttempt, rethrowAsRepetition, resendAttempt } = await module(
   'model/transactions/attempts',
@@ -15,7 +15,7 @@ const { plan } = await module('model/transactions/transaction');
 const { hashOf } = await module('client/light/blocks');
 const { readRecord, updateRecord } = await module('model/storage');
 const { prepareReview, signingControls } = await module('screens/review');
-const { attemptNotice, receipt } = await module('components/outcome');
+const { attemptNotice, outcomeNotice, receipt } = await module('components/outcome');
 const sent = await module('screens/sent');
 
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
@@ -66,7 +66,7 @@ async function reported(status, proof) {
   const proven = proof !== 'nothing' && (await finalize(bytes, { isOK: proof !== 'failure' }));
   const hash = await hashOf('alt.txid.v1', Buffer.from(attempt.signed, 'hex'));
   const code = status === 'ok' ? 'ok' : 'test.failed';
-  responses.txs = { status, code, hash, height: 9, fee: '9', receipt: { isTrusted: true } };
+  responses.txs = { status, code, hash, height: 9, fee: '9', receipt: { isOK: true } };
   responses[`txs/${hash}`] = responses.txs;
   responses[`txs/${hash}/proof`] = responses[`txs/${proven}/proof`];
   responses['txs/status'] = { status: status === 'ok' ? 'succeeded' : status, hash };
@@ -76,7 +76,7 @@ async function reported(status, proof) {
 for (const [status, proof, expected] of [
   ['ok', 'success', /^Transfer complete.*block 1\b.*fee was 0 ALT(?!.*unverified)/],
   ['failed', 'success', /^Transfer complete(?!.*unverified)/],
-  ['ok', 'failure', /^Failed(?!.*unverified)/],
+  ['ok', 'failure', /^Failed.*block 1\b/],
 ]) {
   test(`the result “${status}” with a proof of ${proof}, also after a reload`, async () => {
     const attempt = await reported(status, proof);
@@ -87,14 +87,10 @@ for (const [status, proof, expected] of [
   });
 }
 
-/** Makes the node prove a state until the test ends. Its blocks have the time 0. */
-async function proveState(context, { sequence, version, ageMs = 600_000, records }) {
+/** Makes the node prove a sequence until the test ends. */
+async function proveState(context, { sequence }) {
   const { proof } = account;
   account.proof = await accountProof(sender, { sequence });
-  responses.upgrade = version && {
-    proof: { ...(await versionProof(version)), ...(records && { records }) },
-  };
-  context.mock.method(Date, 'now', () => ageMs);
   context.after(() => Object.assign(account, { proof }));
 }
 
@@ -102,11 +98,7 @@ for (const [status, proof, state] of [
   ['ok', 'another payment', { sequence: 0 }],
   ['ok', 'nothing', { sequence: 999 }],
   ['failed', 'nothing', { sequence: 999 }],
-  ['ok', 'nothing', { sequence: 0, version: '4' }],
-  ['ok', 'nothing', { sequence: 999, version: '5' }],
-  ['ok', 'nothing', { sequence: 999, version: '6' }],
-  ['ok', 'nothing', { sequence: 999, version: '4', ageMs: 600_001 }],
-  ['ok', 'nothing', { sequence: 999, version: '5', records: [] }],
+  ['ok', 'nothing', { sequence: 0 }],
 ]) {
   const name = `“${status}” with a proof of ${proof} in the state ${JSON.stringify(state)}`;
   test(`the result ${name} is unknown, until an honest node settles it`, async (context) => {
@@ -123,23 +115,55 @@ for (const [status, proof, state] of [
   });
 }
 
-for (const version of ['1', '4']) {
-  test(`a result is unverified in version ${version}, and is checked again`, async (context) => {
-    const attempt = await reported('ok', 'nothing');
-    await proveState(context, { sequence: 999, version });
-    assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
-    responses['txs/status'] = { status: 'unknown', unused: true };
-    assert.equal((await earlierAttempt(payment)).state, 'unsent');
-  });
-}
-
-test('after the trusting period, a result needs its proof and is unverified', async (context) => {
+test('after the trusting period, an outcome is unknown until a checkpoint', async (context) => {
   const attempt = await reported('ok', 'success');
   trustChain('main');
   context.after(() => trustChain());
-  assert.match(shown(await resendAttempt(attempt)), /^Transfer complete.*unverified/);
-  delete responses[`txs/${responses.txs.hash}/proof`];
-  assert.equal((await earlierAttempt(payment)).state, 'unknown');
+  await assert.rejects(resendAttempt(attempt), { outcome: { state: 'unknown', hasLapsed: true } });
+  const notice = mainText(attemptNotice(await earlierAttempt(payment)));
+  assert.match(notice, /Unknown to this node.*Confirm a recent checkpoint/);
+  trustChain();
+  assert.equal((await earlierAttempt(payment)).state, 'succeeded');
+});
+
+test('after the trusting period, only securing the account can be signed', async (context) => {
+  trustChain('main');
+  context.after(() => trustChain());
+  const stop = { type: 'stopChange' };
+  account.sequence = 0;
+  for (const actions of [payment.actions, [stop, ...payment.actions]])
+    await assert.rejects(plan(sender, actions), { code: 'client.trust_expired' });
+  assert.ok((await plan(sender, [stop])).isWhole);
+});
+
+test('a balance from an old or forgeable block is marked as unverified', async (context) => {
+  const { found, proven, verdictOf } = await module('model/light/seal');
+  const read = async () =>
+    verdictOf(await proven(`accounts/${sender}`, {}, async () => ({}), { awaitsVerdict: true }));
+  context.after(() => trustChain());
+  for (const [now, verdict, reason] of [
+    [600_000, 'passed', /^undefined$/],
+    [600_001, 'failed', /over 10 minutes old/],
+    [15 * 86_400_000, 'failed', /could have forged/],
+  ]) {
+    context.mock.method(Date, 'now', () => now);
+    trustChain('main', 21 * 86_400_000);
+    assert.equal(await read(), verdict);
+    assert.match(`${found.reason}`, reason);
+    context.mock.restoreAll();
+  }
+});
+
+test('a node’s sentences never replace the app’s advice', async () => {
+  await record();
+  const [detail, hint] = ['It was dropped.', 'Pay again.'];
+  responses['txs/status'] = { status: 'pending', detail };
+  const earlier = await earlierAttempt(payment);
+  assert.doesNotMatch(mainText(outcomeNotice({ ...earlier, detail })), /dropped/);
+  const problem = { status: 422, code: 'fee.too_low', message: detail, hint };
+  const text = mainText(signingControls({ data: await review(payment), state: { problem } }));
+  assert.match(text, /not confirmed.*may still execute.*\(unverified\): “It was dropped/);
+  assert.doesNotMatch(text, /Pay again/);
 });
 
 test('the link to a new proposal comes from its receipt', async () => {

@@ -34,11 +34,10 @@ async function afterRejection(context, code, isFirst) {
 for (const state of ['pending', 'succeeded', 'failed', 'expired', 'replaced', 'unknown']) {
   test(`the node reports ${state} without a proof`, async (context) => {
     responses['txs/status'] = { status: state, hash: 'aa', unused: false, detail: 'Why.' };
-    const expected = { state, hash: 'aa', detail: 'Why.' };
+    const expected = { state, hash: 'aa' };
     assert.deepEqual(await claimedOutcome(file), expected);
     responses['txs/aa'] = { hash: 'aa', code: state };
-    const unknown = { state: 'unknown', ...(state === 'unknown' && { detail: 'Why.' }) };
-    const shown = state === 'pending' ? expected : unknown;
+    const shown = { state: state === 'pending' ? state : 'unknown' };
     assert.deepEqual(await afterRejection(context, 'tx.sequence_too_low', false), shown);
     assert.deepEqual(await afterRejection(context, 'tx.superseded', true), shown);
   });

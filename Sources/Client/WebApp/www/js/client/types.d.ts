@@ -215,19 +215,17 @@ export interface Receipt {
   proposal?: number;
   /** Its canonical encoding, which includes its events. */
   hex: string;
-  /** False after the trusting period, when former validators could have forged the block. */
-  isTrusted: boolean;
 }
 
-/** Its status, height and fee are the `receipt`'s. Before protocol version 5, that may be missing. */
+/** Its status, height and fee are the `receipt`'s. */
 export interface Result {
   hash: string;
   status: string;
   code: string;
-  error?: string;
+  error?: string | null;
   height: number;
   fee: string;
-  receipt?: Receipt;
+  receipt: Receipt;
 }
 
 export type FinalState = 'succeeded' | 'failed' | 'replaced' | 'expired';
@@ -237,9 +235,10 @@ export interface Outcome {
   state: FinalState | 'unsent' | 'queued' | 'pending' | 'unknown';
   /** Of the transaction that used the sequence: this one, a copy, or its replacement. */
   hash?: string | null;
-  detail?: string;
-  /** False after the trusting period, or without a receipt before protocol version 5. */
+  /** True for a final state that proofs confirm. Only `claimedOutcome` returns one without. */
   isVerified?: boolean;
+  /** It is unknown because the trusting period has expired. */
+  hasLapsed?: boolean;
   receipt?: Receipt;
   /** For a transaction that predates a restart: whether the kept blocks used its sequence. */
   isKept?: boolean;

@@ -16,15 +16,12 @@ import {
   paragraph,
   paragraphs,
   small,
+  trouble,
   withoutCommands,
 } from './parts.js';
 import { sure } from './verification.js';
 
 /** @typedef {Record<string, any>} Fields */
-
-/** A node that lies about a failure gets the user to pay twice. */
-const UNVERIFIED =
-  'This status is unverified. If in doubt, check on another node before you retry.';
 
 /** The tone, icon, label and advice of each state. @type {Record<string, string[]>} */
 export const states = {
@@ -77,18 +74,31 @@ export const states = {
 };
 
 /** @param {Fields} outcome */
-export function outcomeNotice({ state, hash, detail, isVerified }) {
+export function outcomeNotice({ state, hash, hasLapsed }) {
   const [tone, icon, label, advice] = states[state];
-  // The node may add that the transaction was dropped, or can become valid again.
-  const text = (['pending', 'replaced'].includes(state) && detail) || advice;
   const linkText = state === 'replaced' ? 'See the other transaction' : 'Details';
-  return note(tone, icon, [
-    paragraphs([bold(label), text, hash && link(`txs/${hash}`, linkText)]),
-    ['succeeded', 'failed', 'expired', 'replaced'].includes(state) &&
-      !isVerified &&
-      small(UNVERIFIED),
-  ]);
+  const checkpoint = hasLapsed && [
+    'The trusting period has expired. ',
+    link('network', 'Confirm a recent checkpoint'),
+    ' to verify the outcome.',
+  ];
+  const details = hash && link(`txs/${hash}`, linkText);
+  return note(tone, icon, paragraphs([bold(label), advice, checkpoint, details]));
 }
+
+/**
+ * An error after a transaction was signed. The node may have kept it, so its hint is left out.
+ * @param {Fields} problem
+ */
+export const submissionTrouble = (problem) =>
+  problem.status && !problem.code.startsWith('client.')
+    ? caution(
+        'bad',
+        'The submission is not confirmed, but the transaction may still execute.',
+        [sure(null, 'The node’s reason'), `: “${localized(problem.message)}”`],
+        small(problem.code),
+      )
+    : trouble(problem);
 
 /**
  * A receipt proves that a transaction failed, but not the node's explanation.
@@ -125,7 +135,7 @@ export const attemptNotice = (earlier, noun = 'transaction') =>
 
 /** @type {(earlier: any, noun: string) => unknown} */
 function statusNotice(earlier, noun) {
-  const { attempt, state, hash, isVerified } = earlier;
+  const { attempt, state, hash } = earlier;
   const when = ['You signed it in this browser on ', instant(attempt.atMs), '. '];
   if (state in RESTART_STATES) {
     const [verdict, advice] = RESTART_STATES[state];
@@ -135,7 +145,6 @@ function statusNotice(earlier, noun) {
   if (state === 'succeeded')
     return caution('care', `You have already made this ${noun}.`, [
       when,
-      !isVerified && `${UNVERIFIED} `,
       hash && link(`txs/${hash}`, 'Details'),
     ]);
   if (!isOpen(earlier)) return [outcomeNotice(earlier), small(when)];
@@ -175,9 +184,10 @@ function nextLink({ events = [], created, receipt: { motion, proposal } = {} }, 
 /** @type {(result: Fields, deed: Fields & {next: [string, string]}) => unknown} */
 export function receipt(result, deed) {
   const delay = result.seconds && `, after ${result.seconds}`;
+  const fee = chain.exact(result.fee);
   const place = html`<p>Finalized in ${numbered('block', result.height)}${delay}.
-    The transaction fee was ${chain.exact(result.fee)}.
-    ${link(`txs/${result.hash}`, 'Details')}</p>${!result.isVerified && small(UNVERIFIED)}`;
+    The transaction fee was ${result.status === 'ok' ? fee : sure(null, fee)}.
+    ${link(`txs/${result.hash}`, 'Details')}</p>`;
   /** @type {Fields[]} */
   const events = result.events ?? [];
   const waiting = events.find(({ type }) => type === 'motionWaiting');
@@ -195,12 +205,6 @@ export function receipt(result, deed) {
   return html`<div id="result" tabindex="-1">${
     result.status === 'ok'
       ? note('', 'check', html`<h2>${deed.done}</h2>${place}${hint}${unexecuted}<p>${next}</p>`)
-      : note(
-          'bad',
-          'cross',
-          html`<h2>Failed</h2><p>${localized(result.error)}
-      ${localized(withoutCommands(result.hint))}</p>
-      ${place}${small(result.code)}`,
-        )
+      : note('bad', 'cross', html`<h2>Failed</h2>${failureReason(result)}${place}`)
   }</div>`;
 }

@@ -32,7 +32,7 @@ import {
   paymentsIn,
 } from '../components/intents.js';
 import { largestPayments, rowView } from '../components/list-review.js';
-import { outcomeNotice, statementLink } from '../components/outcome.js';
+import { outcomeNotice, statementLink, submissionTrouble } from '../components/outcome.js';
 import {
   bold,
   button,
@@ -273,6 +273,12 @@ const explained = (problem, { sender }) =>
     : explainShortfall(problem, [sender, membershipIn(sender)?.member]);
 
 /** @param {Page} page */
+function sendingTrouble({ state: { problem }, data: { statuses } }) {
+  const isOpen = problem.status && statuses.some(({ stage }) => !/^(unsigned|paid)$/.test(stage));
+  return isOpen ? submissionTrouble(problem) : listTrouble(problem);
+}
+
+/** @param {Page} page */
 function controls(page) {
   const {
     state,
@@ -481,7 +487,7 @@ export function view(page) {
         small('If you are interrupted, continue in this browser: no other knows what is paid.'),
       html`<div id="result" class="stack" tabindex="-1">${sharedFiles(page.data)}
         ${statuses.map(({ stage }, at) => stage === 'blocked' && unprovenNotice(page, at))}
-        ${page.state.problem && !page.data.problem && listTrouble(page.state.problem)}
+        ${page.state.problem && !page.data.problem && sendingTrouble(page)}
         ${controls(page)}</div>`,
       folded(
         `Details${fee ? ` and fees (at most ${chain.exact(fee)})` : ''}`,

@@ -21,7 +21,7 @@ import { html, textOf } from '../components/dom.js';
 import { clearDraft, formPath } from '../components/drafts.js';
 import { likenesses, linkTo, lookalikeProblem, openingLabel, openingRows, paymentsIn, storageRows }
   from '../components/intents.js';
-import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
+import { attemptNotice, receipt, resumeButton, submissionTrouble } from '../components/outcome.js';
 import { button, caution, field, folded, goTo, icon, instant, link, note, paragraph, paragraphs,
   replacedKeyWarning, select, senderFlags, small, terminal, terms, trouble, whoAt }
   from '../components/parts.js';
@@ -216,8 +216,8 @@ function repetition(page) {
   const noun = paymentsIn(intent.actions).length && !motion ? 'payment' : 'transaction';
   const isRefused = ['unsent', 'queued'].includes(state.problem?.outcome?.state ?? 'unsent');
   return html`<div id="result" class="stack" tabindex="-1">
-    ${state.problem && isRefused && trouble(state.problem)}
-    ${attemptNotice(earlier, noun)}</div>
+    ${attemptNotice(earlier, noun)}
+    ${state.problem && isRefused && submissionTrouble(state.problem)}</div>
     <p class="row">${resumeButton(earlier, state.step, resend)
       ?? link(`accounts/${intent.sender}`, 'See the account’s history', 'button')}
     ${!state.step && button(`Make another ${noun}`,
@@ -266,8 +266,8 @@ function form(page) {
       <summary>Add a reason</summary>${field({ name: 'reason', label: 'Reason', max: deed.reason,
     isProse: true, value: state.texts?.reason, disabled: isBusy, hint: 'Anyone can read it.' })}
     </details>`}
-    ${state.problem && html`<div id="result" tabindex="-1">${trouble(state.problem,
-    state.signed ? '' : 'Nothing was sent.')}</div>`}
+    ${state.problem && html`<div id="result" tabindex="-1">${state.signed
+    ? submissionTrouble(state.problem) : trouble(state.problem, 'Nothing was sent.')}</div>`}
     ${isHarmless && small(['You sent the same transaction on ', instant(earlier.attempt.atMs), '. ',
     link(`sent/${earlier.attempt.id}`, 'See its result')])}
     ${isKeyMissing && replacedKeyWarning()}

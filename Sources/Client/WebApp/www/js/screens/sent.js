@@ -6,8 +6,8 @@ import { client, pageProblem } from '../model/node.js';
 import { chain } from '../model/session.js';
 import { attemptStatus, resendAttempt } from '../model/transactions/attempts.js';
 import { allFields } from '../components/details.js';
-import { attemptNotice, receipt, resumeButton } from '../components/outcome.js';
-import { column, heading, link, paragraph, small, trouble, who } from '../components/parts.js';
+import { attemptNotice, receipt, resumeButton, submissionTrouble } from '../components/outcome.js';
+import { column, heading, link, paragraph, small, who } from '../components/parts.js';
 import { shown } from '../model/transactions/transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
@@ -58,7 +58,7 @@ export function view(page) {
           attemptNotice(earlier),
           transaction.feePayer && paragraph(['Fee payer: ', who(transaction.feePayer)]),
           allFields(wire.actions, transaction.actions),
-          problem && trouble(problem),
+          problem && submissionTrouble(problem),
           paragraph([resumeButton(earlier, step, () => resend(page)), link(...next)], 'row'),
         ],
     transaction.actions[0].documents?.length > 0 &&

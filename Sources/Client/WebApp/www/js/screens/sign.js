@@ -17,7 +17,7 @@ import { html } from '../components/dom.js';
 import { intents, labelledRanking, likenesses, linkTo, lookalikeProblem, paymentsIn, storageRows }
   from '../components/intents.js';
 import { motionsIn } from '../components/motions.js';
-import { outcomeNotice, receipt, states } from '../components/outcome.js';
+import { outcomeNotice, receipt, states, submissionTrouble } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   nodeWarnings, paragraphs, save, small, terminal, terms, trouble, userText }
   from '../components/parts.js';
@@ -189,7 +189,8 @@ export function view(page) {
   const { state, data } = page;
   const { transaction, signatures, dropped, problem, result } = state;
   const failure = problem && html`<div id="result" tabindex="-1">${problem.outcome?.state in states
-    ? outcomeNotice(problem.outcome) : trouble(problem)}</div>`;
+    ? outcomeNotice(problem.outcome)
+    : (state.attempts ? submissionTrouble : trouble)(problem)}</div>`;
   if (!data) {
     return column(heading('Sign a shared transaction',
       'Open a transaction file to review it and add your signature.'),

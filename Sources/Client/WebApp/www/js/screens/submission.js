@@ -413,7 +413,7 @@ async function support(motion, { set, data }, { receipt }) {
       link(`do/object?id=${motion}`, 'review your vote'),
       '.',
     ]);
-  const id = receipt?.isTrusted && receipt.proposal;
+  const id = receipt.proposal;
   const notice = id && (await voteOnceOpen(id, motion, data).catch(unconfirmed));
   set({ notice: notice || unconfirmed() });
 }

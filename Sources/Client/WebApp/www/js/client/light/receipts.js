@@ -4,13 +4,12 @@
 import { Reader, digest, fromHex, integer, isEqual, toHex } from '../bytes.js';
 import { struct, u64 } from '../codec.js';
 import { Problem } from '../connection.js';
-import { RULES } from '../Generated/actions.js';
 import { eventTags, keys } from '../Generated/state.js';
 import { isExpired } from '../protocol.js';
 import * as wire from '../wire.js';
 import { hashOf, refuseUnless } from './blocks.js';
 import { isTrusted } from './chain.js';
-import { digits, predates } from './result.js';
+import { digits } from './result.js';
 
 /** @typedef {Record<string, any>} Fields */
 /** @import {Client} from '../client.js' */
@@ -19,8 +18,6 @@ import { digits, predates } from './result.js';
 /** @typedef {Head & {isTrusted: boolean, state: ProvenState}} Proven */
 
 const NODE = 'alt.rcroot.v1';
-/** Matches `Header.ageMax`. */
-const AGE_MAX_MS = 600_000;
 
 const receiptCosts = struct({ gasUsed: u64, fee: u64 });
 
@@ -49,7 +46,7 @@ function unproven(error) {
   if (error instanceof Problem && error.isTransient) throw error;
 }
 
-/** @type {(client: Client, hash: string) => Promise<Receipt>} */
+/** @type {(client: Client, hash: string) => Promise<Receipt & {isTrusted: boolean}>} */
 async function provenReceipt({ chain, light, node }, hash) {
   /** @type {Fields} */
   const response = await node.get(`txs/${encodeURIComponent(hash)}/proof`);
@@ -106,17 +103,6 @@ export async function provenState({ light, node }, path, at) {
   const state = light.stateOf(header.stateRoot, proof.records);
   const { height, time: timeMs } = header;
   return { height, timeMs, isTrusted: isTrusted(known), state, response };
-}
-
-/**
- * Whether a recent block proves a protocol version whose nodes may serve no receipt proofs. The
- * number in a header only counts upgrades, which can skip versions.
- * @param {Client} client
- */
-async function predatesReceiptProofs(client) {
-  const head = await provenState(client, 'upgrade');
-  if (!head.isTrusted || Date.now() - head.timeMs > AGE_MAX_MS) return false;
-  return predates(head.state, RULES.servesReceiptProofs);
 }
 
 /**
@@ -196,23 +182,24 @@ export function decideOutcome(own, receipt, slot) {
  * @throws only if the node is unreachable or busy
  */
 export async function checkedOutcome(client, own, claim) {
-  const { hash = null, detail } = claim;
+  const { hash = null } = claim;
   const receipt = hash ? await provenReceipt(client, hash).catch(unproven) : undefined;
   const isDecided = decideOutcome(own, receipt);
   const slot = isDecided ? undefined : await provenSlot(client, own).catch(unproven);
+  if ([receipt, slot].some((each) => each && !each.isTrusted))
+    return { state: 'unknown', hasLapsed: true };
   const state = decideOutcome(own, receipt, slot);
   if (state) {
-    const isVerified = [receipt, slot].every((each) => !each || each.isTrusted);
-    const facts = state === 'expired' ? { hash: null } : { hash, receipt };
-    return { state, ...facts, detail: state === claim.state ? detail : undefined, isVerified };
+    return {
+      state,
+      ...(state === 'expired' ? { hash: null } : { hash, receipt }),
+      isVerified: true,
+    };
   }
-  if (claim.state === 'pending') return claim;
-  if (claim.state === 'unknown') return { state: 'unknown', detail };
+  if (claim.state === 'pending') return { state: 'pending' };
   const isUnused = slot && slot.next <= BigInt(own.sequence);
-  if (claim.state === 'succeeded' || claim.state === 'failed') {
-    // Nodes of older chains may serve no receipts. A used sequence is then all that can be proven.
-    if (slot && !isUnused && (await predatesReceiptProofs(client).catch(unproven))) return claim;
-  } else if (slot && !isExpired(own, slot) && (own.lane || isUnused)) {
+  const isRuledOut = claim.state === 'expired' || claim.state === 'replaced';
+  if (isRuledOut && slot && !isExpired(own, slot) && (own.lane || isUnused)) {
     // A lane other than 0 can restart, which makes a replaced transaction valid again.
     return { state: 'pending' };
   }

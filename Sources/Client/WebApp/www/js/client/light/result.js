@@ -152,7 +152,7 @@ export const versionHash = async (name) => toHex(await digest('alt.version.v1', 
  * Whether the state proves a protocol version before `first`.
  * @type {(state: State, first: number) => Promise<boolean>}
  */
-export async function predates(state, first) {
+async function predates(state, first) {
   const stored = await state.get(keys.version());
   for (let name = 1; name < first; name += 1)
     if (stored?.version === (await versionHash(name))) return true;

@@ -10,7 +10,7 @@ import * as wire from '../wire.js';
 import { claimedOutcome } from './outcome.js';
 
 /** @import {Client} from '../client.js' */
-/** @import {BroadcastOptions, Outcome, Rejection, Result, Transaction} from '../types.js' */
+/** @import {BroadcastOptions, Outcome, Receipt, Rejection, Result, Transaction} from '../types.js' */
 /** @typedef {{transaction: Transaction, bytes?: Uint8Array, genesisHash?: string}} Subject */
 
 const WAIT_MS = 10_000;
@@ -22,6 +22,15 @@ const RETRY_AFTER_MAX_MS = 30_000;
 const PROOF_RETRIES = 3;
 /** The node has had the transaction or a copy, so other nodes may have it too. */
 const WAS_ACCEPTED = ['tx.known', 'tx.superseded', 'tx.replaced', 'tx.dropped'];
+const SUCCESS = { status: 'ok', code: 'ok', error: null, hint: null };
+/** For a failure that the node reports as a success, with events that never happened. */
+const FAILURE = {
+  status: 'failed',
+  code: 'tx.failed',
+  error: 'The transaction failed.',
+  hint: null,
+  events: [],
+};
 
 /** @type {(client: Client, subject: Subject) => boolean} */
 const predatesRestart = ({ chain }, { genesisHash = chain.genesisHash }) =>
@@ -64,11 +73,9 @@ async function checkedResult(client, transaction, result) {
     const detail = 'The node does not prove its result.';
     throw Object.assign(new Problem({ code: 'client.unproven', detail }, 409), { outcome });
   }
-  const { receipt } = outcome;
-  const { height, fee = result.fee } = receipt ?? result;
-  const failure = state === 'succeeded' && { code: 'tx.failed', error: 'The transaction failed.' };
-  const verdict =
-    outcome.state === 'succeeded' ? { status: 'ok', code: 'ok' } : { status: 'failed', ...failure };
+  const receipt = /** @type {Receipt} */ (outcome.receipt);
+  const { height, fee = result.fee } = receipt;
+  const verdict = receipt.isOK ? SUCCESS : state === 'failed' ? { status: 'failed' } : FAILURE;
   return { ...result, ...verdict, height, fee, receipt };
 }
 

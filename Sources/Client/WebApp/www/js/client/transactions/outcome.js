@@ -1,5 +1,6 @@
 // The status of a transaction, according to the node. It is reported as not executed only if
-// the node's data rules execution out, because a user who reads that will pay again.
+// the node's data rules execution out, because a user who reads that will pay again. The node's
+// explanation is dropped, so that it cannot pass for the client's advice.
 
 import { concat } from '../bytes.js';
 import { textOf } from '../connection.js';
@@ -15,10 +16,10 @@ const UNKNOWN = { state: 'unknown' };
 
 /** @type {(response: unknown) => Outcome} */
 function fromResponse(response) {
-  const { status, hash, detail, unused, queued } = Object(response);
+  const { status, hash, unused, queued } = Object(response);
   if (unused) return { state: queued ? 'queued' : 'unsent' };
   const state = STATES.includes(status) ? status : 'unknown';
-  return { state, hash: textOf(hash), detail: textOf(detail) };
+  return { state, hash: textOf(hash) };
 }
 
 /**

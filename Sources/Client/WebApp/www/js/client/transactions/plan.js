@@ -109,6 +109,19 @@ async function chooseSlot(client, account, head, { session, isWhole, isUrgent })
   return { lane: session.lane, sequence: live?.pendingSequence ?? 0, validUntil };
 }
 
+/**
+ * Securing an account must not wait for a checkpoint, or for what a thief has left pending.
+ * @param {T.Action} action
+ */
+const securesAccount = (action) => hasTrait('isUrgent')(action) || hasTrait('managesKeys')(action);
+
+const lapsedProblem = () =>
+  clientProblem(
+    'trust_expired',
+    'Cannot verify the chain: the trusting period has expired.',
+    'Get a recent checkpoint from a source that you trust, and enter it under Network.',
+  );
+
 /** @type {(error: unknown) => never} */
 function rethrowUnverified(error) {
   if (error instanceof Problem) throw error;
@@ -126,13 +139,14 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
   const { chain, node } = client;
   const { sender, actions, feePayer, memo = '' } = intent;
   const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
-  const [{ response: account, height, timeMs, state }, payer] = await Promise.all([
+  const [{ response: account, height, timeMs, state, isTrusted }, payer] = await Promise.all([
     provenState(client, `accounts/${sender}`).catch(rethrowUnverified),
     /** @type {Parameters<typeof setsOf>[3]} */ (invitation) ||
       (feePayer && !isSponsored ? node.get(`accounts/${feePayer}`) : null),
   ]);
   if (height < (heightMin ?? 0))
     throw clientProblem('stale', `The node returned stale data from block ${height}.`);
+  if (!isTrusted && !actions.every(securesAccount)) throw lapsedProblem();
   const choice = await chooseSigners(client, actions, account, payer, keys);
   if (!choice.isWhole && !mayShare)
     throw clientProblem('cannot_sign', `The available keys cannot sign this for ${sender}.`);

@@ -1,7 +1,7 @@
 // Requests proofs from the node, and records which responses are verified.
 
 import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
-  numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
+  isTrusted, numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
 import { inUnits } from '../text/format.js';
 import { browserProblem, client, get, list, pageProblem } from '../node.js';
 import { canVerify, chain, whoText } from '../session.js';
@@ -47,19 +47,35 @@ function replace(answer, received, result) {
 const inOwnWords = ({ address, sums, balance }) => sums && { what: `${whoText(address)} has`,
   said: inUnits(sums[0], balance), signed: inUnits(sums[1], balance) };
 
+/** Matches `Header.ageMax`. */
+const AGE_MAX_MS = 600_000;
+
+/**
+ * Why a valid proof may not show the chain's current state.
+ * @type {(block: {header: {height: number, time: number}, known: any}) => string | false}
+ */
+function doubtAbout({ header, known }) {
+  if (!isTrusted(known)) return 'Former validators could have forged this block.';
+  return known.kind !== 'dev' && Date.now() - header.time > AGE_MAX_MS
+    && `Block ${header.height} is over 10 minutes old, so this data may be outdated.`;
+}
+
 async function judge(answer, compare, page) {
   try {
     const items = [...answer.items ?? []];
     const received = { ...structuredClone({ ...answer, proof: null }), proof: answer.proof };
     refuseUnless(answer.proof, 'The node sent no proof.');
-    const { header, signed } = await client.light.blockOf(answer.proof);
+    const { header, known, signed } = await client.light.blockOf(answer.proof);
     page.block = { height: header.height, ...signed };
     const state = client.light.stateOf(header.stateRoot, answer.proof.records);
     const result = await resultOf(compare, received, state, header);
     replace(answer, received, result);
     result.items?.forEach((item, index) => replace(items[index], received.items[index], item));
     completed.add(answer);
-    mark(answer, 'passed');
+    // The values are marked, but stay usable: stopping a thief needs no recent block.
+    const doubt = doubtAbout({ header, known });
+    if (doubt) page.reason = doubt;
+    mark(answer, doubt ? 'failed' : 'passed');
   } catch (error) {
     if (error instanceof Lie) lie ??= { ...error, ...inOwnWords(error), ...page.block };
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message

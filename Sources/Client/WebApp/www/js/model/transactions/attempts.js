@@ -31,7 +31,7 @@ import { resend } from './transaction.js';
  * @property {string} signed its signed bytes in hexadecimal
  * @property {number} atMs when it was signed, by this computer's clock
  * @property {string} [paidBy] its hash, once it has succeeded
- * @property {boolean} [isProven] whether that success is verified; if not, it is checked again
+ * @property {boolean} [isProven] if false, an earlier release had no proof, so it is checked again
  * @property {boolean} [isShared] whether it needs other people's signatures
  * @property {Fields} [labels] the texts and links of its result screen; release 0.4 stored none
  * @property {Attempt | Attempt[]} [previous] what it repeats, newest first; release 0.4 kept one
@@ -39,8 +39,7 @@ import { resend } from './transaction.js';
 /**
  * `state` is that of an outcome. A transaction that was signed before a chain restart is
  * `kept`, `undone` or `unsettled`.
- * @typedef {{attempt: Attempt, state: string, hash?: string | null, isVerified?: boolean,
- *   previous?: Status[]}} Status
+ * @typedef {{attempt: Attempt, state: string, hash?: string | null, previous?: Status[]}} Status
  */
 
 /** After this long, the same payment is more likely a recurring one than a mistake. */
@@ -116,8 +115,7 @@ export async function attemptStatus(id) {
 async function statusOf(attempt) {
   const { genesisHash, transaction } = readJournalFile(attempt.file, chain);
   const isCurrent = genesisHash === chain.genesisHash;
-  if (isCurrent && attempt.isProven)
-    return { attempt, state: 'succeeded', hash: attempt.paidBy, isVerified: true };
+  if (isCurrent && attempt.isProven) return { attempt, state: 'succeeded', hash: attempt.paidBy };
   const outcome = await client.transactions.outcomeOf({ transaction, genesisHash });
   if (isCurrent) return { attempt, ...outcome };
   if (outcome.isVerified) return { attempt, state: 'undone' };
@@ -190,7 +188,7 @@ export async function resendAttempt(attempt, onRetry) {
 /** @type {(attempt: Attempt, result: Fields) => Promise<Fields>} */
 export async function recordResult({ signed }, result) {
   if (result.status !== 'ok') return result;
-  const paid = { paidBy: result.hash, isProven: result.isVerified };
+  const paid = { paidBy: result.hash, isProven: true };
   // If this write fails, the next review asks the node instead.
   await updateAttempts((all) =>
     all.map((each) => (each.signed === signed ? { ...each, ...paid } : each)),

@@ -92,7 +92,6 @@ export async function resend(transaction, bytes, onRetry) {
  * @type {(transaction: any, result: any, startMs?: number) => Promise<any>}
  */
 export const shown = async (transaction, result, startMs) => ({ ...result,
-  isVerified: Boolean(result.receipt?.isTrusted),
   opensMotion: transaction.actions[0].type === 'openMotion',
   seconds: startMs && duration(Date.now() - startMs),
   created: (await wire.createdAccounts(transaction, chain.prefix))
@@ -164,7 +163,7 @@ export const hasMotionChanged = ({ motion: now }, { motion: before }) =>
  */
 export async function executeAtOnce(reviewed, { receipt }) {
   const motion = reviewed?.motion;
-  const id = receipt?.isTrusted && receipt.motion;
+  const id = receipt.motion;
   if (!motion?.executesAtOnce || !id) return undefined;
   const { member, title: memo, feePayer } = motion;
   const action = { type: 'executeMotion', motion: id, contentHash: await wire.motionHash(motion) };
