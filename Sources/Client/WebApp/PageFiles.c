@@ -128,6 +128,9 @@ static const struct PageFile files[] = {
     {"js/client/transactions/submit.js", (const unsigned char[]){
 #embed "www/js/client/transactions/submit.js" suffix(, 0)
     }},
+    {"js/client/transactions/unsettled.js", (const unsigned char[]){
+#embed "www/js/client/transactions/unsettled.js" suffix(, 0)
+    }},
     {"js/client/wire.js", (const unsigned char[]){
 #embed "www/js/client/wire.js" suffix(, 0)
     }},

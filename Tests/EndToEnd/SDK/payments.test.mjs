@@ -97,6 +97,22 @@ test('a node’s sentences never replace the SDK’s advice', async () => {
     assert.ok(text.includes('do not create a new one') && !text.includes(lie.hint), text);
 });
 
+test('a retry loop pays once, and equal payments work once each is settled', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const { address } = await emptyWallet();
+  const pay = () => wallet.transfer(address, 10_000n, { timeoutMs: 1 });
+  mock.edits.txs = (_, response) => lose(response);
+  const { hash } = await fails('wallet.unconfirmed', pay);
+  mock.edits = {};
+  await fails('wallet.unsettled', pay);
+  const actions = [{ type: 'transfer', to: address, amount: 10_000n }];
+  const { signed } = await fails('wallet.unsettled', () => wallet.build(actions));
+  assert.deepEqual([hashOf(signed), await client.balance(address)], [hash, 10_000n]);
+  assert.equal(await statusOf(signed, own), 'succeeded');
+  await Promise.all([1, 2].map(() => wallet.transfer(address, 10_000n)));
+  assert.equal(await client.balance(address), 30_000n);
+});
+
 test('a rejected resubmission of an executed transaction returns its receipt', async () => {
   const { mock, wallet } = await behindMock();
   mock.edits.txs = (_, response) => {
@@ -161,10 +177,10 @@ test('a node cannot use the codes that let a program pay again', async () => {
   mock.replies['txs/status'] = (response) => response.end(unreadable);
   assert.ok((await fails('wallet.outcome_unknown', () => own.broadcast(signed))).hash);
   mock.replies['txs/simulate'] = reject('client.cannot_sign');
-  await fails('node.bad_response', () => wallet.transfer(v1.address, 1));
+  await fails('node.bad_response', () => wallet.transfer(v1.address, 2));
   mock.replies = {};
   mock.replies.txs = reject('wallet.expired');
-  assert.ok((await fails('node.bad_response', () => wallet.transfer(v1.address, 1))).hash);
+  assert.ok((await fails('node.bad_response', () => wallet.transfer(v1.address, 2))).hash);
 
   mock.replies = {};
   const draft = await wallet.build(payment());
@@ -189,7 +205,8 @@ test('an invented result is unknown, until an honest node settles it', async () 
   const action = { type: 'createCommittee', name: 'crew', members: [v1.address], threshold: 1 };
   for (const code of ['ok', 'bank.insufficient_funds']) {
     invent(mock, code);
-    const error = await fails('wallet.outcome_unknown', () => wallet.submit([action]));
+    const submit = () => wallet.submit([action], { memo: code });
+    const error = await fails('wallet.outcome_unknown', submit);
     assert.deepEqual([error.hash, error.receipt], [hashOf(error.signed), undefined]);
     assert.equal(await statusOf(error.signed, own), 'unknown');
     const [address] = (await client.broadcast(error.signed)).created;
@@ -327,6 +344,7 @@ test('the manual settles a session key’s payment whose expiry nobody can prove
   mock.replies[`accounts/${v1.address}`] = (response, { searchParams }) =>
     searchParams.has('at') && reject('state.pruned')(response);
   await fails('wallet.outcome_unknown', () => payOnce(...rent));
+  await fails('wallet.unsettled', () => wallet.build(actions, { memo: 'Rent' }));
   assert.equal(await settle(...rent), 'unpaid');
   await payOnce(...rent);
   assert.deepEqual([await settle(...rent), store.size], ['paid', 1]);

@@ -49,7 +49,7 @@ test('build, simulate and sign send nothing, and the fields are what is signed',
   assert.equal(await client.balance(recipient), 1_000_000n);
 });
 
-test('a node can choose neither a used or distant sequence, nor the expiry', async () => {
+test('a node can choose neither a used or later sequence, nor the expiry', async () => {
   const [mock, { secret, address }] = [await mockNode(main), await newWallet()];
   const wallet = await (await open(mock)).wallet(secret);
   const earlier = await main.get(`accounts/${address}?proof=1`);
@@ -57,18 +57,18 @@ test('a node can choose neither a used or distant sequence, nor the expiry', asy
   mock.sent = [];
   mock.edits['txs/simulate'] = set({ code: 'ok', gasUsed: '50000', pool: null });
   const claim = (fields) => Object.assign(mock.edits, { [`accounts/${address}`]: set(fields) });
-  for (const fields of [{ pendingSequence: '0' }, { pendingSequence: '1026' }, { proof: null }]) {
-    claim(fields);
-    await fails('proof.invalid', () => wallet.submit(payment()), JSON.stringify(fields));
-  }
+  claim({ proof: null });
+  await fails('proof.invalid', () => wallet.submit(payment()));
+  claim({ pendingSequence: '2' });
+  await fails('proof.stale', () => wallet.submit(payment()));
   claim(earlier);
   await fails('proof.stale', () => wallet.submit(payment()));
-  claim({ pendingSequence: '1025' });
+  claim({ pendingSequence: '0' });
   await fails('proof.invalid', () => wallet.submit(payment(), { sequence: 0 }));
   assert.deepEqual(mock.sent, []);
   mock.edits.status = set({ height: 2 ** 50 });
   const { sequence, validUntil } = await wallet.build(payment());
-  assert.ok(sequence === '1025' && validUntil <= (await main.get('status')).height + 10_000);
+  assert.ok(sequence === '1' && validUntil <= (await main.get('status')).height + 10_000);
   const honest = await client.wallet(secret);
   await fails('tx.sequence_too_low', () => honest.submit(payment(), { sequence: 0 }));
 });

@@ -84,7 +84,14 @@ function statusOf(outcome, predatesRestart) {
 export async function transactionStatus(verifier, given) {
   const signed = await readSigned(verifier, given);
   const outcome = await verifier.fromThisChain(verifier.client.transactions.outcomeOf(signed));
+  if (outcome.isVerified)
+    await verifier.client.transactions.settle(signed.transaction, outcome.state);
   return statusOf(outcome, signed.genesisHash !== verifier.chain.genesisHash);
+}
+
+/** @type {(verifier: Verifier, signed: string | Uint8Array) => Promise<void>} */
+export async function abandon(verifier, given) {
+  await verifier.client.transactions.settle((await readSigned(verifier, given)).transaction);
 }
 
 /** @type {(verifier: Verifier, error: unknown, sent: Sent) => Promise<never>} */

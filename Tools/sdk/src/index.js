@@ -1,6 +1,6 @@
 // The SDK's entry point. types.d.ts documents the public interface.
 
-import { broadcast, transactionStatus } from './broadcast.js';
+import { abandon, broadcast, transactionStatus } from './broadcast.js';
 import { Client, decimal, hasCrypto, parseAmount, phrases } from './client/index.js';
 import { openContract } from './contracts.js';
 import { checkOptions, ensure, parsed, unsigned } from './errors.js';
@@ -99,6 +99,7 @@ function createClient(verifier, base) {
     simulate: (transaction) => simulate(verifier, transaction),
     broadcast: (signed, options) => broadcast(context, signed, options),
     transactionStatus: (signed) => transactionStatus(verifier, signed),
+    abandon: (signed) => abandon(verifier, signed),
     // Without grouping, which `parse` would reject as ambiguous.
     format: (amount, unit = chain.asset) =>
       `${decimal(unsigned('The amount', amount), unit.decimals)} ${unit.symbol.toUpperCase()}`,

@@ -2,6 +2,7 @@
 // fields at every step, so a program signs exactly what it has inspected.
 
 import { checkedActions } from './actions.js';
+import { identified } from './broadcast.js';
 import {
   among,
   apiForm,
@@ -109,7 +110,7 @@ export function intentOf({ verifier, address }, actions, options) {
 }
 
 /**
- * The node supplies only the number of pending transactions, and the gas and fee estimates.
+ * The node supplies only the gas and fee estimates.
  * @param {Account} account
  */
 export async function planOptions({ verifier, key }) {
@@ -119,13 +120,19 @@ export async function planOptions({ verifier, key }) {
 
 const BUILD_ATTEMPTS_MAX = 5;
 
-/** @type {(error: unknown) => never} */
-export function rethrowFromPlan(error) {
-  const { code, message } = Object(error);
+/** @type {(error: unknown) => Promise<never>} */
+export async function rethrowFromPlan(error) {
+  const { code, message, hint, bytes } = Object(error);
+  if (code === 'client.unsettled') {
+    const advice = 'Broadcast `signed` to settle it. To make a second payment, use another memo.';
+    const fields = { hint: advice, ...(await identified(bytes)) };
+    throw new AlthingError('wallet.unsettled', `${message} ${advice}`, fields);
+  }
   ensure(code !== 'client.cannot_sign', message, 'wallet.cannot_sign');
   ensure(code !== 'client.unverified', message, 'proof.invalid');
   ensure(code !== 'client.trust_expired', LAPSED, 'trust.expired');
   ensure(code !== 'client.stale', message, 'proof.stale');
+  ensure(code !== 'client.busy', `${message} ${hint}`, 'proof.stale');
   rethrow(error);
 }
 
@@ -144,7 +151,7 @@ export async function build(account, actions, options) {
     } catch (error) {
       // Another program used the sequence between the account's proof and the dry run.
       const isOvertaken = Object(error).code === 'tx.sequence_too_low' && intent.sequence == null;
-      if (!isOvertaken || attempt === BUILD_ATTEMPTS_MAX) rethrowFromPlan(error);
+      if (!isOvertaken || attempt === BUILD_ATTEMPTS_MAX) await rethrowFromPlan(error);
     }
   }
 }

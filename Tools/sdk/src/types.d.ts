@@ -190,6 +190,11 @@ export interface Client {
   broadcast(signed: string | Uint8Array, options?: BroadcastOptions): Promise<Receipt>;
   /** What became of a signed transaction. Submits nothing. */
   transactionStatus(signed: string | Uint8Array): Promise<TransactionStatus>;
+  /**
+   * Lets this client repeat a transaction whose outcome no node can prove. Cancels nothing, so call
+   * it only if you know that the transaction was not executed and has expired.
+   */
+  abandon(signed: string | Uint8Array): Promise<void>;
 
   /** Formats base units exactly, like `1250.5 ALT`. The default unit is the native token. */
   format(amount: Integer, unit?: Unit): string;
@@ -288,7 +293,10 @@ export interface TransactionStatus {
 export interface BuildOptions {
   memo?: string;
   feePayer?: Pick<FeePayer, 'address'>;
-  /** Default: the next one after those in the node's mempool. */
+  /**
+   * Default: the proven one, or the next after this client's pending transactions. Setting it skips
+   * the check for an unsettled identical transaction.
+   */
   sequence?: Integer;
   /** The last height at which a block may contain it. Default: 1,000 to 10,000 blocks ahead. */
   validUntil?: Integer;

@@ -60,7 +60,7 @@ async function signAndSend({ verifier, queues, subscriptions }, account, actions
   const intent = intentOf(account, actions, options);
   const sponsor = sponsorOf(verifier, options.feePayer);
   async function run() {
-    /** @type {(error: unknown) => Promise<never> | never} */
+    /** @type {(error: unknown) => Promise<never>} */
     let fail = rethrowFromPlan;
     const { transaction, bytes, result } = await verifier.client.transactions
       .submit(intent, {

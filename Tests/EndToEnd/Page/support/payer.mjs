@@ -17,6 +17,11 @@ export const account = {
   proof: await accountProof(sender),
   authority: { publicKey: keyring[0].publicKey },
 };
+/** Moves the account's proven sequence, by default past one executed transaction. */
+export async function useSequence(sequence = account.pendingSequence + 1) {
+  const proof = await accountProof(sender, { sequence });
+  Object.assign(account, { pendingSequence: sequence, proof });
+}
 Object.assign(responses, {
   status: { height: 1, timeMs: 0 },
   [`accounts/${sender}`]: account,

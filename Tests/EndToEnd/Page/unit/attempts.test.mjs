@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
 import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
-import { account, address, sender } from '../support/payer.mjs';
+import { account, address, sender, useSequence } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
 import { accountProof, execute, finalize, trustChain } from '../support/prover.mjs';
 
@@ -21,7 +21,7 @@ const sent = await module('screens/sent');
 const payment = { sender, actions: [{ type: 'transfer', to: address(1), asset: 0, amount: 5n }] };
 
 async function record(reviewed, intent = payment) {
-  account.pendingSequence += 1;
+  await useSequence();
   return recordAttempt(intent, await signed(await plan(sender, intent.actions)), reviewed);
 }
 
@@ -130,7 +130,6 @@ test('after the trusting period, only securing the account can be signed', async
   trustChain('main');
   context.after(() => trustChain());
   const stop = { type: 'stopChange' };
-  account.sequence = 0;
   for (const actions of [payment.actions, [stop, ...payment.actions]])
     await assert.rejects(plan(sender, actions), { code: 'client.trust_expired' });
   assert.ok((await plan(sender, [stop])).isWhole);
@@ -211,23 +210,10 @@ test('a proposal is a duplicate even if its deposit has changed', async () => {
 
 test('neither an earlier attempt nor a full disk keeps a user from stopping a thief', async () => {
   const stop = () => record(undefined, { sender, actions: [{ type: 'stopChange' }] });
-  account.sequence = 0;
   await stop();
   assert.ok((await stop()).signed);
   disk.writesLeft = 0;
   assert.ok((await stop()).signed);
-});
-
-test('a review refuses a sequence that the account’s proof rules out', async (context) => {
-  await proveState(context, { sequence: 5 });
-  const { pendingSequence } = account;
-  context.after(() => Object.assign(account, { pendingSequence }));
-  for (const claimed of [4, 1_030]) {
-    account.pendingSequence = claimed;
-    await assert.rejects(plan(sender, payment.actions), { code: 'client.unverified' });
-  }
-  account.pendingSequence = 1_029;
-  assert.equal((await plan(sender, payment.actions)).transaction.sequence, 1_029);
 });
 
 const review = (deed) => prepareReview({ sender, ...deed }, new URLSearchParams());

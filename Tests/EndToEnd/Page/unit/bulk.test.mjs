@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
-import { account, address, sender } from '../support/payer.mjs';
+import { account, address, sender, useSequence } from '../support/payer.mjs';
 import { execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
@@ -51,7 +51,7 @@ async function interrupted() {
   };
   await assert.rejects(sendBatch(id, 0, reviewed));
   assert.ok(sent[0], 'recorded before it is sent');
-  account.pendingSequence += 1;
+  await useSequence();
   return { id, reviewed, sent };
 }
 
@@ -95,7 +95,7 @@ test('a success counts only with its own receipt, from a trusted block', async (
   await clearSiteData();
   const march = await open(rows, 'March');
   await pay(march, 0);
-  account.pendingSequence += 1;
+  await useSequence();
   const [{ paidBy: other }] = savedRun(march).batches;
   const { id } = await interrupted();
   responses['txs/status'] = { status: 'succeeded', hash: other };
@@ -140,7 +140,7 @@ test('a proven failure is signed again, whatever the node calls it', async () =>
 test('an abandoned attempt that replaces the next one has paid the rows', async () => {
   const { id, reviewed, sent } = await interrupted();
   const first = submitted;
-  account.pendingSequence -= 1;
+  await useSequence(account.pendingSequence - 1);
   responses['txs/status'] = { status: 'failed' };
   await abandonAttempt(id, sent[0]);
   responses.txs = null;

@@ -26,7 +26,8 @@ async function race(context, code, status) {
     const own = wire.transaction.read(new Reader(options.body, chain.prefix));
     sent.set(toHex(options.body), Number(own.sequence));
     if (account.pendingSequence) return real(url, options);
-    account.pendingSequence = 1;
+    const next = await accountProof(address, { sequence: 1 });
+    Object.assign(account, { pendingSequence: 1, proof: next });
     responses['txs/status'] = await status?.(own);
     return Response.json({ code }, { status: 409 });
   });

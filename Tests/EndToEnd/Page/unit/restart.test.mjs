@@ -11,7 +11,7 @@ import {
   storage,
 } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
-import { account, address, sender } from '../support/payer.mjs';
+import { account, address, sender, useSequence } from '../support/payer.mjs';
 import { accountProof, blockProof, finalize, trustChain } from '../support/prover.mjs';
 import { signed as sign } from '../support/signing.mjs';
 
@@ -44,7 +44,7 @@ const jsonFetch = globalThis.fetch;
 beforeEach(async () => {
   globalThis.fetch = jsonFetch;
   Object.assign(chain, { kind: 'main', genesisHash: A, lineage: [], firstEpoch: 0 });
-  account.pendingSequence = 0;
+  await useSequence(0);
   for (const path of Object.keys(responses)) if (/^restarts/.test(path)) delete responses[path];
   trustChain();
   await clearSiteData();
@@ -182,7 +182,7 @@ async function restart(genesisHash, kept, served = kept) {
     served && (await stateWith(served));
   const ancestor = { genesisHash: chain.genesisHash, height: HEIGHT, stateRoot };
   Object.assign(chain, { genesisHash, lineage: [...chain.lineage, ancestor] });
-  account.pendingSequence = kept.sequence;
+  await useSequence(kept.sequence);
 }
 
 const rows = Array.from({ length: 129 }, (_, at) => ({
@@ -197,7 +197,7 @@ async function pay(id, indices, isConfirmed = true) {
   let count = 0;
   responses.txs = async (_, bytes) => {
     count += 1;
-    account.pendingSequence += 1;
+    await useSequence();
     return isConfirmed ? { status: 'ok', hash: await finalize(bytes) } : null;
   };
   for (const index of indices) {

@@ -24,9 +24,9 @@ function plan(context, { sender, payer, actions, keys, blockLimit = 60_000_000, 
     return Response.json(account ? { ...account, proof: {} } : (simulated ?? { items: [] }));
   });
   const client = new Client({ url: 'http://node.test/' });
-  // The scenarios are about later steps, so any proof shows an empty state.
+  // The scenarios are about later steps, so any proof shows the sequence 3.
   client.light.blockOf = async () => ({ header: { height: 1, time: 0 }, known: {} });
-  client.light.stateOf = () => ({ get: async () => null });
+  client.light.stateOf = () => ({ get: async () => ({ sequence: 3 }) });
   const parameters = [
     { name: 'fees.priceFloor', value: { numerator: 1, denominator: 1_000 } },
     { name: 'block.gasLimit', value: `${blockLimit}` },
@@ -41,7 +41,6 @@ async function accountOf({ firstKey, keys, threshold }, other, sessions = []) {
   return {
     address: await addressOf(firstKey ?? other),
     authority: signers ? { keys: signers, threshold } : { type: 'unknown' },
-    sequence: 0,
     pendingSequence: 3,
     sessions: sessions.map((each) => ({
       ...each,
@@ -91,15 +90,15 @@ for (const { name, own: changes, receipt, slot, outcome } of scenarios('outcomes
   });
 }
 
-for (const [name, action, protocolVersion, rightsVersion, sequence] of [
-  ['a new key', `0d000100${'01'.repeat(32)}010000000100000000`, 3, 0, 3],
-  ['a new key before version 3', `0d000100${'01'.repeat(32)}010000000100000000`, 2, undefined, 3],
-  ['revoking a session', `0d0500${'05'.repeat(32)}`, 3, undefined, 0],
+for (const [name, action, protocolVersion, rightsVersion] of [
+  ['a new key', `0d000100${'01'.repeat(32)}010000000100000000`, 3, 0],
+  ['a new key before version 3', `0d000100${'01'.repeat(32)}010000000100000000`, 2, undefined],
+  ['revoking a session', `0d0500${'05'.repeat(32)}`, 3, undefined],
 ]) {
-  test(`the rights version and sequence of ${name}`, async (context) => {
+  test(`the rights version of ${name}`, async (context) => {
     const sender = await accountOf({ firstKey: 1 });
     const given = { sender, actions: [action], keys: [1], protocolVersion };
     const { transaction } = await plan(context, given);
-    assert.deepEqual([transaction.rightsVersion, transaction.sequence], [rightsVersion, sequence]);
+    assert.equal(transaction.rightsVersion, rightsVersion);
   });
 }

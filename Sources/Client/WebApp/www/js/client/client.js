@@ -5,7 +5,7 @@ import { GenesisLoader } from './light/genesis-loader.js';
 import { LightClient } from './light/light-client.js';
 
 /** @import {Lazy} from './connection.js' */
-/** @import {Chain, ChainDescription, ClientStorage} from './types.js' */
+/** @import {Chain, ChainDescription, ClientStorage, Transaction} from './types.js' */
 
 /** @returns {ClientStorage} */
 function memoryStorage() {
@@ -23,6 +23,8 @@ export class Client {
   chain = /** @type {Chain} */ (/** @type {unknown} */ (undefined));
   genesis = new GenesisLoader(this);
   light = new LightClient(this);
+  /** @type {Map<string, {transaction: Transaction, bytes: Uint8Array}>} see `unsettled.js` */
+  unsettled = new Map();
   /** @type {Lazy<typeof import('./transactions/submit.js'), [Client]>} */
   transactions = lazily(() => import('./transactions/submit.js'), /** @type {Client} */ (this));
   /** @type {Lazy<typeof import('./light/archive.js'), [Client]>} */

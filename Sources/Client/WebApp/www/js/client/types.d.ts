@@ -160,6 +160,8 @@ export interface PlanOptions {
   isSponsored?: boolean;
   /** Whether a plan may lack signers. It then gets its own lane and a long expiry, for a file. */
   mayShare?: boolean;
+  /** Whether it may repeat an unsettled transaction, because the caller has its own safeguard. */
+  mayRepeat?: boolean;
   /** Refuses an account's proof from an earlier block. */
   heightMin?: number;
 }

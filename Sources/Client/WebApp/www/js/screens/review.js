@@ -251,7 +251,8 @@ function form(page) {
     const payers = [deed.sender ?? me.address, signerOf(deed), deed.feePayer];
     return html`${trouble(explainShortfall(problem, payers, deed.remedy),
       'Nothing was signed and nothing was paid.')}
-      <p class="row">${problem.code === 'node.unreachable' && retry('Try again')}${back}</p>`;
+      <p class="row">${['node.unreachable', 'client.busy'].includes(problem.code)
+      && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';
   const isKeyMissing = !isWhole && lacksOwnKey(account);

@@ -8,6 +8,7 @@ import { Problem, clientProblem, sleep } from '../connection.js';
 import { checkedOutcome, sequenceAtRestart } from '../light/receipts.js';
 import * as wire from '../wire.js';
 import { claimedOutcome } from './outcome.js';
+import { record, settle } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import {BroadcastOptions, Outcome, Receipt, Rejection, Result, Transaction} from '../types.js' */
@@ -132,12 +133,16 @@ export async function broadcast(client, bytes, options = {}) {
   const { isFirst = false, genesisHash, timeoutMs = Infinity, onRetry } = options;
   const transaction = wire.transaction.read(new Reader(bytes, client.chain.prefix));
   const deadline = Date.now() + timeoutMs;
+  if (!predatesRestart(client, { transaction, genesisHash })) record(client, transaction, bytes);
   for (let count = 0, unproven = 0; ; count += 1) {
     try {
-      return await attempt(client, { transaction, bytes, genesisHash }, isFirst && count === 0);
+      const result = await attempt(client, { transaction, bytes, genesisHash }, isFirst && !count);
+      settle(client, transaction, result.receipt.isOK ? 'succeeded' : 'failed');
+      return result;
     } catch (error) {
       /** @type {Rejection} */
       const cause = Object(error);
+      if (cause.outcome?.isVerified) settle(client, transaction);
       const isPending =
         cause.outcome?.state === 'pending' && !cause.isFirst && timeoutMs < Infinity;
       const mayBeProven =

@@ -2,19 +2,20 @@
 
 import { alone, among, choose, keyOf, keysOf, useful } from '../accounts/signers.js';
 import { toHex, utf8 } from '../bytes.js';
-import { Problem, clientProblem } from '../connection.js';
+import { Problem, clientProblem, sleep } from '../connection.js';
 import { Refusal } from '../light/blocks.js';
 import { nextSequence, provenState } from '../light/receipts.js';
 import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '../protocol.js';
 import { hasTrait, traitsOf } from '../wire.js';
 import { estimate } from './gas.js';
 import { lanesOf, slotForFile } from './lanes.js';
+import { refuseRepeat, sequenceAfterOwn } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */
 
-/** Matches `Mempool.Limits.perAccount`. A later sequence could execute unexpectedly. */
-const PENDING_MAX = 1_024n;
+/** How long to wait for another client's pending transactions: a few blocks. */
+const PENDING_POLL = { intervalMs: 250, countMax: 16 };
 
 /**
  * All who must sign, in the order in which a transaction lists them.
@@ -88,6 +89,7 @@ async function expiryOfFile(client, height) {
 }
 
 /**
+ * The sequence is only the node's claim.
  * @type {(client: Client, account: T.Account, head: T.Head,
  *   choice: {session?: T.Session, isWhole: boolean, isUrgent: boolean}) =>
  *   Promise<Pick<T.Transaction, 'lane' | 'sequence' | 'validUntil'> & {isShortened?: boolean}>}
@@ -103,8 +105,7 @@ async function chooseSlot(client, account, head, { session, isWhole, isUrgent })
   // payment do not produce the same bytes.
   const validUntil = head.height + 1_000 + Math.floor(Math.random() * 9_000);
   // An urgent transaction takes the place of whatever a thief has left pending.
-  if (!session)
-    return { lane: 0, sequence: isUrgent ? account.sequence : account.pendingSequence, validUntil };
+  if (!session) return { lane: 0, sequence: isUrgent ? 0 : account.pendingSequence, validUntil };
   const live = (await lanesOf(client, account)).find(({ lane }) => lane === session.lane);
   return { lane: session.lane, sequence: live?.pendingSequence ?? 0, validUntil };
 }
@@ -130,12 +131,44 @@ function rethrowUnverified(error) {
 }
 
 /**
- * Signs, stores and sends nothing. The expiry counts from a verified block, and the node can only
- * add pending transactions to the verified sequence.
+ * The proven sequence, or one that follows this client's own transactions. The node only says how
+ * many of those it still has, so that a lost one does not block the lane. It could keep a signature
+ * for any later sequence until other transactions unlock it.
+ * @type {(slot: {sequence: T.Integer}, proven: bigint, afterOwn: bigint, actions: T.Action[]) =>
+ *   number}
+ */
+function chooseSequence(slot, proven, afterOwn, actions) {
+  const claimed = BigInt(slot.sequence);
+  // Journals store it as JSON. It counts transactions, so it is far below 2^53.
+  if (claimed <= afterOwn) return Number(claimed > proven ? claimed : proven);
+  if (actions.every(securesAccount)) return Number(proven);
+  // Signing the proven sequence would replace that transaction.
+  throw clientProblem(
+    'busy',
+    'The node reports a pending transaction of this account from another device or session.',
+    'Try again once it is final, or use another node.',
+  );
+}
+
+/**
+ * Signs, stores and sends nothing. The sequence and the expiry count from a verified block.
  * @type {(client: Client, intent: T.Intent, options: T.PlanOptions) => Promise<T.Plan>}
  * @throws the problem that sending the transaction would meet
  */
-export async function plan(client, intent, { keys, payerKey, isSponsored, mayShare, heightMin }) {
+export async function plan(client, intent, options) {
+  for (let count = 0; ; count += 1) {
+    try {
+      return await planOnce(client, intent, options);
+    } catch (error) {
+      if (Object(error).code !== 'client.busy' || count === PENDING_POLL.countMax) throw error;
+      await sleep(PENDING_POLL.intervalMs);
+    }
+  }
+}
+
+/** @type {typeof plan} */
+async function planOnce(client, intent, options) {
+  const { keys, payerKey, isSponsored, mayShare, mayRepeat, heightMin } = options;
   const { chain, node } = client;
   const { sender, actions, feePayer, memo = '' } = intent;
   const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
@@ -158,23 +191,26 @@ export async function plan(client, intent, { keys, payerKey, isSponsored, maySha
   });
   const changesRights =
     hasRule(chain, 'checksPreconditions') && actions.some(hasTrait('changesRights'));
-  const estimated = await estimate(client, {
+  const lane = { sender, lane: slot.lane };
+  const next = await nextSequence(state, lane, height + 1).catch(rethrowUnverified);
+  const afterOwn = sequenceAfterOwn(client, lane, next, head);
+  const draft = {
     chainID: chain.chainID,
     sender,
     ...slot,
-    sequence: intent.sequence ?? slot.sequence,
+    sequence: intent.sequence ?? chooseSequence(slot, next, afterOwn, actions),
     validUntil: intent.validUntil ?? slot.validUntil,
     feePayer,
     ...(changesRights && { rightsVersion: intent.rightsVersion ?? 0 }),
     actions,
     memo: toHex(utf8(memo)),
-  });
+  };
+  // Before the dry run, which would blame the balance that the earlier attempt has spent.
+  if (!mayRepeat && intent.sequence === undefined) await refuseRepeat(client, draft);
+  const estimated = await estimate(client, draft);
   // After the dry run, in which an honest node explains a used sequence that the caller chose.
-  const { lane, sequence } = estimated.transaction;
-  const next = await nextSequence(state, { sender, lane }, height + 1).catch(rethrowUnverified);
-  const ahead = BigInt(sequence) - next;
-  if (ahead < 0n || (ahead > PENDING_MAX && intent.sequence === undefined)) {
-    const detail = `The node accepts sequence ${sequence}, but proves that the next is ${next}.`;
+  if (BigInt(draft.sequence) < next) {
+    const detail = `The node accepts sequence ${draft.sequence}, but the next is ${next}.`;
     throw clientProblem('unverified', detail, 'Use another node.');
   }
   return { ...estimated, ...choice, account, head, isShortened };

@@ -24,7 +24,7 @@ import { feeReserve, stakeAfterReserve, validatorsWithCapacity } from './staking
 const FAUCET_SEED = new Uint8Array(32).fill(0xfa);
 const FAUCET_ATTEMPTS = 20;
 /** Rejections that another visitor's transaction can cause before the node accepts this one. */
-const LOST_RACE = /^(tx\.sequence_|pool\.replacement_underpriced|client\.unverified)/;
+const LOST_RACE = /^(tx\.sequence_|pool\.replacement_underpriced|client\.busy)/;
 const POLL_WAIT_MS = 30_000;
 /** A vote that ends sooner leaves no time to read and sign. */
 const VOTING_TIME_MIN_MS = 15_000;

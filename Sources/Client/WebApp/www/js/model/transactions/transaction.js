@@ -26,7 +26,9 @@ export function signerOf(key) {
  */
 async function request(sender, actions, given) {
   const { memo, feePayer, rightsVersion, keys = keyring, ...rest } = given;
-  const options = { mayShare: true, ...rest, keys: (await learnKeys(keys)).map(signerOf) };
+  // The journals refuse a repeat, unless the user has seen the earlier attempt.
+  const options = { mayShare: true, mayRepeat: true, ...rest,
+    keys: (await learnKeys(keys)).map(signerOf) };
   const membership = membershipIn(sender);
   const { intent, withMotion = (planned) => planned } = membership
     ? await requestMotion(membership, actions, memo, feePayer)

@@ -1,0 +1,91 @@
+// The transactions that a client has sent, and whose proven outcome its caller has not received.
+// They are the only ones that a new sequence may follow, and they must not be repeated by accident.
+
+import { isEqual, toHex } from '../bytes.js';
+import { encoded } from '../codec.js';
+import { clientProblem } from '../connection.js';
+import { checkedOutcome } from '../light/receipts.js';
+import { isExpired } from '../protocol.js';
+import * as wire from '../wire.js';
+import { claimedOutcome } from './outcome.js';
+
+/** @import {Client} from '../client.js' */
+/** @import {Head, Outcome, Transaction} from '../types.js' */
+/** @typedef {Omit<Transaction, 'gasLimit' | 'maxFee'>} Draft */
+
+/** @param {Draft} draft a proposal's deposit comes from a dry run, so attempts may differ in it */
+const askedActions = ({ actions }) =>
+  encoded(
+    wire.actions,
+    actions.map((each) => (each.conditions ? { ...each, deposit: 0 } : each)),
+  );
+
+/** @type {(one: Draft, other: Draft) => boolean} */
+const hasSameIntent = (one, other) =>
+  one.sender === other.sender &&
+  one.memo === other.memo &&
+  isEqual(askedActions(one), askedActions(other));
+
+/**
+ * Whether at most one of two transactions of a sender can execute. Other lanes can restart.
+ * @type {(one: Draft, other: Draft) => boolean}
+ */
+const excludes = (one, other) =>
+  !one.lane && !other.lane && BigInt(one.sequence) === BigInt(other.sequence);
+
+/** @param {Transaction} transaction copies with other signatures share a record */
+const keyOf = (transaction) => toHex(wire.bytesOf(transaction));
+
+/** @type {(client: Client, transaction: Transaction, bytes: Uint8Array) => void} */
+export function record({ unsettled }, transaction, bytes) {
+  unsettled.set(keyOf(transaction), { transaction, bytes });
+}
+
+/**
+ * Forgets a transaction. Its success also settles the other attempts at its sequence.
+ * @type {(client: Client, transaction: Transaction, state?: Outcome['state']) => void}
+ */
+export function settle({ unsettled }, transaction, state) {
+  unsettled.delete(keyOf(transaction));
+  if (state !== 'succeeded') return;
+  for (const [key, { transaction: other }] of unsettled)
+    if (excludes(other, transaction) && hasSameIntent(other, transaction)) unsettled.delete(key);
+}
+
+/**
+ * The sequence after the recorded transactions that continue a lane from its proven sequence.
+ * @type {(client: Client, slot: {sender: string, lane: number}, proven: bigint, head: Head) =>
+ *   bigint}
+ */
+export function sequenceAfterOwn({ unsettled }, { sender, lane }, proven, head) {
+  const taken = new Set(
+    Array.from(unsettled.values(), ({ transaction }) => transaction)
+      .filter((each) => each.sender === sender && each.lane === lane && !isExpired(each, head))
+      .map(({ sequence }) => BigInt(sequence)),
+  );
+  let next = proven;
+  while (taken.has(next)) next += 1n;
+  return next;
+}
+
+/**
+ * Refuses a draft that could execute in addition to an unsettled attempt at the same request.
+ * @type {(client: Client, draft: Draft) => Promise<void>}
+ * @throws `client.unsettled`, with the earlier attempt's `bytes`
+ */
+export async function refuseRepeat(client, draft) {
+  if (draft.actions.every(wire.hasTrait('isRepeatable'))) return;
+  for (const { transaction, bytes } of [...client.unsettled.values()]) {
+    if (!hasSameIntent(transaction, draft) || excludes(transaction, draft)) continue;
+    const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
+    const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
+    const { isVerified, receipt } = outcome;
+    // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
+    if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, draft))) {
+      const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
+      const problem = clientProblem('unsettled', 'An identical transaction is not settled.');
+      throw Object.assign(problem, { bytes: executed?.bytes ?? bytes });
+    }
+    settle(client, transaction);
+  }
+}
