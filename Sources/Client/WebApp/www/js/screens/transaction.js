@@ -8,8 +8,8 @@ import { canVerify, chain } from '../model/session.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html } from '../components/dom.js';
 import { failureReason, outcomeNotice, states } from '../components/outcome.js';
-import { column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms, userText,
-  who } from '../components/parts.js';
+import { caution, column, folded, heading, icon, link, listed, mono, paragraphs, terminal, terms,
+  userText, who } from '../components/parts.js';
 import { eventText } from '../components/say.js';
 import { markedOnce, sure } from '../components/verification.js';
 
@@ -50,7 +50,9 @@ function details(hash, { feePayer, memoText, actions, expiresAtMs, rightsVersion
 
 /** @type {(hash: string, reported?: Record<string, any>) => unknown} */
 function unprovenView(hash, reported) {
-  const notice = outcomeNotice({ state: reported?.status === 'pending' ? 'pending' : 'unknown' });
+  const state = reported?.status === 'pending' ? 'pending' : 'unknown';
+  const notice = canVerify() ? outcomeNotice({ state })
+    : caution('care', 'Result unknown', 'The app must verify the chain to show a result.');
   if (!reported) return column(heading('Transaction', mono(hash)), notice);
   return [heading('Transaction'), notice, markedOnce('everything below', () =>
     details(hash, reported, [[sure(null, 'Sender'), who(reported.sender)],
