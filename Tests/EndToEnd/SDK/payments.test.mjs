@@ -183,7 +183,7 @@ test('a node cannot use the codes that let a program pay again', async () => {
   assert.ok((await fails('node.bad_response', () => wallet.transfer(v1.address, 2))).hash);
 
   mock.replies = {};
-  const draft = await wallet.build(payment());
+  const draft = await wallet.build(payment(3n));
   const failing = await wallet.sign({ ...draft, actions: payment(10n ** 15n) });
   mock.edits.txs = set({ code: 'wallet.expired' });
   await fails('tx.failed', () => own.broadcast(failing));

@@ -11,7 +11,7 @@ import { claimedOutcome } from './outcome.js';
 import { record, settle } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
-/** @import {BroadcastOptions, Outcome, Receipt, Rejection, Result, Transaction} from '../types.js' */
+/** @import {BroadcastOptions, Outcome, Rejection, Result, Transaction} from '../types.js' */
 /** @typedef {{transaction: Transaction, bytes?: Uint8Array, genesisHash?: string}} Subject */
 
 const WAIT_MS = 10_000;
@@ -74,7 +74,7 @@ async function checkedResult(client, transaction, result) {
     const detail = 'The node does not prove its result.';
     throw Object.assign(new Problem({ code: 'client.unproven', detail }, 409), { outcome });
   }
-  const receipt = /** @type {Receipt} */ (outcome.receipt);
+  const receipt = /** @type {Result['receipt']} */ (outcome.receipt);
   const { height, fee = result.fee } = receipt;
   const verdict = receipt.isOK ? SUCCESS : state === 'failed' ? { status: 'failed' } : FAILURE;
   return { ...result, ...verdict, height, fee, receipt };
