@@ -10,7 +10,7 @@ from cli import ProxyTestCase, net, quiet, relay, run, value
 from harness.devnet import Devnet
 from harness.expect import wait_for
 from test_dishonest import balance, reply, route
-from test_outcomes import account
+from test_outcomes import account, changing
 
 
 def unsettled(*words):
@@ -71,6 +71,19 @@ class RepeatTests(ProxyTestCase):
         self.assertEqual(value(pay, "--memo=other")["sequence"], "1")
         run(pay)  # The other payment has replaced the lost one.
         self.assertEqual(balance(address(8403)), 4)
+
+    def test_a_corrected_payment_does_not_follow_a_refused_one(self):
+        account("fixer")
+        pay = f"send {address(8490)} --from fixer --timeout 2s"
+        run(pay, "2alt", "--node", self.failing(is_delivered=False), code=1)
+
+        def claim_pending(request):
+            is_account = re.fullmatch(r"/v1/accounts/\w+", request.path)
+            return relay(request, edit=changing(pendingSequence="1") if is_account else None)
+
+        error = run(pay, "3alt", "--node", self.serve(claim_pending), code=6).stderr
+        self.assertIn("tx.queued", error)
+        self.assertEqual(value(pay, "3alt")["sequence"], "0")
 
     def test_scripts_need_not_wait(self):
         account("script")

@@ -80,7 +80,6 @@ import Testing
         #expect(!isRecorded())
     }
 
-    /// Remedy for ALT-24.
     @Test(arguments: [false, true])
     func `a kept signature for a later sequence is harmless once it has expired`(waits: Bool) throws
     {

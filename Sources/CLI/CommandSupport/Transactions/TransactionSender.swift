@@ -38,6 +38,9 @@ struct TransactionSender {
         do {
             return try await submit(plan, waits: waits, open: &open)
         } catch let error as CommandError {
+            if error.exit != .timedOut, !error.isOutage {
+                for signed in open { journal.markRefused(signed.id) }
+            }
             throw doubting(error, about: open)
         }
     }

@@ -13,13 +13,20 @@ package struct TransactionJournal {
     package struct Entry {
         package let signed: SignedTransaction
         fileprivate let genesisHash: [UInt8]
-        /// Its command succeeded without waiting, so nobody has an error to retry.
-        let isAccepted: Bool
+        let state: State
 
         package var transaction: Transaction { signed.transaction }
     }
 
-    private static let acceptedSuffix = ".accepted"
+    /// The suffix of an entry's file name.
+    enum State: String, CaseIterable {
+        case sent = ""
+        /// Its command succeeded without waiting, so nobody has an error to retry.
+        case accepted = ".accepted"
+        /// The node said no, but has the signature. Its sender may now send a corrected one, which
+        /// must take the same sequence, so that only one can execute.
+        case refused = ".refused"
+    }
 
     private let home: String
     private var directory: String { HomeEntry.unconfirmed.path(in: home) }
@@ -40,18 +47,19 @@ package struct TransactionJournal {
                 hint: "it was not sent. Free some disk space, or make the directory writable",
                 exit: .storage)
         }
-        unlink(path(signed.id, isAccepted: true))
+        for state in [State.accepted, .refused] { unlink(path(signed.id, state)) }
     }
 
     /// If this fails, the entry stays in its stricter state.
-    package func accept(_ hash: Digest) { rename(path(hash), path(hash, isAccepted: true)) }
+    package func accept(_ hash: Digest) { rename(path(hash), path(hash, .accepted)) }
 
     /// Undoes `accept` before a wait, whose timeout would again invite a retry.
-    package func reopen(_ hash: Digest) { rename(path(hash, isAccepted: true), path(hash)) }
+    package func reopen(_ hash: Digest) { rename(path(hash, .accepted), path(hash)) }
+
+    func markRefused(_ hash: Digest) { rename(path(hash), path(hash, .refused)) }
 
     package func remove(_ hash: Digest) {
-        unlink(path(hash))
-        unlink(path(hash, isAccepted: true))
+        for state in State.allCases { unlink(path(hash, state)) }
     }
 
     /// Nil on another chain, whose node would report that it was never executed.
@@ -70,7 +78,7 @@ package struct TransactionJournal {
                 "tx.journal", "cannot read the directory \(directory)",
                 hint: "check its owner and permissions; nothing was sent", exit: .storage)
         }
-        return try Set(names.map { $0.replacing(Self.acceptedSuffix, with: "") }).sorted()
+        return try Set(names.map { String($0.prefix { $0 != "." }) }).sorted()
             .compactMap { try Digest(hex: $0).flatMap(entry) }
             .filter { $0.genesisHash == chain.genesisHash.bytes && $0.transaction.sender == sender }
     }
@@ -83,8 +91,8 @@ package struct TransactionJournal {
 
     private func entry(_ hash: Digest) throws -> Entry? {
         // Another command may rename the file in either direction meanwhile.
-        for isAccepted in [false, true, false] {
-            let file = path(hash, isAccepted: isAccepted)
+        for state in State.allCases + [.sent] {
+            let file = path(hash, state)
             let bytes = FileManager.default.contents(atPath: file).map { [UInt8]($0) }
             guard bytes != nil || FileManager.default.fileExists(atPath: file) else { continue }
             guard let bytes,
@@ -96,13 +104,12 @@ package struct TransactionJournal {
                     hint: "nothing was sent. Check that transaction, then delete the file: "
                         + NextCommand.text(["tx", "status", hash.hex]), exit: .storage)
             }
-            return Entry(
-                signed: signed, genesisHash: Array(bytes.prefix(32)), isAccepted: isAccepted)
+            return Entry(signed: signed, genesisHash: Array(bytes.prefix(32)), state: state)
         }
         return nil
     }
 
-    private func path(_ hash: Digest, isAccepted: Bool = false) -> String {
-        "\(directory)/\(hash.hex)" + (isAccepted ? Self.acceptedSuffix : "")
+    private func path(_ hash: Digest, _ state: State = .sent) -> String {
+        "\(directory)/\(hash.hex)\(state.rawValue)"
     }
 }

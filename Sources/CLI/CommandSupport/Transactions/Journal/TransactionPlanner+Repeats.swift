@@ -13,7 +13,7 @@ extension TransactionPlanner {
         for entry in try journal.entries(of: new.sender, on: chain)
         where JournalRule.isRepeat(new, of: entry.transaction) {
             let (hash, old) = (entry.signed.id, entry.transaction)
-            if entry.isAccepted, try await isClosed(old) {
+            if entry.state == .accepted, try await isClosed(old) {
                 journal.remove(hash)
                 continue
             }

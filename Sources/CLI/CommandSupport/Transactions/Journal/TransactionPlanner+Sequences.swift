@@ -85,9 +85,11 @@ extension TransactionPlanner {
             let old = entry.transaction
             let isOld =
                 old.lane == lane && old.sequence.advanced(clampingBy: Self.sequencesKept) < proven
-            if entry.isAccepted, isOld || old.validUntil < height {
+            if entry.state == .accepted, isOld || old.validUntil < height {
                 journal.remove(entry.signed.id)
-            } else if old.lane == lane, old.sequence >= proven, old.validUntil > height {
+            } else if entry.state != .refused, old.lane == lane, old.sequence >= proven,
+                old.validUntil > height
+            {
                 own[old.sequence] = entry.signed
             }
         }
