@@ -18,7 +18,7 @@ struct SourceCheck {
         if layouts.layout(of: "Address") == nil || declarations.descriptions["Address"] == nil {
             errors.append(
                 "cannot check table keys and types with this toolchain or SDK; "
-                    + "use the toolchain and the SDK directory of `althing contract new`")
+                    + "use the toolchain and the SDK directory that a new contract project gets")
         }
         for key in Set(declarations.tables.compactMap(\.key)).sorted() { checkKey(key) }
         checkNumbers(declarations.tables)

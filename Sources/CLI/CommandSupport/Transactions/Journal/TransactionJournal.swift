@@ -51,12 +51,12 @@ package struct TransactionJournal {
     }
 
     /// If this fails, the entry stays in its stricter state.
-    package func accept(_ hash: Digest) { rename(path(hash), path(hash, .accepted)) }
+    package func accept(_ hash: Digest) { move(hash, from: .sent, to: .accepted) }
 
     /// Undoes `accept` before a wait, whose timeout would again invite a retry.
-    package func reopen(_ hash: Digest) { rename(path(hash, .accepted), path(hash)) }
+    package func reopen(_ hash: Digest) { move(hash, from: .accepted, to: .sent) }
 
-    func markRefused(_ hash: Digest) { rename(path(hash), path(hash, .refused)) }
+    func markRefused(_ hash: Digest) { move(hash, from: .sent, to: .refused) }
 
     package func remove(_ hash: Digest) {
         for state in State.allCases { unlink(path(hash, state)) }
@@ -107,6 +107,11 @@ package struct TransactionJournal {
             return Entry(signed: signed, genesisHash: Array(bytes.prefix(32)), state: state)
         }
         return nil
+    }
+
+    /// Does nothing if the entry is in another state.
+    private func move(_ hash: Digest, from old: State, to new: State) {
+        try? DurableFile.move(path(hash, old), to: path(hash, new))
     }
 
     private func path(_ hash: Digest, _ state: State = .sent) -> String {
