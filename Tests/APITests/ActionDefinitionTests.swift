@@ -64,6 +64,14 @@ import Testing
         #expect(((try? MotionContent(decoding: motion.encoded())) == nil) == isMotion)
     }
 
+    /// JavaScript selects a motion's payments by the trait, and must get the ledger's hash.
+    @Test(arguments: ActionSamples.all)
+    func `exactly the actions with the payment trait are a motion's payments`(action: Action) {
+        let motion = MotionContent(committee: FakeChain.bob.address, title: "", actions: [action])
+        let isPayment = action.actionType.definition.traits.contains(.isPayment)
+        #expect(motion.payments.count == (isPayment ? 1 : 0))
+    }
+
     @Test func `a misplaced decision has none of its twin's permissions`() {
         let call = ContractAction.setKeeper(FakeChain.bob.address, nil)
         #expect(Action.contract(call).isAllowedInMotion)
