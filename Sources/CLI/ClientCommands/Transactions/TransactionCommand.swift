@@ -81,6 +81,7 @@ package struct TransactionCommand: Decodable {
                 of: executed, sent: executed == hash ? sent : nil)
             TransactionView(chain: chain).showResult(result, options)
             journal.remove(hash)
+            if let sent { journal.removeCopies(of: sent.transaction, on: chain) }
             try TransactionView.checkSuccess(result.value)
         }
 

@@ -62,6 +62,14 @@ package struct TransactionJournal {
         for state in State.allCases { unlink(path(hash, state)) }
     }
 
+    /// Other signatures give a transaction another hash, but only one copy can execute.
+    package func removeCopies(of settled: Transaction, on chain: ChainInfo) {
+        for entry in (try? entries(of: settled.sender, on: chain)) ?? []
+        where entry.transaction == settled {
+            remove(entry.signed.id)
+        }
+    }
+
     /// Nil on another chain, whose node would report that it was never executed.
     package func signed(_ hash: Digest, on client: Client) async throws -> SignedTransaction? {
         guard let entry = try? entry(hash),
