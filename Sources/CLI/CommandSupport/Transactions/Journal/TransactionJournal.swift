@@ -101,8 +101,12 @@ package struct TransactionJournal {
         // Another command may rename the file in either direction meanwhile.
         for state in State.allCases + [.sent] {
             let file = path(hash, state)
-            let bytes = FileManager.default.contents(atPath: file).map { [UInt8]($0) }
-            guard bytes != nil || FileManager.default.fileExists(atPath: file) else { continue }
+            var bytes: [UInt8]?
+            do {
+                bytes = [UInt8](try Data(contentsOf: URL(fileURLWithPath: file)))
+            } catch CocoaError.fileReadNoSuchFile {
+                continue
+            } catch {}
             guard let bytes,
                 let signed = try? SignedTransaction(decoding: Array(bytes.dropFirst(32))),
                 signed.id == hash
