@@ -101,7 +101,7 @@ class ConnectionTests(ProxyTestCase):
         kill_at_second_submission(is_delivered=False)
         self.assertEqual(before - tokens("ivan"), 64)
         kill_at_second_submission(is_delivered=True)
-        self.assertEqual(before - tokens("ivan"), 192)
+        wait_for("the third batch", lambda: before - tokens("ivan") == 192)
         Path("pay.csv").write_text("".join(rows[1:]))
         self.assertIn("a different list", run(*pay, code=6).stderr)
         Path("pay.csv").write_text("".join(reversed(rows)))

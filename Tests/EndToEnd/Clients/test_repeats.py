@@ -68,7 +68,8 @@ class RepeatTests(ProxyTestCase):
         account("mover")
         pay = f"send {address(8403)} 2alt --from mover --verify"
         run(pay, "--node", self.failing(is_delivered=False), code=1)
-        self.assertEqual(value(pay, "--memo=other")["sequence"], "1")
+        run(pay, "--memo=other")
+        self.assertEqual(value("account show mover")["sequence"], "2")
         run(pay)  # The other payment has replaced the lost one.
         self.assertEqual(balance(address(8403)), 4)
 
@@ -79,11 +80,12 @@ class RepeatTests(ProxyTestCase):
 
         def claim_pending(request):
             is_account = re.fullmatch(r"/v1/accounts/\w+", request.path)
-            return relay(request, edit=changing(pendingSequence="1") if is_account else None)
+            return relay(request, edit=changing(pendingSequence="2") if is_account else bytes)
 
         error = run(pay, "3alt", "--node", self.serve(claim_pending), code=6).stderr
         self.assertIn("tx.queued", error)
-        self.assertEqual(value(pay, "3alt")["sequence"], "0")
+        run(pay, "3alt")
+        self.assertEqual(value("account show fixer")["sequence"], "2")
 
     def test_scripts_need_not_wait(self):
         account("script")
