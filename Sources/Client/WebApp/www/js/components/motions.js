@@ -81,7 +81,7 @@ const OUTFLOWS = new Set(
  * Every amount that the actions name, as in the node's `totals`.
  * @type {(actions: Fields[]) => any[]}
  */
-const outflowsIn = (actions) =>
+export const outflowsIn = (actions) =>
   actions
     .flatMap((action) => {
       const deposit = action.deposit ?? action.depositMax ?? 0;
@@ -90,18 +90,21 @@ const outflowsIn = (actions) =>
     })
     .map(({ asset = 0, amount }) => ({ asset, amount }));
 
+/** @param {Fields[]} actions */
+export function totalRow(actions) {
+  const outflows = outflowsIn(actions);
+  const noun = outflows.length > paymentsIn(actions).length ? 'outflows' : 'payments';
+  return (
+    outflows.length > 1 && ['Total', bold([totals(outflows), ` in ${outflows.length} ${noun}`])]
+  );
+}
+
 /**
  * A payroll becomes a list. Every other action keeps its sentence, so that none hides among rows.
  * @param {Fields[]} actions
  */
 function describe(actions) {
-  const payments = paymentsIn(actions);
-  const outflows = outflowsIn(actions);
-  const noun = outflows.length > payments.length ? 'outflows' : 'payments';
-  const total = outflows.length > 1 && [
-    'Total',
-    bold([totals(outflows), ` in ${outflows.length} ${noun}`]),
-  ];
+  const total = totalRow(actions);
   const rows = actions
     .map((action, index) => ({ label: `${index + 1}.`, action }))
     .filter(({ action }) => isPlainPayment(action));
@@ -114,7 +117,7 @@ function describe(actions) {
     total,
     sentences: [
       ['Paid from', paragraphs(sources.map(sourceText))],
-      repeatedRecipients(payments),
+      repeatedRecipients(paymentsIn(actions)),
       ...intents(actions.filter((action) => !isPlainPayment(action))),
     ],
     largest: largestPayments(rows),

@@ -16,7 +16,7 @@ import { allFields } from '../components/details.js';
 import { html } from '../components/dom.js';
 import { intents, labelledRanking, likenesses, linkTo, lookalikeProblem, paymentsIn, storageRows }
   from '../components/intents.js';
-import { motionsIn } from '../components/motions.js';
+import { motionsIn, totalRow } from '../components/motions.js';
 import { outcomeNotice, receipt, states, submissionTrouble } from '../components/outcome.js';
 import { bold, button, caution, column, copy, field, folded, form, heading, icon, inFull, link,
   nodeWarnings, paragraphs, save, small, terminal, terms, trouble, userText }
@@ -24,7 +24,7 @@ import { bold, button, caution, column, copy, field, folded, form, heading, icon
 import { changes } from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { keyShown, signersShown } from '../components/rights.js';
-import { needsDryRun, previewText, totals } from '../components/say.js';
+import { needsDryRun, previewText } from '../components/say.js';
 
 const { transactions } = client;
 
@@ -198,9 +198,7 @@ export function view(page) {
   }
   const { sender, feePayer, maxFee, gasLimit, memo, actions } = transaction;
   const { simulation, sets, outcome, motions = [] } = data;
-  const payments = paymentsIn(actions);
-  const summary = [['Sender', inFull(sender)],
-    payments.length > 1 && ['Total', bold([totals(payments), ` in ${payments.length} payments`])],
+  const summary = [['Sender', inFull(sender)], totalRow(actions),
     // Once a key change has executed, its keys are the current ones.
     ...intents(actions, simulation.code === 'ok' && data.current), ...data.rankings ?? [],
     memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))]];

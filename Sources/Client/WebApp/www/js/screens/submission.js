@@ -37,6 +37,7 @@ import { plan, submitFollowUp } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
 import { paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
+import { outflowsIn } from '../components/motions.js';
 import { optionCards } from '../components/options.js';
 import {
   bold,
@@ -444,10 +445,13 @@ function motionRow({ id, title, committee, actions }) {
     (one, other) => Number(other.amount) - Number(one.amount),
   );
   const payees = payments.map(({ recipient }) => recipient);
+  const outflows = outflowsIn(actions);
   return [
     `Motion ${id}`,
     [userText(title), ' in ', who(committee)],
-    payments.length > 0 && ['It pays ', totals(payments), ' to ', payeeNames(payees), '.'],
+    outflows.length > payments.length
+      ? ['Its outflows total ', totals(outflows), '.']
+      : payments.length > 0 && ['It pays ', totals(payments), ' to ', payeeNames(payees), '.'],
   ];
 }
 
