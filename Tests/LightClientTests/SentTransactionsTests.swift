@@ -76,6 +76,23 @@ import Testing
         }
     }
 
+    @Test func `nothing follows a refused transaction until it is settled or replaced`() throws {
+        var journal = SentTransactions()
+        let first = try Self.send(Self.draft("rent"), &journal)
+        journal.releaseSequence(of: first, isRefused: true)
+        let (corrected, used) = (try Self.draft("corrected"), Self.account(next: 8))
+        #expect(throws: NodeClientError.self) { try journal.sequenced(corrected, after: used) }
+        #expect(
+            try journal.sequenced(corrected, after: Self.account(next: 8, at: 101)).sequence == 8)
+
+        var settled = journal
+        settled.settle(first.transaction, by: nil)
+        #expect(try settled.sequenced(corrected, after: used).sequence == 8)
+
+        #expect(try Self.send(corrected, &journal).transaction.sequence == 7)
+        #expect(try Self.send(Self.draft("next"), &journal).transaction.sequence == 8)
+    }
+
     @Test func `expiry frees a payment only if its sequence is proven unused`() throws {
         var journal = SentTransactions()
         try Self.send(Self.draft("rent"), &journal)

@@ -1,5 +1,6 @@
 """The journal refuses an accidental repeat, and lets deliberate payments through."""
 
+import itertools
 import re
 import shutil
 from concurrent.futures import ThreadPoolExecutor
@@ -83,9 +84,20 @@ class RepeatTests(ProxyTestCase):
             return relay(request, edit=changing(pendingSequence="2") if is_account else bytes)
 
         error = run(pay, "3alt", "--node", self.serve(claim_pending), code=6).stderr
-        self.assertIn("tx.queued", error)
+        refused = re.search(r"the refused transaction (\w{64})", error)[1]
         run(pay, "3alt")
+        self.assertEqual(list((net.home / "unconfirmed").glob(f"{refused}*")), [])
         self.assertEqual(value("account show fixer")["sequence"], "2")
+
+    def test_a_corrected_payment_waits_if_the_refused_one_was_executed(self):
+        for name, spared in [("first-refusal", 0), ("second-refusal", 1)]:
+            account(name)
+            pay = f"send {address(8491 + spared)} --from {name} --timeout 2s"
+            liar = self.serve(refusing_after(spared))
+            self.assertNotEqual(net.attempt(pay, "2alt", "--node", liar).returncode, 0)
+            wait_for("the payment", lambda spared=spared: balance(address(8491 + spared)) == 2)
+            run("tx wait", unsettled(pay, "3alt"))
+            run(pay, "3alt")
 
     def test_scripts_need_not_wait(self):
         account("script")
@@ -142,6 +154,21 @@ class RepeatTests(ProxyTestCase):
             chain.expect_error(pay, "tx.unsettled")
             chain.output(reset)
             chain.output(pay)
+
+
+def refusing_after(spared):
+    """A node that delivers every submission, but refuses all except the first `spared`."""
+    count = itertools.count()
+
+    def respond(request):
+        if re.match(r"/v1/txs/(status|\w{64})", route(request)):
+            return reply(request, 404, code="tx.not_found", status=404, detail="No.")
+        if route(request) != "/v1/txs" or next(count) < spared:
+            return relay(request)
+        request.forward(net.node).close()
+        return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+
+    return respond
 
 
 def lose(request, chain):

@@ -38,11 +38,17 @@ struct TransactionSender {
         do {
             return try await submit(plan, waits: waits, open: &open)
         } catch let error as CommandError {
-            if error.exit != .timedOut, !error.isOutage {
-                for signed in open { journal.markRefused(signed.id) }
-            }
+            markRefused(open, by: error)
             throw doubting(error, about: open)
         }
+    }
+
+    private func markRefused(_ open: [SignedTransaction], by error: CommandError) {
+        // `tx.unconfirmed` is a node's unproven claim that the transaction has ended.
+        guard error.exit != .timedOut && !error.isOutage || error.code == "tx.unconfirmed" else {
+            return
+        }
+        for signed in open { journal.markRefused(signed.id) }
     }
 
     /// - Parameter open: the released transactions that may still execute. They all have one lane
@@ -119,20 +125,21 @@ struct TransactionSender {
         }
         let reviewed = plan.transaction
         let lock = journal.lock(reviewed.sender, on: chain)
-        // Another command may have sent the same since the review.
-        try await planner.refuseRepeat(reviewed)
         let next = try await planner.sequence(
             of: reviewed.sender, lane: reviewed.lane, proven: plan.provenSequence)
         if next != reviewed.sequence {
             builder.note([.field("sequence", "\(next); \(reviewed.sequence) is taken").verbose])
         }
         plan.transaction.sequence = next
+        // Another command may have sent the same since the review.
+        try await planner.refuseRepeat(plan.transaction)
         return lock
     }
 
     private func record(_ signed: SignedTransaction) throws {
         do {
             try journal.record(signed, on: chain)
+            journal.replaceRefused(with: signed.transaction, on: chain)
         } catch let error as CommandError
             where builder.planner.isUrgent || signed.transaction.isDefensive
         {
@@ -280,6 +287,9 @@ struct TransactionSender {
                     let result = try await waiter.confirmedResult(
                         of: signed.id, sent: signed, claimed: one.result, since: one.time, on: chain
                     ).result
+                    if let height = result.value.height {
+                        journal.removeReplaced(by: signed.transaction, at: height, on: chain)
+                    }
                     // The builder settles a new motion, after its execution.
                     if signed.transaction.openedMotion == nil || result.status != "ok" {
                         settled.append(one)
@@ -287,6 +297,7 @@ struct TransactionSender {
                     results.append((one.sender, result))
                     builder.finalized.append(signed.transaction)
                 } catch let error as CommandError {
+                    markRefused(one.attempts, by: error)
                     throw doubting(error, about: one.attempts)
                 }
             }

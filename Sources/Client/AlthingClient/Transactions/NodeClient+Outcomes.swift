@@ -99,13 +99,13 @@ extension NodeClient {
         do {
             _ = try await Self.body(
                 of: connection.request(Routes.submit, carrying: transaction, query), connection)
-        } catch {
+        } catch NodeClientError.refused(let problem) {
             // A timeout means that the mempool has it.
-            if case NodeClientError.refused(let problem) = error,
-                problem.code == ProblemKind.transactionTimeout.code
-            {
-                throw error
+            if problem.code != ProblemKind.transactionTimeout.code {
+                journal.withLock { $0.releaseSequence(of: transaction, isRefused: true) }
             }
+            throw NodeClientError.refused(problem)
+        } catch {
             journal.withLock { $0.releaseSequence(of: transaction) }
             throw error
         }

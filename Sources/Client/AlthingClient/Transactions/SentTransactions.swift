@@ -32,6 +32,8 @@ struct SentTransactions: Sendable {
 
     private var entries: [Position: [Entry]] = [:]
     private var positions: [Transaction.Purpose: Set<Position>] = [:]
+    /// Their senders may correct these, so nothing follows one until another takes its sequence.
+    private var refused: [Position: SignedTransaction] = [:]
     /// Each lane's newest proven use, which may be later than a concurrent task's account proof.
     private var lastUses: [LaneID: (height: Height, sequence: UInt64)] = [:]
 
@@ -72,6 +74,12 @@ struct SentTransactions: Sendable {
         // Repeating a defence is harmless, and its outcome may be impossible to prove.
         guard !draft.defendsAccount else { return transaction }
 
+        if let (_, earlier) = refused.first(where: {
+            $0.key.lane == position.lane && $0.key.sequence < position.sequence
+                && !account.isPastExpiry(of: $0.value.transaction)
+        }) {
+            throw .unsettled(earlier)
+        }
         let twins = positions[purpose, default: []].flatMap { entries[$0, default: []] }.filter {
             $0.signed.transaction.purpose == purpose && !account.rulesOut($0.signed.transaction)
         }
@@ -89,17 +97,19 @@ struct SentTransactions: Sendable {
     /// Call this before the signature leaves the client.
     mutating func record(_ signed: SignedTransaction) {
         let position = Position(signed.transaction)
+        refused[position] = nil
         entries[position, default: []].removeAll { $0.signed.id == signed.id }
         entries[position, default: []].append(Entry(signed: signed, holdsSequence: true))
         positions[signed.transaction.purpose, default: []].insert(position)
     }
 
     /// Lets the next transaction use this one's sequence. This one stays unsettled.
-    mutating func releaseSequence(of signed: SignedTransaction) {
+    mutating func releaseSequence(of signed: SignedTransaction, isRefused: Bool = false) {
         let position = Position(signed.transaction)
         guard let index = entries[position]?.firstIndex(where: { $0.signed.id == signed.id })
         else { return }
         entries[position]?[index].holdsSequence = false
+        if isRefused { refused[position] = signed }
     }
 
     /// Forgets a transaction whose proven outcome the caller is about to receive.
@@ -117,6 +127,9 @@ struct SentTransactions: Sendable {
             return !other.isCopy(of: transaction) && receipt?.rulesOut(other) != true
         }
         entries[position] = kept.isEmpty ? nil : kept
+        if !kept.contains(where: { $0.signed.id == refused[position]?.id }) {
+            refused[position] = nil
+        }
         let keptPurposes = kept.map(\.signed.transaction.purpose)
         for purpose in before.map(\.signed.transaction.purpose) {
             if !keptPurposes.contains(purpose) { positions[purpose]?.remove(position) }

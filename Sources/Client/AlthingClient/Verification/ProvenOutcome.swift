@@ -20,7 +20,7 @@ package enum ProvenOutcome: String, Sendable {
                 == (own.sender, own.lane, own.sequence)
         }
 
-        func rulesOut(_ own: Transaction) -> Bool {
+        package func rulesOut(_ own: Transaction) -> Bool {
             guard transaction != own else { return !isOK }
             // Any other lane restarts at 0 after its last transaction expires, so `own` could have
             // executed before a restart, or could still execute after one.

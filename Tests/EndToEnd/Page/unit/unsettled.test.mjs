@@ -63,10 +63,29 @@ test('nothing that is pending delays stopping a thief', async () => {
 });
 
 test('a client continues after its own pending transactions, and no further', async () => {
-  for (const memo of ['March', 'April']) await interrupted({ ...rent, memo });
+  responses.txs = () => Promise.reject(new TypeError('The connection was lost.'));
+  for (const memo of ['March', 'April']) {
+    const { bytes } = await signed({ ...rent, memo });
+    await assert.rejects(broadcast(bytes, { timeoutMs: 0 }), { code: 'client.unconfirmed' });
+    account.pendingSequence += 1;
+  }
   assert.equal(await sequenceOf(rent), 7);
   account.pendingSequence = 8;
   await assert.rejects(sequenceOf(rent), { code: 'client.busy' });
+});
+
+test('a corrected payment takes the sequence of a refused one, or is not signed', async () => {
+  const corrected = { sender, actions: [{ ...rent.actions[0], amount: 6n }] };
+  const { bytes } = await interrupted(rent, { isKept: false });
+  assert.equal(await sequenceOf(corrected), 5);
+  const refusal = { code: 'client.unsettled', bytes };
+  account.pendingSequence = 6;
+  await assert.rejects(sequenceOf(corrected), refusal);
+  await include(bytes);
+  await assert.rejects(plan(corrected, { keys, mayRepeat: true }), refusal);
+  responses.txs = execute;
+  await broadcast(bytes);
+  assert.equal(await sequenceOf(corrected), 6);
 });
 
 test('a repeat is refused until the caller has the proven result', async () => {
@@ -105,6 +124,6 @@ test('a payment that is proven to have failed or been replaced can be repeated',
 
 test('a harmless repeat, or one with a chosen sequence, is not refused', async () => {
   const claim = { sender, actions: [{ type: 'claimStake' }] };
-  for (const intent of [claim, claim, rent]) await interrupted(intent);
+  for (const intent of [rent, claim, claim]) await interrupted(intent);
   assert.equal(await sequenceOf({ ...rent, sequence: 8 }), 8);
 });

@@ -53,19 +53,9 @@ extension TransactionCommand {
             if let error = await client.orderError(for: target) { throw error }
             builder.planner.cancelled = target
             if !TransactionCommand.isFile(file) { try await fillGap(before: target, builder) }
-            let results = try await builder.send(
+            try await builder.send(
                 [.cancellation(by: target.sender)],
                 summary: "cancel \(printable(file)) with a transfer to the account itself")
-            // Without receipt proofs, no later command could settle the cancelled transaction.
-            guard !results.isEmpty, client.isChecked, await !client.requiresProof(on: chain) else {
-                return
-            }
-            for entry in (try? journal.entries(of: target.sender, on: chain)) ?? []
-            where (entry.transaction.lane, entry.transaction.sequence)
-                == (target.lane, target.sequence)
-            {
-                journal.remove(entry.signed.id)
-            }
         }
 
         private func target(_ client: Client, _ chain: ChainInfo) async throws -> Transaction {

@@ -1,3 +1,4 @@
+import AlthingClient
 import Chain
 import Codec
 import Cryptography
@@ -23,8 +24,8 @@ package struct TransactionJournal {
         case sent = ""
         /// Its command succeeded without waiting, so nobody has an error to retry.
         case accepted = ".accepted"
-        /// The node said no, but has the signature. Its sender may now send a corrected one, which
-        /// must take the same sequence, so that only one can execute.
+        /// The node said no, but has the signature. Its sender may now correct it, so nothing may
+        /// follow it until another transaction takes its sequence.
         case refused = ".refused"
     }
 
@@ -57,6 +58,23 @@ package struct TransactionJournal {
     package func reopen(_ hash: Digest) { move(hash, from: .accepted, to: .sent) }
 
     func markRefused(_ hash: Digest) { move(hash, from: .sent, to: .refused) }
+
+    /// Lets transactions follow the refused ones whose sequence `new` takes.
+    func replaceRefused(with new: Transaction, on chain: ChainInfo) {
+        for entry in (try? entries(of: new.sender, on: chain)) ?? []
+        where (entry.transaction.lane, entry.transaction.sequence) == (new.lane, new.sequence) {
+            move(entry.signed.id, from: .refused, to: .sent)
+        }
+    }
+
+    /// Forgets what a finalized transaction has replaced, while a node can still prove that.
+    func removeReplaced(by final: Transaction, at height: Height, on chain: ChainInfo) {
+        let inclusion = ProvenOutcome.Inclusion(final, isOK: true, at: height)
+        for entry in (try? entries(of: final.sender, on: chain)) ?? []
+        where inclusion.rulesOut(entry.transaction) {
+            remove(entry.signed.id)
+        }
+    }
 
     package func remove(_ hash: Digest) {
         for state in State.allCases { unlink(path(hash, state)) }
@@ -126,7 +144,7 @@ package struct TransactionJournal {
         try? DurableFile.move(path(hash, old), to: path(hash, new))
     }
 
-    private func path(_ hash: Digest, _ state: State = .sent) -> String {
+    func path(_ hash: Digest, _ state: State = .sent) -> String {
         "\(directory)/\(hash.hex)\(state.rawValue)"
     }
 }

@@ -6,41 +6,62 @@ import Terminal
 extension TransactionPlanner {
     var journal: TransactionJournal { TransactionJournal(home: options.client.home) }
 
-    /// Throws if an identical transaction is unsettled, and forgets those that are settled.
+    /// Throws if a transaction repeats an unsettled one or follows a refused one, and forgets those
+    /// that are settled.
     func refuseRepeat(_ new: Transaction) async throws {
         // A replacement takes the earlier one's sequence, so at most one of them executes.
         guard cancelled == nil, !isUrgent, !new.isDefensive else { return }
-        for entry in try journal.entries(of: new.sender, on: chain)
-        where JournalRule.isRepeat(new, of: entry.transaction) {
-            let (hash, old) = (entry.signed.id, entry.transaction)
-            if entry.state == .accepted, try await isClosed(old) {
-                journal.remove(hash)
-                continue
-            }
-            let status = try? await client.status(of: entry.signed).unmarked(.checkedLocally).value
-            if let status, [.failed, .expired, .replaced].contains(status.status),
-                status.mayRevive != true, try await client.isRuledOut(old, status, chain)
+        for entry in try journal.entries(of: new.sender, on: chain) {
+            let old = entry.transaction
+            if JournalRule.isRepeat(new, of: old) {
+                try await settle(entry, isIdentical: true)
+            } else if entry.state == .refused, old.lane == new.lane, old.sequence < new.sequence,
+                try await !hasExpired(old)
             {
-                journal.remove(hash)
-                continue
+                try await settle(entry, isIdentical: false)
             }
-            // A success keeps refusing: a retry loop must not pay again, or count it as its own.
-            if let status, status.status == .succeeded,
-                try await client.hasSucceeded(old, status, chain)
-            {
-                throw CommandError(
-                    "tx.unsettled", "the identical transaction \(hash) has already succeeded",
-                    hint: "nothing was sent. To send another on purpose, pass a different --memo, "
-                        + "or first run: " + NextCommand.text(["tx", "wait", hash.hex]),
-                    exit: .refused)
-            }
-            throw CommandError(
-                "tx.unsettled", "the identical transaction \(hash) is not settled yet",
-                hint: "nothing was sent. To complete it: "
-                    + NextCommand.text(["tx", "wait", hash.hex])
-                    + "\nTo cancel it: " + NextCommand.text(["tx", "cancel", hash.hex])
-                    + "\nTo send another on purpose, pass a different --memo.", exit: .refused)
         }
+    }
+
+    /// - Throws: `tx.unsettled`, unless the entry is proven to be harmless.
+    private func settle(_ entry: TransactionJournal.Entry, isIdentical: Bool) async throws {
+        let (hash, old) = (entry.signed.id, entry.transaction)
+        if entry.state == .accepted, try await isClosed(old) { return journal.remove(hash) }
+        let status = try? await client.status(of: entry.signed).unmarked(.checkedLocally).value
+        if let status, [.failed, .expired, .replaced].contains(status.status),
+            status.mayRevive != true, try await client.isRuledOut(old, status, chain)
+        {
+            return journal.remove(hash)
+        }
+        func unsettled(_ state: String, _ advice: String) -> CommandError {
+            CommandError(
+                "tx.unsettled",
+                "the \(isIdentical ? "identical" : "refused") transaction \(hash) \(state)",
+                hint: "nothing was sent. " + advice
+                    + (isIdentical ? "\nTo send another on purpose, pass a different --memo." : ""),
+                exit: .refused)
+        }
+        let wait = NextCommand.text(["tx", "wait", hash.hex])
+        // A success keeps refusing: a retry loop must not pay again, or count it as its own.
+        if let status, status.status == .succeeded,
+            try await client.hasSucceeded(old, status, chain)
+        {
+            throw unsettled("has already succeeded", "To settle it: \(wait)")
+        }
+        guard try await !hasExpired(old) else {
+            throw unsettled(
+                "has expired, and this node cannot prove whether it executed",
+                "Use an archive node, or check your records and delete "
+                    + journal.path(hash, entry.state))
+        }
+        throw unsettled(
+            "is not settled yet",
+            "To complete it: \(wait)\nTo cancel it: "
+                + NextCommand.text(["tx", "cancel", hash.hex]))
+    }
+
+    private func hasExpired(_ old: Transaction) async throws -> Bool {
+        try await client.reachedHeight() >= old.validUntil
     }
 
     private func isClosed(_ old: Transaction) async throws -> Bool {

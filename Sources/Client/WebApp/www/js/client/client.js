@@ -23,7 +23,10 @@ export class Client {
   chain = /** @type {Chain} */ (/** @type {unknown} */ (undefined));
   genesis = new GenesisLoader(this);
   light = new LightClient(this);
-  /** @type {Map<string, {transaction: Transaction, bytes: Uint8Array}>} see `unsettled.js` */
+  /**
+   * See `unsettled.js`.
+   * @type {Map<string, {transaction: Transaction, bytes: Uint8Array, isRefused: boolean}>}
+   */
   unsettled = new Map();
   /** @type {Lazy<typeof import('./transactions/submit.js'), [Client]>} */
   transactions = lazily(() => import('./transactions/submit.js'), /** @type {Client} */ (this));

@@ -8,7 +8,7 @@ import { Problem, clientProblem, sleep } from '../connection.js';
 import { checkedOutcome, sequenceAtRestart } from '../light/receipts.js';
 import * as wire from '../wire.js';
 import { claimedOutcome } from './outcome.js';
-import { record, settle } from './unsettled.js';
+import { markRefused, record, settle } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import {BroadcastOptions, Outcome, Rejection, Result, Transaction} from '../types.js' */
@@ -147,7 +147,10 @@ export async function broadcast(client, bytes, options = {}) {
         cause.outcome?.state === 'pending' && !cause.isFirst && timeoutMs < Infinity;
       const mayBeProven =
         cause.code === 'client.unproven' && ++unproven <= PROOF_RETRIES && Date.now() < deadline;
-      if (cause instanceof Problem && !cause.isTransient && !isPending && !mayBeProven) throw cause;
+      if (cause instanceof Problem && !cause.isTransient && !isPending && !mayBeProven) {
+        if (cause.outcome?.state !== 'pending' || cause.isFirst) markRefused(client, transaction);
+        throw cause;
+      }
       if (Date.now() >= deadline)
         throw Object.assign(clientProblem('unconfirmed', 'The outcome is unknown.'), { cause });
       onRetry?.();

@@ -9,7 +9,7 @@ import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '..
 import { hasTrait, traitsOf } from '../wire.js';
 import { estimate } from './gas.js';
 import { lanesOf, slotForFile } from './lanes.js';
-import { refuseRepeat, sequenceAfterOwn } from './unsettled.js';
+import { refuseRepeat, refuseSuccessor, sequenceAfterOwn } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */
@@ -206,7 +206,10 @@ async function planOnce(client, intent, options) {
     memo: toHex(utf8(memo)),
   };
   // Before the dry run, which would blame the balance that the earlier attempt has spent.
-  if (!mayRepeat && intent.sequence === undefined) await refuseRepeat(client, draft);
+  if (intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
+    if (!mayRepeat) await refuseRepeat(client, draft);
+    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head);
+  }
   const estimated = await estimate(client, draft);
   // After the dry run, in which an honest node explains a used sequence that the caller chose.
   if (BigInt(draft.sequence) < next) {

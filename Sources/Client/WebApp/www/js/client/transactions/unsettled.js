@@ -33,12 +33,27 @@ const hasSameIntent = (one, other) =>
 const excludes = (one, other) =>
   !one.lane && !other.lane && BigInt(one.sequence) === BigInt(other.sequence);
 
+/** @type {(one: Draft, other: Draft) => boolean} */
+const sharesLane = (one, other) => one.sender === other.sender && one.lane === other.lane;
+
 /** @param {Transaction} transaction copies with other signatures share a record */
 const keyOf = (transaction) => toHex(wire.bytesOf(transaction));
 
 /** @type {(client: Client, transaction: Transaction, bytes: Uint8Array) => void} */
 export function record({ unsettled }, transaction, bytes) {
-  unsettled.set(keyOf(transaction), { transaction, bytes });
+  // Taking a refused transaction's sequence lets others follow it again.
+  for (const entry of unsettled.values())
+    entry.isRefused &&= !(
+      sharesLane(entry.transaction, transaction) &&
+      BigInt(entry.transaction.sequence) === BigInt(transaction.sequence)
+    );
+  unsettled.set(keyOf(transaction), { transaction, bytes, isRefused: false });
+}
+
+/** @type {(client: Client, transaction: Transaction) => void} */
+export function markRefused({ unsettled }, transaction) {
+  const entry = unsettled.get(keyOf(transaction));
+  if (entry) entry.isRefused = true;
 }
 
 /**
@@ -74,18 +89,41 @@ export function sequenceAfterOwn({ unsettled }, { sender, lane }, proven, head) 
  * @throws `client.unsettled`, with the earlier attempt's `bytes`
  */
 export async function refuseRepeat(client, draft) {
-  if (draft.actions.every(wire.hasTrait('isRepeatable'))) return;
-  for (const { transaction, bytes } of [...client.unsettled.values()]) {
-    if (!hasSameIntent(transaction, draft) || excludes(transaction, draft)) continue;
-    const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
-    const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
-    const { isVerified, receipt } = outcome;
-    // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
-    if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, draft))) {
-      const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
-      const problem = clientProblem('unsettled', 'An identical transaction is not settled.');
-      throw Object.assign(problem, { bytes: executed?.bytes ?? bytes });
-    }
-    settle(client, transaction);
+  for (const entry of [...client.unsettled.values()]) {
+    if (hasSameIntent(entry.transaction, draft) && !excludes(entry.transaction, draft))
+      await requireNoEffect(client, entry, 'An identical transaction is not settled.');
   }
+}
+
+/**
+ * Refuses a draft that follows a refused transaction. It may be a correction, and the node could
+ * execute both.
+ * @type {(client: Client, draft: Draft, head: Head) => Promise<void>}
+ * @throws like `refuseRepeat`
+ */
+export async function refuseSuccessor(client, draft, head) {
+  for (const entry of [...client.unsettled.values()]) {
+    const { transaction, isRefused } = entry;
+    if (!isRefused || !sharesLane(transaction, draft) || isExpired(transaction, head)) continue;
+    if (BigInt(transaction.sequence) < BigInt(draft.sequence)) {
+      const detail = 'The node may have executed a transaction that it refused. Check it first.';
+      await requireNoEffect(client, entry, detail);
+    }
+  }
+}
+
+/**
+ * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string) =>
+ *   Promise<void>}
+ */
+async function requireNoEffect(client, { transaction, bytes }, detail) {
+  const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
+  const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
+  const { isVerified, receipt } = outcome;
+  // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
+  if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, transaction))) {
+    const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
+    throw Object.assign(clientProblem('unsettled', detail), { bytes: executed?.bytes ?? bytes });
+  }
+  settle(client, transaction);
 }
