@@ -218,9 +218,12 @@ package struct BackupCommand: ParsableCommand {
             if home.exists(home.path) { try home.checkOwner() }
             if !backup.usesRemoteSigner { try home.checkPresent() }
             try home.makeFolders()
+            // An entry that the home's own journal lacks has been settled since the backup.
+            let hasJournal = home.exists(HomeEntry.unconfirmed.path(in: home.path))
             var missing = (HomeEntry.backedUpFiles(in: backup.path) + [database]).filter {
                 backup.exists("\(backup.path)/\($0)") && !home.exists("\(home.path)/\($0)")
                     && !isReplaced($0, backup, home)
+                    && !(hasJournal && $0.hasPrefix(HomeEntry.unconfirmed.name))
             }
             try home.whileStopped {
                 for name in missing {
