@@ -386,11 +386,12 @@ package final class Client: Sendable {
         let hint =
             problem.code == ProblemKind.unknownRoute.code
             ? "check that --node is the node's base URL, and that the node runs this CLI's release"
-            : problem.hint
-        // A node repeats what strangers wrote, and may itself be one's.
+            : problem.hint.map { "the node suggests: \($0)" }
+        // A node may lie, so its sentences must not pass for the CLI's.
+        let message = (problem.detail ?? problem.title).map { "the node reports: \($0)" }
         return CommandError(
             printable(problem.code ?? "http.\(status)"),
-            printable(problem.detail ?? problem.title ?? "the node returned status \(status)"),
+            printable(message ?? "the node returned status \(status)"),
             hint: hint.map(printable), exit: exit)
     }
 }

@@ -76,7 +76,7 @@ package final class ClientOptions: ParsableArguments {
     package func connect(needsFreshBlock: Bool = true) async throws -> (Client, ChainInfo) {
         let client = try client(needsFreshBlock: needsFreshBlock)
         let answer = try await client.get(Routes.chain).value
-        return (client, try await ChainInfo(answer, committeesFrom: client.trusting))
+        return (client, try await ChainInfo(answer, committeesFrom: client))
     }
 
     /// The flag's, else $ALTHING_NODE, else the profile's, else that of the home's own node.

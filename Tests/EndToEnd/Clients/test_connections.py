@@ -1,7 +1,6 @@
 import base64
 import contextlib
 import http.client
-import itertools
 import re
 import signal
 import ssl
@@ -82,10 +81,12 @@ class ConnectionTests(ProxyTestCase):
             return round(int(value("account", "show", account)["balances"][0]["amount"]) / 10**6)
 
         def kill_at_second_submission(is_delivered):
-            count, done = itertools.count(1), threading.Event()
+            batches, done = set(), threading.Event()
 
             def respond(request):
-                is_last = request.path.split("?")[0] == "/v1/txs" and next(count) == 2
+                if request.path.split("?")[0] == "/v1/txs":
+                    batches.add(request.body)
+                is_last = len(batches) == 2
                 if is_last:
                     process.kill()
                 with contextlib.suppress(OSError):

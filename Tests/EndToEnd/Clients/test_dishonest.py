@@ -24,6 +24,10 @@ def reply(request, status, /, **body):
     request.reply(status, json.dumps(body).encode())
 
 
+def listed(item):
+    return json.dumps([item]).encode()
+
+
 def execute_and_refuse(request, code):
     request.path = "/v1/txs?wait=final"
     with request.forward(net.node) as response:
@@ -40,6 +44,32 @@ class DishonestNode(ProxyTestCase):
         run("keys new --unencrypted", name)
         run("send --from alice", name, "100alt")
         return quiet("send alice 1alt --from", name)
+
+    def test_a_queue_shows_the_proven_amount(self):
+        self.account("clerk")
+        desk = quiet("committee create desk --members clerk,bob --threshold 2 --from clerk")
+        run(f"send {desk} 10alt --from clerk")
+        run(f"send bob 7alt --as {desk} --from clerk")
+
+        def respond(request):
+            if not route(request).endswith("/dry-run"):
+                return relay(request)
+            return relay(request, edit=lambda body: body.replace(b'"7000000"', b'"1"'))
+
+        table = run("committee queue", desk, "-o table --node", self.serve(respond)).stdout
+        self.assertIn(" 7 ALT ", table)
+
+    def test_an_invented_committee_has_no_account(self):
+        self.account("founder")
+        desk = quiet("committee create board --members founder --threshold 1 --from founder")
+        invented = net.get(f"committees/{desk}") | {"elected": True}
+
+        def respond(request):
+            if route(request) != "/v1/committees":
+                return relay(request)
+            return relay(request, edit=lambda body: body.replace(b"[]", listed(invented), 1))
+
+        self.assertEqual(net.attempt("account show board --node", self.serve(respond)).stdout, "")
 
     def test_a_false_error_pays_once(self):
         earlier = self.account("once")

@@ -99,6 +99,18 @@ class RepeatTests(ProxyTestCase):
             run("tx wait", unsettled(pay, "3alt"))
             run(pay, "3alt")
 
+    def test_a_node_s_sentences_are_attributed_and_follow_the_advice(self):
+        account("advised")
+
+        def respond(request):
+            if route(request) != "/v1/txs":
+                return relay(request)
+            return reply(request, 422, code="fee.too_low", detail="Not sent.", hint="Pay again.")
+
+        error = run("send bob 1alt --from advised --node", self.serve(respond), code=1).stderr
+        expected = r"the node reports: Not sent.\nhint: The node could.*suggests: Pay again"
+        self.assertRegex(error, re.compile(expected, re.DOTALL))
+
     def test_scripts_need_not_wait(self):
         account("script")
         pay = f"send {address(8404)} 1alt --from script --verify --wait=none --memo"

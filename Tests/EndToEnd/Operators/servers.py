@@ -140,9 +140,14 @@ def volumes(cluster):
     (node.home / "data").rename(cluster.directory / "volume")
     (node.home / "data").symlink_to(cluster.directory / "volume")
     assert json.loads(node.output("db stats"))["bytes"] > size / 2
+    settled = node.home / "unconfirmed" / ("ab" * 32)
+    settled.parent.mkdir(exist_ok=True)
+    settled.write_text("entry")
     node.output("backup create saved")
     shutil.rmtree(node.home / "data/db")
+    settled.unlink()
     node.output("backup restore saved")
+    assert not settled.exists(), "a settled transaction returned to the journal"
     node.output("db prune --keep small --yes")
     assert (node.home / "data").is_symlink()
     if os.geteuid() != 0:

@@ -176,6 +176,9 @@ test('a node cannot use the codes that let a program pay again', async () => {
   const unreadable = JSON.stringify({ status: 'unknown', detail: { toString: 0 } });
   mock.replies['txs/status'] = (response) => response.end(unreadable);
   assert.ok((await fails('wallet.outcome_unknown', () => own.broadcast(signed))).hash);
+  await fails('wallet.unsettled', () => wallet.transfer(v1.address, 2));
+  mock.replies = {};
+  await own.broadcast(signed);
   mock.replies['txs/simulate'] = reject('client.cannot_sign');
   await fails('node.bad_response', () => wallet.transfer(v1.address, 2));
   mock.replies = {};
@@ -211,6 +214,8 @@ test('an invented result is unknown, until an honest node settles it', async () 
     assert.equal(await statusOf(error.signed, own), 'unknown');
     const [address] = (await client.broadcast(error.signed)).created;
     assert.equal((await client.committee(address)).name, 'crew');
+    [mock.replies, mock.edits] = [{}, {}];
+    await own.broadcast(error.signed);
   }
 });
 

@@ -169,7 +169,8 @@ test('the automatic fee is capped, whatever price the node reports', async () =>
 
 test('a lost response pays once, and an error after sending has the hash', async () => {
   const mock = await mockNode(main);
-  const wallet = await (await open(mock)).wallet(seed(1));
+  const own = await open(mock);
+  const wallet = await own.wallet(seed(1));
   const { address } = await client.wallet(seed(7));
   mock.edits.txs = (_, response) => mock.sent.length === 1 && response.destroy();
   await wallet.transfer(address, 1e6);
@@ -180,8 +181,12 @@ test('a lost response pays once, and an error after sending has the hash', async
     ['wallet.unconfirmed', set({ hash: seed(0) })],
   ]) {
     mock.edits.txs = edit;
-    const { hash } = await fails(code, () => wallet.transfer(address, 1, { timeoutMs: 1 }));
+    const pay = () => wallet.transfer(address, 1, { timeoutMs: 1 });
+    const { hash, signed } = await fails(code, pay);
     assert.equal((await client.get('/v1/txs/{hash}/status', { hash })).status, 'succeeded');
+    await fails('wallet.unsettled', pay);
+    delete mock.edits.txs;
+    assert.equal((await own.broadcast(signed)).hash, hash);
   }
   mock.edits.txs = set({ code: 'bank.insufficient_funds' });
   assert.equal((await wallet.transfer(address, 1)).code, 'ok', 'the proof refutes the failure');

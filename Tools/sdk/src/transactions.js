@@ -124,7 +124,7 @@ const BUILD_ATTEMPTS_MAX = 5;
 export async function rethrowFromPlan(error) {
   const { code, message, hint, bytes } = Object(error);
   if (code === 'client.unsettled') {
-    const advice = 'Broadcast `signed` to settle it. To make a second payment, use another memo.';
+    const advice = 'Broadcast `signed` to settle it. Give equal payments different memos.';
     const fields = { hint: advice, ...(await identified(bytes)) };
     throw new AlthingError('wallet.unsettled', `${message} ${advice}`, fields);
   }

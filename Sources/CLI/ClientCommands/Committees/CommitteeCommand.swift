@@ -100,6 +100,7 @@ package struct CommitteeCommand: ParsableCommand {
             }
             let shown = options.showsNames ? motions.suffix(50).map(\.value) : []
             let outlooks = await client.outlooks(of: shown)
+            let totals = try await client.outflowTotals(of: shown, chain)
             options.output.show(
                 list: motions, id: { "\($0.id)" },
                 header: ["motion", "title", "pays", "status", "approvals", "deadline", "author"]
@@ -108,9 +109,8 @@ package struct CommitteeCommand: ParsableCommand {
                 let limits = [facts?.deadline?.time ?? $0.expires, $0.value.wait?.lapse]
                 // The format sorts by time.
                 let deadline = limits.compactMap { $0.map(WhenText.time) }.min() ?? ""
-                let pays = (facts?.totals).map { chain.texts($0).joined(separator: ", ") }
                 return [
-                    "\($0.id)", printable($0.title), pays ?? "-",
+                    "\($0.id)", printable($0.title), totals[$0.id] ?? "-",
                     $0.value.statusText(outlooks[$0.id]), $0.value.approvalsText,
                     $0.status == .open ? String(deadline.prefix(10)) : "-",
                     names.short($0.author.text),
@@ -151,6 +151,25 @@ extension Client {
         return try await list(
             Routes.committeeMotions, committee.address.text, query: query, limit: 10_000
         ).reversed()
+    }
+
+    /// What each open motion pays, from its proven actions.
+    fileprivate func outflowTotals(of motions: [MotionJSON], _ chain: ChainInfo) async throws
+        -> [MotionID: String]
+    {
+        var book = AssetBook(chain)
+        var texts: [MotionID: String] = [:]
+        for motion in motions where motion.status == .open {
+            guard let content = try await find(Routes.motion, motion.id)?.checkedContent(chain)
+            else { continue }
+            let totals = content.outflows.map(\.funds).totals
+            book = try await book.adding(totals.map(\.asset), self)
+            texts[motion.id] =
+                totals.isEmpty
+                ? chain.text(.zero)
+                : totals.map { book.text($0.amount, of: $0.asset) }.joined(separator: ", ")
+        }
+        return texts
     }
 
     /// For display: a motion that left the state before version 5 has no proof.

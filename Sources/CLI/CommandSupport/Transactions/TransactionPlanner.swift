@@ -109,7 +109,7 @@ package struct TransactionPlanner {
         let simulation = try await client.simulate(
             MotionDraftJSON(content, executor: acting.member, chain.description)
         ).unmarked(.ledgerChecksIt)
-        try await check(simulation.value, of: content.actions, hint: simulation.hint)
+        try await check(simulation.value, of: content.actions, hint: suggestion(simulation.hint))
         let opening = Action.committee(.open(content, lifetime: acting.lifetime))
         var plan = try await planTransaction(
             { _, _ in [opening] }, of: acting.member, named: acting.memberName)
@@ -211,7 +211,7 @@ package struct TransactionPlanner {
                     simulation.code,
                     simulation.code == "gov.mixed_topics"
                         ? Self.topics(of: actions, chain.parameters)
-                        : await message(of: simulation),
+                        : "the node's dry run failed: " + (await message(of: simulation)),
                     hint: (hint.map { $0 + " " } ?? "")
                         + "Nothing was sent.",
                     exit: .failed))
@@ -220,17 +220,22 @@ package struct TransactionPlanner {
 
     private func hint(for simulation: SimulationJSON, _ standing: Standing) -> String? {
         guard simulation.code == "fee.cannot_pay", standing.payer == nil else {
-            return simulation.hint
+            return suggestion(simulation.hint)
         }
         // What is put into an account that a thief can sign for is his.
         if isUrgent { return "Let another account pay: --fee-payer NAME." }
         let hints = [
-            simulation.hint, "Another account can pay the fee: --fee-payer NAME.",
+            "Another account can pay the fee: --fee-payer NAME.",
             standing.balance == .zero && standing.parties.sender == nil
                 ? "If the key signs for another account (see `account list`), pass that to --from."
                 : nil,
+            suggestion(simulation.hint),
         ]
         return hints.compactMap(\.self).joined(separator: " ")
+    }
+
+    private func suggestion(_ hint: String?) -> String? {
+        hint.map { "The node suggests: " + printable($0) }
     }
 
     /// The ledger's refusal names no topics, so the program finds them by the same rules.
@@ -265,8 +270,8 @@ package struct TransactionPlanner {
         guard let pool = try await client.simulate(transaction).unmarked(.ledgerChecksIt).pool
         else { return }
         throw CommandError(
-            printable(pool.code), printable(pool.error),
-            hint: (pool.hint.map { printable($0) + " " } ?? "") + "Nothing was sent.",
+            printable(pool.code), "the node reports: " + printable(pool.error),
+            hint: (suggestion(pool.hint).map { $0 + " " } ?? "") + "Nothing was sent.",
             // As if it had been sent.
             exit: pool.code == "pool.full" ? .notReached : .failed)
     }

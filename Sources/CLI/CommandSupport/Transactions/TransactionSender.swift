@@ -208,9 +208,9 @@ struct TransactionSender {
         }
         return CommandError(
             error.code, error.message,
-            hint: (error.hint.map { $0 + "\n" } ?? "")
-                + "The node could still execute the transaction. Before you send it again, "
-                + "check, resubmit or cancel it:" + commands.joined(),
+            hint: "The node could still execute the transaction. Before you send it again, "
+                + "check, resubmit or cancel it:" + commands.joined()
+                + (error.hint.map { "\n" + $0 } ?? ""),
             exit: error.exit)
     }
 

@@ -241,7 +241,7 @@ extension TransactionBuilder {
             statuses = []
             for attempt in batch.attempts {
                 let copy = SignedTransaction(transaction: attempt, signatures: [])
-                statuses.append(try await client.status(of: copy).marked.value)
+                statuses.append(try await client.status(of: copy).unmarked(.checkedLocally).value)
             }
         }
         for (attempt, status) in zip(batch.attempts, statuses) where status.status == .succeeded {

@@ -91,7 +91,7 @@ struct BulkSender {
         do {
             try await builder.send(batch, summary: summary)
         } catch let error as CommandError where options.sends {
-            Console.note("the list is not fully paid; repeat this command to pay only the rest")
+            Console.note("the list may not be fully paid; repeat this command to pay only the rest")
             throw error
         }
     }

@@ -127,8 +127,8 @@ extension Client {
         }
         let message =
             switch found.status {
-            case .succeeded: "this file or a copy of it was sent, and succeeded"
-            case .failed: "this file or a copy of it was sent, and failed"
+            case .succeeded: "this transaction or a copy of it was sent, and succeeded"
+            case .failed: "this transaction or a copy of it was sent, and failed"
             case .replaced: "the transaction was cancelled or replaced"
             case .expired, .pending, .unknown:
                 source

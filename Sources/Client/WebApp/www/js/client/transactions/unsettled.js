@@ -106,7 +106,7 @@ export async function refuseSuccessor(client, draft, head) {
     const { transaction, isRefused } = entry;
     if (!isRefused || !sharesLane(transaction, draft) || isExpired(transaction, head)) continue;
     if (BigInt(transaction.sequence) < BigInt(draft.sequence)) {
-      const detail = 'The node may have executed a transaction that it refused. Check it first.';
+      const detail = 'The node may have executed a transaction that it refused.';
       await requireNoEffect(client, entry, detail);
     }
   }
