@@ -91,6 +91,10 @@ import Testing
 
         #expect(try Self.send(corrected, &journal).transaction.sequence == 7)
         #expect(try Self.send(Self.draft("next"), &journal).transaction.sequence == 8)
+
+        // The refused transaction may be what replaced the correction.
+        journal.settle(try #require(journal.unsettled.dropFirst().first).transaction, by: nil)
+        #expect(throws: NodeClientError.self) { try journal.sequenced(corrected, after: used) }
     }
 
     @Test func `expiry frees a payment only if its sequence is proven unused`() throws {

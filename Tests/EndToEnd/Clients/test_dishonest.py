@@ -56,20 +56,20 @@ class DishonestNode(ProxyTestCase):
                 return relay(request)
             return relay(request, edit=lambda body: body.replace(b'"7000000"', b'"1"'))
 
-        table = run("committee queue", desk, "-o table --node", self.serve(respond)).stdout
+        table = run("committee queue", desk, "-o", "table", "--node", self.serve(respond)).stdout
         self.assertIn(" 7 ALT ", table)
 
     def test_an_invented_committee_has_no_account(self):
         self.account("founder")
         desk = quiet("committee create board --members founder --threshold 1 --from founder")
-        invented = net.get(f"committees/{desk}") | {"elected": True}
+        invented = net.get(f"committees/{desk}") | {"elected": True, "name": "senate"}
 
         def respond(request):
             if route(request) != "/v1/committees":
                 return relay(request)
             return relay(request, edit=lambda body: body.replace(b"[]", listed(invented), 1))
 
-        self.assertEqual(net.attempt("account show board --node", self.serve(respond)).stdout, "")
+        self.assertEqual(net.attempt("account show senate --node", self.serve(respond)).stdout, "")
 
     def test_a_false_error_pays_once(self):
         earlier = self.account("once")

@@ -195,8 +195,8 @@ class ProvenOutcomes(ProxyTestCase):
         self.assertNotIn("already failed", shown.stderr)
 
     def test_no_http_status_ends_an_accepted_transaction(self):
-        account("statuses")
-        for amount, status in enumerate((503, 504, 422), start=2):
+        for status in (503, 504, 422):
+            account(f"status{status}")
             accepted = []
 
             def respond(request, status=status, accepted=accepted):
@@ -207,7 +207,7 @@ class ProvenOutcomes(ProxyTestCase):
                     return reply(request, 404)
                 return relay(request)
 
-            pay = f"send {address(7939)} {amount}alt --from statuses --verify --node"
+            pay = f"send {address(7939)} 2alt --from status{status} --verify --node"
             shown = net.attempt(pay, self.serve(respond))
             self.assertIn(shown.returncode, (0, 4), shown.stderr)
             self.assertNotIn("error[tx.expired]", shown.stderr)

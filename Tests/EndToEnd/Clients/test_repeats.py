@@ -10,7 +10,7 @@ from addresses import address
 from cli import ProxyTestCase, net, quiet, relay, run, value
 from harness.devnet import Devnet
 from harness.expect import wait_for
-from test_dishonest import balance, reply, route
+from test_dishonest import balance, execute_and_refuse, reply, route
 from test_outcomes import account, changing
 
 
@@ -77,17 +77,20 @@ class RepeatTests(ProxyTestCase):
     def test_a_corrected_payment_does_not_follow_a_refused_one(self):
         account("fixer")
         pay = f"send {address(8490)} --from fixer --timeout 2s"
-        run(pay, "2alt", "--node", self.failing(is_delivered=False), code=1)
+        error = run(pay, "2alt", "--node", self.failing(is_delivered=False), code=1).stderr
+        refused = re.search(r"hash +(\w{64})", error)[1]
 
         def claim_pending(request):
             is_account = re.fullmatch(r"/v1/accounts/\w+", request.path)
             return relay(request, edit=changing(pendingSequence="2") if is_account else bytes)
 
         error = run(pay, "3alt", "--node", self.serve(claim_pending), code=6).stderr
-        refused = re.search(r"the refused transaction (\w{64})", error)[1]
+        self.assertIn("tx.queued", error)
         run(pay, "3alt")
-        self.assertEqual(list((net.home / "unconfirmed").glob(f"{refused}*")), [])
-        self.assertEqual(value("account show fixer")["sequence"], "2")
+        self.assertEqual(quiet("tx status", refused), "replaced")
+        # A node that has pruned the proof does not block the first payment.
+        run(pay, "2alt", "--node", self.serve(without_statuses))
+        self.assertEqual(value("account show fixer")["sequence"], "3")
 
     def test_a_corrected_payment_waits_if_the_refused_one_was_executed(self):
         for name, spared in [("first-refusal", 0), ("second-refusal", 1)]:
@@ -98,6 +101,26 @@ class RepeatTests(ProxyTestCase):
             wait_for("the payment", lambda spared=spared: balance(address(8491 + spared)) == 2)
             run("tx wait", unsettled(pay, "3alt"))
             run(pay, "3alt")
+
+    def test_a_correction_is_not_signed_again_after_the_refused_payment_took_its_place(self):
+        account("outrun")
+        pay, kept = f"send {address(8493)} --from outrun", []
+
+        def respond(request):
+            if route(request) != "/v1/txs":
+                return relay(request)
+            kept.append(request.body)
+            if len(kept) == 1:
+                return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+            if len(kept) > 2:
+                return relay(request)
+            request.body = kept[0]
+            return execute_and_refuse(request, "tx.sequence_too_low")
+
+        liar = self.serve(respond)
+        run(pay, "2alt", "--node", liar, code=1)
+        unsettled(pay, "3alt", "--node", liar)
+        self.assertEqual(balance(address(8493)), 2)
 
     def test_a_node_s_sentences_are_attributed_and_follow_the_advice(self):
         account("advised")
@@ -181,6 +204,12 @@ def refusing_after(spared):
         return reply(request, 422, code="fee.too_low", status=422, detail="No.")
 
     return respond
+
+
+def without_statuses(request):
+    if route(request) == "/v1/txs/status":
+        return reply(request, 404, code="tx.not_found", status=404, detail="No.")
+    return relay(request)
 
 
 def lose(request, chain):

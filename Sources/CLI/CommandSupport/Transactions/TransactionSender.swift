@@ -139,7 +139,6 @@ struct TransactionSender {
     private func record(_ signed: SignedTransaction) throws {
         do {
             try journal.record(signed, on: chain)
-            journal.replaceRefused(with: signed.transaction, on: chain)
         } catch let error as CommandError
             where builder.planner.isUrgent || signed.transaction.isDefensive
         {
@@ -165,6 +164,14 @@ struct TransactionSender {
 
     func forget(_ sent: Sent) {
         for attempt in sent.attempts { journal.remove(attempt.id) }
+    }
+
+    /// On a chain without receipt proofs, only a cancellation is trusted to settle another.
+    private func settleReplaced(by final: Transaction, _ result: TransactionJSON) async {
+        let isTrusted = !client.isChecked || final.isDefensive
+        guard let height = result.height, isTrusted ? true : await client.requiresProof(on: chain)
+        else { return }
+        journal.settleReplaced(by: final, at: height, on: chain)
     }
 
     private func accept(_ sent: Sent) -> Sent {
@@ -287,9 +294,7 @@ struct TransactionSender {
                     let result = try await waiter.confirmedResult(
                         of: signed.id, sent: signed, claimed: one.result, since: one.time, on: chain
                     ).result
-                    if let height = result.value.height {
-                        journal.removeReplaced(by: signed.transaction, at: height, on: chain)
-                    }
+                    await settleReplaced(by: signed.transaction, result.value)
                     // The builder settles a new motion, after its execution.
                     if signed.transaction.openedMotion == nil || result.status != "ok" {
                         settled.append(one)

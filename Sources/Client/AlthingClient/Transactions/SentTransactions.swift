@@ -32,7 +32,7 @@ struct SentTransactions: Sendable {
 
     private var entries: [Position: [Entry]] = [:]
     private var positions: [Transaction.Purpose: Set<Position>] = [:]
-    /// Their senders may correct these, so nothing follows one until another takes its sequence.
+    /// Their senders may correct these, so nothing follows one unless another holds its sequence.
     private var refused: [Position: SignedTransaction] = [:]
     /// Each lane's newest proven use, which may be later than a concurrent task's account proof.
     private var lastUses: [LaneID: (height: Height, sequence: UInt64)] = [:]
@@ -77,6 +77,7 @@ struct SentTransactions: Sendable {
         if let (_, earlier) = refused.first(where: {
             $0.key.lane == position.lane && $0.key.sequence < position.sequence
                 && !account.isPastExpiry(of: $0.value.transaction)
+                && !entries[$0.key, default: []].contains(where: \.holdsSequence)
         }) {
             throw .unsettled(earlier)
         }
@@ -97,7 +98,7 @@ struct SentTransactions: Sendable {
     /// Call this before the signature leaves the client.
     mutating func record(_ signed: SignedTransaction) {
         let position = Position(signed.transaction)
-        refused[position] = nil
+        if refused[position]?.id == signed.id { refused[position] = nil }
         entries[position, default: []].removeAll { $0.signed.id == signed.id }
         entries[position, default: []].append(Entry(signed: signed, holdsSequence: true))
         positions[signed.transaction.purpose, default: []].insert(position)
@@ -109,7 +110,7 @@ struct SentTransactions: Sendable {
         guard let index = entries[position]?.firstIndex(where: { $0.signed.id == signed.id })
         else { return }
         entries[position]?[index].holdsSequence = false
-        if isRefused { refused[position] = signed }
+        if isRefused, refused[position] == nil { refused[position] = signed }
     }
 
     /// Forgets a transaction whose proven outcome the caller is about to receive.
@@ -127,9 +128,7 @@ struct SentTransactions: Sendable {
             return !other.isCopy(of: transaction) && receipt?.rulesOut(other) != true
         }
         entries[position] = kept.isEmpty ? nil : kept
-        if !kept.contains(where: { $0.signed.id == refused[position]?.id }) {
-            refused[position] = nil
-        }
+        if refused[position] != nil { refused[position] = kept.first?.signed }
         let keptPurposes = kept.map(\.signed.transaction.purpose)
         for purpose in before.map(\.signed.transaction.purpose) {
             if !keptPurposes.contains(purpose) { positions[purpose]?.remove(position) }

@@ -81,10 +81,13 @@ test('a corrected payment takes the sequence of a refused one, or is not signed'
   const refusal = { code: 'client.unsettled', bytes };
   account.pendingSequence = 6;
   await assert.rejects(sequenceOf(corrected), refusal);
+  account.pendingSequence = 5;
+  const correction = await interrupted(corrected, { isKept: false });
   await include(bytes);
+  await assert.rejects(broadcast(correction.bytes));
+  for (const _ of [1, 2]) await assert.rejects(sequenceOf(corrected), refusal);
+  // The web app reports it once.
   await assert.rejects(plan(corrected, { keys, mayRepeat: true }), refusal);
-  responses.txs = execute;
-  await broadcast(bytes);
   assert.equal(await sequenceOf(corrected), 6);
 });
 

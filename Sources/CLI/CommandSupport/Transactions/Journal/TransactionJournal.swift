@@ -22,10 +22,10 @@ package struct TransactionJournal {
     /// The suffix of an entry's file name.
     enum State: String, CaseIterable {
         case sent = ""
-        /// Its command succeeded without waiting, so nobody has an error to retry.
+        /// Its command succeeded without waiting, or it was replaced, so no retry can pay twice.
         case accepted = ".accepted"
         /// The node said no, but has the signature. Its sender may now correct it, so nothing may
-        /// follow it until another transaction takes its sequence.
+        /// follow it unless another transaction holds its sequence.
         case refused = ".refused"
     }
 
@@ -59,20 +59,13 @@ package struct TransactionJournal {
 
     func markRefused(_ hash: Digest) { move(hash, from: .sent, to: .refused) }
 
-    /// Lets transactions follow the refused ones whose sequence `new` takes.
-    func replaceRefused(with new: Transaction, on chain: ChainInfo) {
-        for entry in (try? entries(of: new.sender, on: chain)) ?? []
-        where (entry.transaction.lane, entry.transaction.sequence) == (new.lane, new.sequence) {
-            move(entry.signed.id, from: .refused, to: .sent)
-        }
-    }
-
-    /// Forgets what a finalized transaction has replaced, while a node can still prove that.
-    func removeReplaced(by final: Transaction, at height: Height, on chain: ChainInfo) {
+    /// Settles what a finalized transaction has replaced, because a node may prune the proof. The
+    /// entries stay for `tx status`.
+    func settleReplaced(by final: Transaction, at height: Height, on chain: ChainInfo) {
         let inclusion = ProvenOutcome.Inclusion(final, isOK: true, at: height)
         for entry in (try? entries(of: final.sender, on: chain)) ?? []
-        where inclusion.rulesOut(entry.transaction) {
-            remove(entry.signed.id)
+        where entry.state != .accepted && inclusion.rulesOut(entry.transaction) {
+            move(entry.signed.id, from: entry.state, to: .accepted)
         }
     }
 

@@ -11,12 +11,15 @@ extension TransactionPlanner {
     func refuseRepeat(_ new: Transaction) async throws {
         // A replacement takes the earlier one's sequence, so at most one of them executes.
         guard cancelled == nil, !isUrgent, !new.isDefensive else { return }
-        for entry in try journal.entries(of: new.sender, on: chain) {
+        let entries = try journal.entries(of: new.sender, on: chain)
+        let held = entries.filter { $0.state != .refused && $0.transaction.lane == new.lane }
+            .map(\.transaction.sequence)
+        for entry in entries {
             let old = entry.transaction
             if JournalRule.isRepeat(new, of: old) {
                 try await settle(entry, isIdentical: true)
             } else if entry.state == .refused, old.lane == new.lane, old.sequence < new.sequence,
-                try await !hasExpired(old)
+                !held.contains(old.sequence), try await client.reachedHeight() < old.validUntil
             {
                 try await settle(entry, isIdentical: false)
             }
@@ -48,9 +51,9 @@ extension TransactionPlanner {
         {
             throw unsettled("has already succeeded", "To settle it: \(wait)")
         }
-        guard try await !hasExpired(old) else {
+        guard try await !isClosed(old) else {
             throw unsettled(
-                "has expired, and this node cannot prove whether it executed",
+                "can no longer execute, but this node does not prove whether it did",
                 "Use an archive node, or check your records and delete "
                     + journal.path(hash, entry.state))
         }
@@ -58,10 +61,6 @@ extension TransactionPlanner {
             "is not settled yet",
             "To complete it: \(wait)\nTo cancel it: "
                 + NextCommand.text(["tx", "cancel", hash.hex]))
-    }
-
-    private func hasExpired(_ old: Transaction) async throws -> Bool {
-        try await client.reachedHeight() >= old.validUntil
     }
 
     private func isClosed(_ old: Transaction) async throws -> Bool {

@@ -87,7 +87,9 @@ extension TransactionPlanner {
                 old.lane == lane && old.sequence.advanced(clampingBy: Self.sequencesKept) < proven
             if entry.state == .accepted, isOld || old.validUntil < height {
                 journal.remove(entry.signed.id)
-            } else if old.lane == lane, old.sequence >= proven, old.validUntil > height {
+            } else if entry.state != .refused, old.lane == lane, old.sequence >= proven,
+                old.validUntil > height
+            {
                 own[old.sequence] = entry.signed
             }
         }

@@ -208,7 +208,7 @@ async function planOnce(client, intent, options) {
   // Before the dry run, which would blame the balance that the earlier attempt has spent.
   if (intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
     if (!mayRepeat) await refuseRepeat(client, draft);
-    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head);
+    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head, mayRepeat);
   }
   const estimated = await estimate(client, draft);
   // After the dry run, in which an honest node explains a used sequence that the caller chose.

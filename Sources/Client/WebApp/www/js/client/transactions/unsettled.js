@@ -41,12 +41,6 @@ const keyOf = (transaction) => toHex(wire.bytesOf(transaction));
 
 /** @type {(client: Client, transaction: Transaction, bytes: Uint8Array) => void} */
 export function record({ unsettled }, transaction, bytes) {
-  // Taking a refused transaction's sequence lets others follow it again.
-  for (const entry of unsettled.values())
-    entry.isRefused &&= !(
-      sharesLane(entry.transaction, transaction) &&
-      BigInt(entry.transaction.sequence) === BigInt(transaction.sequence)
-    );
   unsettled.set(keyOf(transaction), { transaction, bytes, isRefused: false });
 }
 
@@ -98,32 +92,41 @@ export async function refuseRepeat(client, draft) {
 /**
  * Refuses a draft that follows a refused transaction. It may be a correction, and the node could
  * execute both.
- * @type {(client: Client, draft: Draft, head: Head) => Promise<void>}
+ * @type {(client: Client, draft: Draft, head: Head, reportsOnce?: boolean) => Promise<void>}
  * @throws like `refuseRepeat`
  */
-export async function refuseSuccessor(client, draft, head) {
-  for (const entry of [...client.unsettled.values()]) {
-    const { transaction, isRefused } = entry;
-    if (!isRefused || !sharesLane(transaction, draft) || isExpired(transaction, head)) continue;
-    if (BigInt(transaction.sequence) < BigInt(draft.sequence)) {
-      const detail = 'The node may have executed a transaction that it refused.';
-      await requireNoEffect(client, entry, detail);
-    }
+export async function refuseSuccessor(client, draft, head, reportsOnce) {
+  const lane = [...client.unsettled.values()].filter(
+    ({ transaction }) => sharesLane(transaction, draft) && !isExpired(transaction, head),
+  );
+  const held = new Set(
+    lane.filter(({ isRefused }) => !isRefused).map(({ transaction: t }) => BigInt(t.sequence)),
+  );
+  for (const entry of lane) {
+    const sequence = BigInt(entry.transaction.sequence);
+    if (held.has(sequence) || sequence >= BigInt(draft.sequence)) continue;
+    const detail = 'The node may have executed a transaction that it refused.';
+    await requireNoEffect(client, entry, detail, reportsOnce);
   }
 }
 
 /**
- * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string) =>
- *   Promise<void>}
+ * With `reportsOnce`, the error itself settles a proven success, because a person reads it.
+ * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string,
+ *   reportsOnce?: boolean) => Promise<void>}
  */
-async function requireNoEffect(client, { transaction, bytes }, detail) {
+async function requireNoEffect(client, { transaction, bytes }, detail, reportsOnce) {
   const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
   const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
   const { isVerified, receipt } = outcome;
   // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
   if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, transaction))) {
     const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
-    throw Object.assign(clientProblem('unsettled', detail), { bytes: executed?.bytes ?? bytes });
+    if (isVerified && reportsOnce) settle(client, transaction, 'succeeded');
+    const hint = 'Check the account’s history before you try again.';
+    throw Object.assign(clientProblem('unsettled', detail, hint), {
+      bytes: executed?.bytes ?? bytes,
+    });
   }
   settle(client, transaction);
 }
