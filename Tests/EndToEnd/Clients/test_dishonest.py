@@ -60,8 +60,8 @@ class DishonestNode(ProxyTestCase):
         self.assertIn(" 7 ALT ", table)
 
     def test_an_invented_committee_has_no_account(self):
-        self.account("founder")
-        desk = quiet("committee create board --members founder --threshold 1 --from founder")
+        self.account("usurper")
+        desk = quiet("committee create court --members usurper --threshold 1 --from usurper")
         invented = net.get(f"committees/{desk}") | {"elected": True, "name": "senate"}
 
         def respond(request):

@@ -86,8 +86,8 @@ test('a corrected payment takes the sequence of a refused one, or is not signed'
   await include(bytes);
   await assert.rejects(broadcast(correction.bytes));
   for (const _ of [1, 2]) await assert.rejects(sequenceOf(corrected), refusal);
-  // The web app reports it once.
-  await assert.rejects(plan(corrected, { keys, mayRepeat: true }), refusal);
+  responses.txs = execute;
+  await broadcast(bytes);
   assert.equal(await sequenceOf(corrected), 6);
 });
 

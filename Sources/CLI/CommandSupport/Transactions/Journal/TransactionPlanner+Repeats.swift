@@ -30,7 +30,10 @@ extension TransactionPlanner {
     private func settle(_ entry: TransactionJournal.Entry, isIdentical: Bool) async throws {
         let (hash, old) = (entry.signed.id, entry.transaction)
         if entry.state == .accepted, try await isClosed(old) { return journal.remove(hash) }
-        let status = try? await client.status(of: entry.signed).unmarked(.checkedLocally).value
+        var status: TransactionStatusJSON?
+        do {
+            status = try await client.status(of: entry.signed).unmarked(.checkedLocally).value
+        } catch let error as CommandError where !error.isOutage {}
         if let status, [.failed, .expired, .replaced].contains(status.status),
             status.mayRevive != true, try await client.isRuledOut(old, status, chain)
         {
@@ -54,7 +57,7 @@ extension TransactionPlanner {
         guard try await !isClosed(old) else {
             throw unsettled(
                 "can no longer execute, but this node does not prove whether it did",
-                "Use an archive node, or check your records and delete "
+                "To settle it with an archive node: \(wait)\nOr check your records, and delete "
                     + journal.path(hash, entry.state))
         }
         throw unsettled(

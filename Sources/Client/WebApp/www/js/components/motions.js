@@ -11,7 +11,14 @@ import { chain } from '../model/session.js';
 import { splitStorageCosts, withStreamKind } from './costs.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
-import { intents, labelledRanking, likenesses, lookalikeProblem, paymentsIn } from './intents.js';
+import {
+  intents,
+  labelledRanking,
+  likenesses,
+  lookalikeProblem,
+  outflowsIn,
+  paymentsIn,
+} from './intents.js';
 import { largestPayments, rowView } from './list-review.js';
 import {
   bold,
@@ -70,25 +77,6 @@ function repeatedRecipients(payments) {
   });
   return lines.length > 0 && ['Paid more than once', lines];
 }
-
-/** Actions whose `amount` leaves the committee, or is issued in its name. */
-const OUTFLOWS = new Set(
-  `transfer payFromStream mintToken burnToken createInvitation addDeposit delegate
-  delegateFromStream`.split(/\s+/),
-);
-
-/**
- * Every amount that the actions name, as in the node's `totals`.
- * @type {(actions: Fields[]) => any[]}
- */
-export const outflowsIn = (actions) =>
-  actions
-    .flatMap((action) => {
-      const deposit = action.deposit ?? action.depositMax ?? 0;
-      const own = OUTFLOWS.has(action.type) ? [action] : (action.payments ?? []);
-      return BigInt(deposit) > 0n ? [...own, { amount: deposit }] : own;
-    })
-    .map(({ asset = 0, amount }) => ({ asset, amount }));
 
 /** @param {Fields[]} actions */
 export function totalRow(actions) {

@@ -251,7 +251,7 @@ function form(page) {
     const payers = [deed.sender ?? me.address, signerOf(deed), deed.feePayer];
     return html`${trouble(explainShortfall(problem, payers, deed.remedy),
       'Nothing was signed and nothing was paid.')}
-      <p class="row">${['node.unreachable', 'client.busy', 'client.unsettled'].includes(problem.code)
+      <p class="row">${['node.unreachable', 'client.busy'].includes(problem.code)
       && retry('Try again')}${back}</p>`;
   }
   const isBusy = state.step === 'sending';

@@ -35,9 +35,8 @@ import {
 } from '../model/text/format.js';
 import { plan, submitFollowUp } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
-import { paymentsIn } from '../components/intents.js';
+import { outflowsIn, paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
-import { outflowsIn } from '../components/motions.js';
 import { optionCards } from '../components/options.js';
 import {
   bold,

@@ -206,9 +206,9 @@ async function planOnce(client, intent, options) {
     memo: toHex(utf8(memo)),
   };
   // Before the dry run, which would blame the balance that the earlier attempt has spent.
-  if (intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
-    if (!mayRepeat) await refuseRepeat(client, draft);
-    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head, mayRepeat);
+  if (!mayRepeat && intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
+    await refuseRepeat(client, draft);
+    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head);
   }
   const estimated = await estimate(client, draft);
   // After the dry run, in which an honest node explains a used sequence that the caller chose.

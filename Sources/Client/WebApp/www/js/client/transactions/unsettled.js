@@ -92,10 +92,10 @@ export async function refuseRepeat(client, draft) {
 /**
  * Refuses a draft that follows a refused transaction. It may be a correction, and the node could
  * execute both.
- * @type {(client: Client, draft: Draft, head: Head, reportsOnce?: boolean) => Promise<void>}
+ * @type {(client: Client, draft: Draft, head: Head) => Promise<void>}
  * @throws like `refuseRepeat`
  */
-export async function refuseSuccessor(client, draft, head, reportsOnce) {
+export async function refuseSuccessor(client, draft, head) {
   const lane = [...client.unsettled.values()].filter(
     ({ transaction }) => sharesLane(transaction, draft) && !isExpired(transaction, head),
   );
@@ -106,25 +106,22 @@ export async function refuseSuccessor(client, draft, head, reportsOnce) {
     const sequence = BigInt(entry.transaction.sequence);
     if (held.has(sequence) || sequence >= BigInt(draft.sequence)) continue;
     const detail = 'The node may have executed a transaction that it refused.';
-    await requireNoEffect(client, entry, detail, reportsOnce);
+    await requireNoEffect(client, entry, detail);
   }
 }
 
 /**
- * With `reportsOnce`, the error itself settles a proven success, because a person reads it.
- * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string,
- *   reportsOnce?: boolean) => Promise<void>}
+ * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string) =>
+ *   Promise<void>}
  */
-async function requireNoEffect(client, { transaction, bytes }, detail, reportsOnce) {
+async function requireNoEffect(client, { transaction, bytes }, detail) {
   const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
   const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
   const { isVerified, receipt } = outcome;
   // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
   if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, transaction))) {
     const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
-    if (isVerified && reportsOnce) settle(client, transaction, 'succeeded');
-    const hint = 'Check the account’s history before you try again.';
-    throw Object.assign(clientProblem('unsettled', detail, hint), {
+    throw Object.assign(clientProblem('unsettled', detail), {
       bytes: executed?.bytes ?? bytes,
     });
   }
