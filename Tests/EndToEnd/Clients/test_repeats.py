@@ -200,8 +200,7 @@ def refusing_after(spared):
             return reply(request, 404, code="tx.not_found", status=404, detail="No.")
         if route(request) != "/v1/txs" or next(count) < spared:
             return relay(request)
-        request.forward(net.node).close()
-        return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+        return execute_and_refuse(request, "fee.too_low")
 
     return respond
 
