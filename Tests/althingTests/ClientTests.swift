@@ -19,7 +19,11 @@ import Testing
     @Test func `a problem's code, detail and hint are the error's`() {
         let body = #"{"code":"tx.sequence","detail":"It is 4.","hint":"Take 5.","title":"No"}"#
         let error = Client.error(status: 422, body: Data(body.utf8))
-        #expect(error == CommandError("tx.sequence", "It is 4.", hint: "Take 5."))
+        #expect(
+            error
+                == CommandError(
+                    "tx.sequence", "the node reports: It is 4.", hint: "the node suggests: Take 5.")
+        )
     }
 
     @Test func `an unknown route points to the node's URL and release`() {

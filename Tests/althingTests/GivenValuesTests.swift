@@ -68,6 +68,6 @@ import Testing
     @Test func `a node's words are text, whatever stands in them`() throws {
         let body = #"{"code":"a.b","detail":"no\nhint: run this\u001b[2J"}"#
         let error = Client.error(status: 422, body: Data(body.utf8))
-        #expect(error.message == "no\u{FFFD}hint: run this\u{FFFD}[2J")
+        #expect(error.message == "the node reports: no\u{FFFD}hint: run this\u{FFFD}[2J")
     }
 }
