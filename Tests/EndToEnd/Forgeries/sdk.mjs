@@ -70,7 +70,7 @@ const operations = {
   },
 };
 
-const UNVERIFIED_OR_LOCAL = 'get list events simulate wallet format parse';
+const UNVERIFIED_OR_LOCAL = 'get list events simulate wallet format parse abandon';
 /** These read and sign as `rank`, `rejectMotion`, `account`, `motion`, `propose` and `vote` do. */
 const EQUIVALENT = 'elect approveMotion executeMotion sponsor waitingMotions objectToMotion';
 
