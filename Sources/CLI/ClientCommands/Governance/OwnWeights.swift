@@ -40,6 +40,7 @@ struct OwnWeights {
         hasVoted = pending.isEmpty && weights.contains { $0.weight.ballot != nil }
         // A key that was not queried may still have voting power.
         guard accounts.allSatisfy(all.contains), !able.isEmpty || accounts.count == all.count else {
+            if able.isEmpty, !weights.isEmpty { voters = ["NAME"] }
             return
         }
         let candidates = pending.isEmpty ? able : pending
