@@ -161,7 +161,7 @@ package struct TransactionCommand: Decodable {
                     try await client.send(signed)
                 } catch let error as CommandError {
                     try await client.checkIsUsable(signed.transaction, dryRun: error.code)
-                    throw error
+                    throw earlier == nil && chain != nil ? error.doubting(signed.id) : error
                 }
                 journal.accept(signed.id)
                 if options.quiet { show() }

@@ -204,21 +204,12 @@ struct TransactionSender {
             exit: .timedOut)
     }
 
-    /// A node that has a signed transaction can execute it, whatever it replies.
     private func doubting(_ error: CommandError, about open: [SignedTransaction]) -> CommandError {
         let hasEnded = !client.isChecked && ["tx.expired", "tx.superseded"].contains(error.code)
         guard let last = open.last, !hasEnded, error.exit != .timedOut || error.hint == nil else {
             return error
         }
-        let commands = ["status", "wait", "cancel"].map {
-            "\n  " + NextCommand.text(["tx", $0, last.id.hex])
-        }
-        return CommandError(
-            error.code, error.message,
-            hint: "The node could still execute the transaction. Before you send it again, "
-                + "check, resubmit or cancel it:" + commands.joined()
-                + (error.hint.map { "\n" + $0 } ?? ""),
-            exit: error.exit)
+        return error.doubting(last.id)
     }
 
     /// A motion's number replaces the hash, but only a final block assigns it.
@@ -329,6 +320,19 @@ struct TransactionSender {
 }
 
 extension CommandError {
+    /// Adds that a node which has a signed transaction can execute it, whatever it replies.
+    package func doubting(_ hash: Digest) -> CommandError {
+        let commands = ["status", "wait", "cancel"].map {
+            "\n  " + NextCommand.text(["tx", $0, hash.hex])
+        }
+        return CommandError(
+            code, message,
+            hint: "The node could still execute the transaction. Before you send it again, "
+                + "check, resubmit or cancel it:" + commands.joined()
+                + (hint.map { "\n" + $0 } ?? ""),
+            exit: exit)
+    }
+
     /// Whether a request got no response from the node itself, so that it may have had an effect.
     var isOutage: Bool {
         code.hasPrefix("http.5") || ["node.unreachable", "node.answer"].contains(code)

@@ -75,7 +75,8 @@ struct SentTransactions: Sendable {
         guard !draft.defendsAccount else { return transaction }
 
         if let (_, earlier) = refused.first(where: {
-            $0.key.lane == position.lane && $0.key.sequence < position.sequence
+            $0.key.lane.sender == draft.sender
+                && ($0.key.lane != position.lane || $0.key.sequence < position.sequence)
                 && !account.isPastExpiry(of: $0.value.transaction)
                 && !entries[$0.key, default: []].contains(where: \.holdsSequence)
         }) {

@@ -12,14 +12,14 @@ extension TransactionPlanner {
         // A replacement takes the earlier one's sequence, so at most one of them executes.
         guard cancelled == nil, !isUrgent, !new.isDefensive else { return }
         let entries = try journal.entries(of: new.sender, on: chain)
-        let held = entries.filter { $0.state != .refused && $0.transaction.lane == new.lane }
-            .map(\.transaction.sequence)
+        let held = entries.filter { $0.state != .refused }.map(\.transaction)
         for entry in entries {
             let old = entry.transaction
             if JournalRule.isRepeat(new, of: old) {
                 try await settle(entry, isIdentical: true)
-            } else if entry.state == .refused, old.lane == new.lane, old.sequence < new.sequence,
-                !held.contains(old.sequence), try await client.reachedHeight() < old.validUntil
+            } else if entry.state == .refused, old.lane != new.lane || old.sequence < new.sequence,
+                !held.contains(where: { ($0.lane, $0.sequence) == (old.lane, old.sequence) }),
+                try await client.reachedHeight() < old.validUntil
             {
                 try await settle(entry, isIdentical: false)
             }
