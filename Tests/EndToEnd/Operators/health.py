@@ -71,7 +71,7 @@ def monitor(node):
     log.unlink(missing_ok=True)
     arguments = [node.binary, "monitor", "--node", node.api, "-o", "json"]
     process = node.cluster.spawn("monitor", arguments)
-    line = node.wait("the monitor", lambda: re.match(".*\n", log.read_text()))[0]
+    line = node.wait("the monitor", lambda: re.search("(?m)^{.*\n", log.read_text()))[0]
     process.terminate()
     process.wait()
     return " ".join(item["message"] for item in json.loads(line)["attention"])
