@@ -21,7 +21,7 @@ extension GenesisCommand {
         var output = OutputFormat.table
 
         func run() throws {
-            let genesis = try GenesisFile.readChecked(options.genesis)
+            let genesis = try GenesisFile.readOffered(options.genesis)
             defer { warnOfOutdatedLinks(genesis) }
             guard output == .table else { return Console.write(Self.json(of: genesis).compact) }
             guard !options.quiet else { return }

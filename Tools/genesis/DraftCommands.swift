@@ -98,6 +98,7 @@ extension GenesisCommand {
                     "genesis.\(problem.path)", "\(printable(flag)): \(problem.message)",
                     exit: .usage)
             }
+            try GenesisFile.checkCanFound(genesis)
             let funds = treasury ?? (kind == .development ? "1000000" : "0")
             let amount = try genesis.amount(funds, "--treasury")
             if amount != .zero {

@@ -56,8 +56,9 @@ struct GenesisAdvice {
             return full
         }
         if genesis.revision.restrictsSecondCalls {
+            let payments = genesis.revision.needsQuorumToPay ? "recalls" : "small and medium spends"
             return full + "; a second call needs a third of the quorum, but decides only polls, "
-                + "small and medium spends and upgrades"
+                + "\(payments), suspensions and upgrades"
         }
         return full + "; \(quorum(.spendSmall, dividedBy: 3)) and "
             + "\(quorum(.constitution, dividedBy: 3)) at a second call"
@@ -67,7 +68,7 @@ struct GenesisAdvice {
     var warnings: [String] {
         [
             treasuryWarnings, accountWarnings, validatorWarnings, feeWarnings, periodWarnings,
-            safeguardWarnings, delayWarnings,
+            safeguardWarnings,
             genesis.committeeSummaries.flatMap(\.warnings), Electorate(genesis).warnings,
         ].flatMap(\.self)
     }
@@ -110,20 +111,10 @@ struct GenesisAdvice {
         }
     }
 
-    private var delayWarnings: [String] {
-        guard genesis.kind == .main, genesis.revision.overseesCommittees,
-            genesis.parameters.committeeDelay == 0
-        else { return [] }
-        return [
-            "elected committees' motions run at once, so holders cannot stop a payment; make them "
-                + "wait with `genesis set gov.committeeDelay=3d`"
-        ]
-    }
-
     var draftWarning: String? {
         guard genesis.revision.isDraft, genesis.kind != .development else { return nil }
         return "warning: protocol \(genesis.revision.name) is a draft that later builds will not "
-            + "run; for a lasting chain, pass a released version to --protocol-version"
+            + "run; for a lasting chain, use a released binary"
     }
 
     static let validatorsHint =
@@ -286,9 +277,10 @@ extension Genesis {
     }
 
     func powerToSpend(of stake: Amount) -> UInt64 {
-        let tracks: [Track] = [.spendSmall, .spendMedium, .spendLarge, .constitution]
-        return tracks.map { powerToPass($0, of: stake) }.min() ?? 0
+        Self.spendTracks.map { powerToPass($0, of: stake) }.min() ?? 0
     }
+
+    static let spendTracks: [Track] = [.spendSmall, .spendMedium, .spendLarge, .constitution]
 
     /// If nobody else votes.
     private func powerToPass(_ track: Track, of stake: Amount) -> UInt64 {
@@ -298,7 +290,7 @@ extension Genesis {
         }
         let row = parameters.row(track)
         let hasSecondCall =
-            revision.hasSecondCall && parameters.allowsSecondCall
+            revision.hasSecondCall && !revision.needsQuorumToPay && parameters.allowsSecondCall
             && (track < .spendLarge || !revision.restrictsSecondCalls)
         return hasSecondCall
             ? power(row.quorum, dividedBy: 3) : power(row.quorum.maximum(row.minYes))

@@ -45,6 +45,7 @@ package struct GenesisOptions: ParsableArguments {
 
     /// Writes the changed draft and says what was done.
     func write(_ changed: Genesis, _ message: String) throws {
+        try GenesisFile.checkCanFound(changed, at: genesis)
         try GenesisFile.write(changed, to: genesis)
         if !quiet {
             Console.write(message)
@@ -89,6 +90,35 @@ public enum GenesisFile {
                 ProblemText(genesis).line)
         }
         return genesis
+    }
+
+    /// Like `readChecked`, for a file that someone brings. Its chain is new if it has not launched.
+    public static func readOffered(_ path: String) throws -> Genesis {
+        let genesis = try readChecked(path)
+        if genesis.time > .now { try checkCanFound(genesis, at: path) }
+        return genesis
+    }
+
+    /// Keeps a new chain from getting an older protocol version's weaknesses unnoticed.
+    ///
+    /// - Parameter path: the file that the genesis was read from, if any.
+    static func checkCanFound(_ genesis: Genesis, at path: String? = nil) throws {
+        guard genesis.continuation == nil else { return }
+        let newest = Revision.newest.name
+        if genesis.revision == .one, let path,
+            try JSON(parsing: GivenText.read(file: path, atMost: GivenText.largeBytesMax))[
+                "protocolVersion"] == nil
+        {
+            throw CommandError(
+                "genesis.protocol_version", "\(path) does not name its protocol version",
+                hint: "for a new chain, add \"protocolVersion\": \"\(newest)\"", exit: .refused)
+        }
+        guard genesis.kind == .main, genesis.revision < .newest else { return }
+        throw CommandError(
+            "genesis.protocol_version",
+            "a new mainnet cannot start on protocol version \(genesis.revision.name), whose rules "
+                + "have known weaknesses",
+            hint: "create the genesis again with --protocol-version \(newest)", exit: .refused)
     }
 
     public static func write(_ genesis: Genesis, to path: String) throws {

@@ -55,7 +55,7 @@ extension StrictReader {
             ],
             optional: [
                 "protocolVersion", "rules", "continues", "vesting", "community", "invitations",
-                "committees",
+                "committees", "selfBondMultiple",
             ])
         let chainID = string(
             fields["chainID"], at: "chainID",
@@ -74,6 +74,11 @@ extension StrictReader {
         let asset = asset(fields["nativeAsset"])
         var parameters = parameters(fields["parameters"], kind: kind, asset: asset, revision)
         if isRehearsal(fields["rules"], kind: kind) { parameters = parameters?.rehearsal }
+        if let revision, fields["parameters"]?[ParameterID.general(.committeeDelay).name] == nil {
+            parameters?.raiseCommitteeDelay(for: revision)
+        }
+        let multiple = number(
+            fields["selfBondMultiple"], at: "selfBondMultiple", in: Genesis.selfBondMultiples)
         let accounts = items(of: fields["accounts"], at: "accounts", limit: Genesis.accountsMax)
             .map { account($0.value, at: $0.path, prefix: prefix) }
         let treasury = balances(fields["treasury"], at: "treasury")
@@ -96,13 +101,14 @@ extension StrictReader {
             parameters: parameters, accounts: accounts.compactMap(\.?.account), treasury: treasury,
             validators: validators.compactMap(\.self), delegations: delegations.compactMap(\.self))
         genesis.continuation = continuation
+        genesis.selfBondMultiple = multiple ?? genesis.selfBondMultiple
         (genesis.vesting, genesis.community) = (vesting, community)
         (genesis.invitations, genesis.committees) = (invitations, committees)
         genesis.authorities = accounts.compactMap(\.?.authority)
         return genesis
     }
 
-    /// The rules that the chain begins with; a file that does not name them has those of version 1.
+    /// Files of version 1 from earlier releases do not name it; see `GenesisFile.checkCanFound`.
     private mutating func revision(_ json: JSON?) -> Revision? {
         guard let json else { return .one }
         let known = ProtocolVersion.names.joined(separator: ", ")

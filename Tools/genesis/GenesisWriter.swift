@@ -11,8 +11,8 @@ extension Genesis {
         return .object([
             "chainID": .string(chainID.text), "kind": .string(kind.name),
             "rules": parameters.isRehearsal ? .string("mainnet") : nil,
-            // A file of version 1 does not name it.
-            "protocolVersion": revision == .one ? nil : .string(revision.name),
+            "protocolVersion": .string(revision.name),
+            "selfBondMultiple": revision.hasSelfBondMultiple ? .number(selfBondMultiple) : nil,
             "time": .string(TimeText.print(time)), "timeMs": .number(time.milliseconds),
             "prefix": .string(prefix),
             "nativeAsset": .object([

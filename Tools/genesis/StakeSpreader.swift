@@ -22,7 +22,7 @@ struct StakeSpreader {
         self.genesis = genesis
         operators = genesis.validators.map(\.operatorAddress)
         bonds = genesis.bonds?.map(\.value) ?? operators.map { _ in .max }
-        limits = genesis.validators.map(\.stakeLimit)
+        limits = genesis.validators.map(genesis.stakeLimit)
         minimum = max(genesis.parameters.minDelegation.value, 1)
         portion = total.value / UInt64(max(8 * operators.count, 1))
         guard total > genesis.stakeCapacity else { return }
@@ -32,13 +32,13 @@ struct StakeSpreader {
                 hint: "run `genesis collect` first; nothing was changed", exit: .refused)
         }
         let missing = total.lowered(by: genesis.stakeCapacity.value).value
-        let more = genesis.roundedUp(missing / (GenesisEntry.backingMax - 1) + 1)
+        let more = genesis.roundedUp(missing / (genesis.selfBondMultiple - 1) + 1)
         throw CommandError(
             "genesis.stake_capacity",
             "the members stake \(genesis.print(total)), but the validators have room for "
                 + genesis.print(genesis.stakeCapacity),
             hint: "stake less, or raise the self-bonds by \(genesis.print(more)) in total: a "
-                + "validator holds at most \(GenesisEntry.backingMax) times its self-bond. "
+                + "validator holds at most \(genesis.selfBondMultiple) times its self-bond. "
                 + "Nothing was changed", exit: .refused)
     }
 
@@ -79,18 +79,16 @@ struct StakeSpreader {
     }
 }
 
-extension GenesisEntry {
-    fileprivate var stakeLimit: UInt64 {
-        min(selfBond.value, Limits.supplyMax / Self.backingMax) * Self.backingMax
-    }
-}
-
 extension Genesis {
     /// How much more stake the validators' self-bonds allow.
     var stakeCapacity: Amount {
         zip(validators, bonds ?? []).reduce(.zero) {
-            $0.advanced(by: Amount($1.0.stakeLimit).lowered(by: $1.1.value).value)
+            $0.advanced(by: Amount(stakeLimit(of: $1.0)).lowered(by: $1.1.value).value)
         }
+    }
+
+    fileprivate func stakeLimit(of entry: GenesisEntry) -> UInt64 {
+        min(entry.selfBond.value, Limits.supplyMax / selfBondMultiple) * selfBondMultiple
     }
 
     /// To whole tokens.

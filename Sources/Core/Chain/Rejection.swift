@@ -39,6 +39,8 @@ public indirect enum Rejection: Error, Hashable, Sendable {
     case amountZero
     case balanceOverflow(account: Address, asset: AssetID)
     case recipientIsModule(Address)
+    case recipientIsContract(Address)
+    case actionRemoved(String)
     case balanceTooSmall(account: Address, found: Amount, minimum: Amount)
 
     // Keys, guardians and session keys.
@@ -131,6 +133,9 @@ extension Rejection {
             Reason("bank.balance_overflow", ["account": .account(account), "asset": .asset(asset)])
         case .recipientIsModule(let account):
             Reason("bank.recipient_is_module", ["account": .account(account)])
+        case .recipientIsContract(let contract):
+            Reason("bank.recipient_is_contract", ["contract": .account(contract)])
+        case .actionRemoved(let action): Reason("tx.action_removed", ["action": .word(action)])
         case .balanceTooSmall(let account, let found, let minimum):
             Reason(
                 "bank.balance_too_small",
@@ -164,7 +169,8 @@ extension Rejection {
         case .oversized, .wrongChain, .expired, .sequenceTooLow, .noActions, .tooManyActions,
             .memoTooLong, .wrongSigners, .badSignature, .moduleCannotSign,
             .notAnAccountAction, .gasLimitZero, .gasLimitTooLow, .outOfGas, .amountZero,
-            .recipientIsModule, .balanceTooSmall, .needsRevision, .contract, .expiredAt:
+            .recipientIsModule, .recipientIsContract, .actionRemoved, .balanceTooSmall,
+            .needsRevision, .contract, .expiredAt:
             false
         case .account(let reason): reason.mayBeCuredByWaiting
         case .staking(let reason): reason.mayBeCuredByWaiting

@@ -58,6 +58,7 @@ extension Ledger {
         var genesis = Genesis(
             chainID: facts.chainID, revision: Rules(over: reader).revision, time: time,
             prefix: facts.prefix, nativeAsset: asset, parameters: Queries.parameters(over: reader))
+        genesis.selfBondMultiple = Staking.selfBondMultiple(in: state)
         genesis.continuation = Continuation(
             genesisHash: facts.genesisHash, height: header.height, blockHash: header.hash,
             stateRoot: header.stateRoot, firstEpoch: first, seats: seats, absent: absent.sorted())
@@ -104,6 +105,7 @@ extension Ledger {
         try run.change { state, block, rules throws(ContinuationProblem) in
             state.write(.chainFacts, genesis.facts)
             Epochs.cutShort(at: block, next: validators, in: &state)
+            if block.revision.voidsMotionsAtRestart { Committees.voidAllMotions(in: &state) }
             guard let terms = continuation.terms else {
                 return jail(continuation.absent, at: block, in: &state)
             }

@@ -40,9 +40,9 @@ public enum GasSchedule {
     static let electionBallot: UInt64 = 60_000
     /// For reading and rewriting a committee's waits, with any ballot on its suspension.
     static let suspensionBallot: UInt64 = 40_000
-    /// For starting a motion's wait, which also moves its expiry.
+    /// For starting a motion's wait, and for moving its expiry then and after holds.
     static let motionWait: UInt64 = 40_000
-    /// For an appointment, election or suspension, executed or tried.
+    /// For an appointment, election or suspension, executed or tried; for opening a suspension.
     static let seating: UInt64 = 100_000
 
     /// For each record of the past that a vote, a petition or a claim reads: a search. In RocksDB

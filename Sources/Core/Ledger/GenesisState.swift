@@ -52,6 +52,9 @@ private enum GenesisState {
     ) throws {
         state.write(.chainFacts, genesis.facts)
         Decisions.store(genesis.parameters, in: &state)
+        if genesis.selfBondMultiple != Genesis.selfBondMultiples.lowerBound {
+            state.write(.staking(.selfBondMultiple), genesis.selfBondMultiple)
+        }
         state.write(.asset(.native), genesis.nativeAsset)
         guard let supply = genesis.supply else {
             preconditionFailure("the sums of a checked genesis fit")

@@ -24,6 +24,8 @@ public enum InvariantViolation: Hashable, Sendable, CustomStringConvertible {
     case lentLots(String)
     /// A contract's usage is not the sum of its entries.
     case usage(Address)
+    /// A count of proposals or elected committees.
+    case count(recorded: UInt64, found: UInt64)
 
     public var description: String {
         switch self {
@@ -48,6 +50,8 @@ public enum InvariantViolation: Hashable, Sendable, CustomStringConvertible {
         case .lent(let recorded, let sum):
             "a representative was lent \(recorded) shares, the parts sum to \(sum)"
         case .usage(let contract): "the usage of \(contract) is not the sum of its entries"
+        case .count(let recorded, let found):
+            "the state counts \(recorded) proposals or committees, but has \(found)"
         case .lentLots(let problem): "lots that a representative is lent from: \(problem)"
         }
     }
@@ -60,6 +64,16 @@ public enum Invariants {
         let state = State(over: reader)
         return supplyViolations(in: state) + Staking.violations(in: state)
             + Streams.violations(in: state) + Representation.violations(in: state)
+            + countViolations(in: state)
+    }
+
+    private static func countViolations(in state: State) -> [InvariantViolation] {
+        guard Upgrades.recordedRevision(in: state).countsOpenBusiness else { return [] }
+        return CountedRange.all.compactMap { range in
+            let recorded: UInt64 = state.read(range.count) ?? 0
+            let found = range.recount(in: state)
+            return recorded == found ? nil : .count(recorded: recorded, found: found)
+        }
     }
 
     private static func supplyViolations(in state: State) -> [InvariantViolation] {

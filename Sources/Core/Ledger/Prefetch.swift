@@ -156,7 +156,8 @@ private struct Prefetch {
     // MARK: Records
 
     private mutating func readPayment(of asset: AssetID, to recipient: Address) {
-        if !read(.balance(recipient, asset)) { read(.account(recipient)) }
+        read(.balance(recipient, asset))
+        read(.account(recipient))
     }
 
     private mutating func readStream(_ id: StreamID) {

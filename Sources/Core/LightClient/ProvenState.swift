@@ -45,6 +45,11 @@ public struct ProvenState: Hashable, Sendable {
         return nil
     }
 
+    /// How many keys of a range are proven to exist.
+    public func count(in range: StateKeyRange) -> Int {
+        entries[index(from: range.lower)..<index(from: range.upper)].count { $0.value != nil }
+    }
+
     /// The first entry whose key is not below `key`.
     private func index(from key: [UInt8]) -> Int {
         var (low, high) = (0, entries.count)

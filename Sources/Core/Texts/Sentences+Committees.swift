@@ -20,7 +20,7 @@ extension Sentences {
             You are not a member of the committee {committee}.
             - Use a member's account. `committee show` lists the members.
         committee.not_self_governed
-            Only a self-governed committee can set its members or dissolve, and only by motion.
+            Only a self-governed committee can set its members, and only by motion.
             - For an elected committee, propose an election or appointment.
         committee.in_use
             The committee cannot dissolve while it has {what}.
@@ -51,7 +51,7 @@ extension Sentences {
             - Submit a new proposal if you still want to change the members.
         committee.would_freeze
             Your resignation would permanently freeze the committee {committee} and its funds.
-            - Replace yourself with `committee set-members`, or run `committee dissolve`.
+            - Replace yourself with `committee set-members`.
         committee.seated_since
             The committee {committee} was seated after this vote opened.
             - Submit a new proposal if it also concerns the new members.
@@ -67,6 +67,15 @@ extension Sentences {
         suspension.own
             A committee cannot vote on its own suspension.
             - Its members can vote with their own accounts.
+        suspension.too_soon
+            Proposal {proposal} opened within the last day to suspend the same committee.
+            - Vote on that proposal, or submit another one after {until}.
+        committee.opening_delay
+            The committee {committee} cannot act or be suspended until members can vote.
+            - Wait for the end of the opening delay, which `gov params` shows.
+        committee.no_representatives
+            An elected committee cannot name representatives.
+            - Cast its ballots by motion.
         motion.title
             The motion's title is invalid.
             - Use one line of 1 to 256 bytes.
@@ -104,7 +113,7 @@ extension Sentences {
             Motion {motion} is held until proposal {proposal}, a suspension, has ended.
             - `gov show` gives the end of that vote.
         motion.needs_wait
-            Motion {motion} must wait for objections, but its wait has lapsed or never began.
+            Motion {motion} must wait for objections, but it has no wait.
             - Run `committee approve` again to start the wait.
         election.seats
             An election needs 1 to 16 seats, and a threshold that is a majority of them.

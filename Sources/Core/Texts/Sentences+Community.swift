@@ -67,6 +67,9 @@ extension Sentences {
         gov.urgent_action
             Fast-track actions and slashing refunds cannot be drafts or ranked options.
             - Submit them as an ordinary proposal.
+        gov.charter_not_alone
+            A charter amendment must be its proposal's only action, and cannot be a ranked option.
+            - Submit the other actions in a separate proposal.
         gov.is_draft
             Proposal {proposal} is a draft, so its content can still change.
             - Wait until its discussion ends before you sponsor it or name it in a condition.

@@ -102,6 +102,12 @@ public enum Sentences {
         bank.recipient_is_module
             The account {account} is a module account and cannot receive transfers.
             - Check the recipient's address.
+        bank.recipient_is_contract
+            The account {contract} is a contract, which would not record this payment.
+            - Pay it with a call. `contract show` lists its methods.
+        tx.action_removed
+            This chain's protocol version has removed the action {action}.
+            - A committee can hand over to one member, and a vote can pause all contracts.
         bank.balance_too_small
             The account {account} would have {found}; the minimum nonzero balance is {minimum}.
             - Send at least the minimum to a new account. Keep as much yourself, or send all.

@@ -20,8 +20,10 @@ enum DataFormat: UInt32 {
     case protocolFive = 6
     /// The same for protocol version 6.
     case protocolSix = 7
+    /// The same for protocol version 7.
+    case protocolSeven = 8
 
-    static let newest = DataFormat.protocolSix
+    static let newest = DataFormat.protocolSeven
 
     /// Nil unless the write activates a protocol version that raises the format.
     init?(requiredBy write: StateWrite) {
@@ -32,6 +34,7 @@ enum DataFormat: UInt32 {
         case nil, .one, .two, .three, .four: return nil
         case .five: self = .protocolFive
         case .six: self = .protocolSix
+        case .seven: self = .protocolSeven
         }
     }
 

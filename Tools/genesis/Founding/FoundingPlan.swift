@@ -54,16 +54,22 @@ struct FoundingPlan {
         let (total, treasury) = (amounts.clampedSum, empty.treasury.map(\.amount).clampedSum.value)
         let supply = total.advanced(by: treasury).value
         try empty.checkSupply(supply <= Limits.supplyMax)
-        // A tenth in all leaves capacity for nearly twice the members' tokens.
-        let share = max(total.value / UInt64(10 * validators), 1)
+        let unstaked = UInt64(10_000 - (try PercentText.basisPoints(answers.stakeShare, "--stake")))
+        stakeShare = 10_000 - unstaked
+        if draft.revision.hasSelfBondMultiple {
+            draft.selfBondMultiple = Genesis.selfBondMultiples.upperBound
+        }
+        // Twice the planned stake needs self-bonds of 2% of it, which is below any Minimum Yes of
+        // a spend that `capQuorums` leaves. There is always room for all of the members' tokens.
+        let capacity = max(total.value / 5_000 * stakeShare, total.value + total.value / 4)
+        let least = total.value / (draft.selfBondMultiple - 1) / UInt64(validators)
+        let share = max(capacity / draft.selfBondMultiple / UInt64(validators), 1)
         // Operators may have signed the issued one, so it stays while it roughly fits.
-        let fitting = share - share / 3...share + share / 2
+        let fitting = min(max(share - share / 3, least), share)...share + share / 2
         let bond =
             issuedBond.flatMap { fitting.contains($0.value) ? $0.value : nil }
             ?? share - share % Self.powerOfTen(atMost: share / 10)
         let sorted = amounts.map(\.value).sorted()
-        let unstaked = UInt64(10_000 - (try PercentText.basisPoints(answers.stakeShare, "--stake")))
-        stakeShare = 10_000 - unstaked
         let liquid = (sorted.dropFirst(sorted.count / 2).first ?? 0) / 10_000 * unstaked
         // The largest deposit, 20 times the base, must stay under a thousandth of the supply.
         let deposit = min(max(liquid / 2, supply / 1_000_000), supply / 25_000)
@@ -78,9 +84,6 @@ struct FoundingPlan {
             (.general(.outflowFloorLarge), min(usual.outflowFloorLarge.value, treasury / 10)),
         ]
         for (id, value) in values { try draft.parameters.set(id, to: .integer(max(value, 1))) }
-        if draft.revision.overseesCommittees, draft.hasMainnetRules {
-            try draft.parameters.set(.general(.committeeDelay), to: .integer(3 * Milliseconds.day))
-        }
         try Self.capQuorums(of: &draft.parameters, for: turnout)
         for change in answers.set { try draft.set(change) }
         selfBond = max(Amount(bond), draft.parameters.minSelfBond)
@@ -151,7 +154,7 @@ struct FoundingPlan {
                 "Each operator gets \(draft.print(selfBond)) of new stake. Together they "
                     + "have \(PercentText.print(bonds.value, of: held.value)) of the "
                     + "votes if members "
-                    + "stake everything, and more until then." + bondRisk(of: held)),
+                    + "stake everything, and more until then." + bondRisk),
             .field(
                 "deposits",
                 "Proposing locks \(deposit(.text)) for a poll, and "
@@ -162,25 +165,39 @@ struct FoundingPlan {
                     + "on a large spend and \(needed(.constitution)) to change the "
                     + "voting rules. An emergency action needs \(needed(.fast))."),
             .field("risk", draft.treasuryRisk(stake: held, "if members stake everything")),
-        ] + delayExplanation
+        ] + safeguards
     }
 
-    private func bondRisk(of stake: Amount) -> String {
-        guard bonds.value >= draft.powerToSpend(of: stake) else { return "" }
-        return " That is enough to spend from the treasury if nobody else votes. It cannot be much "
-            + "less, because a validator's stake is limited to \(GenesisEntry.backingMax) times "
-            + "its self-bond."
+    /// The operators can pass a spend if other voters fill the quorum and they reach Minimum Yes.
+    private var bondRisk: String {
+        let minYes = Genesis.spendTracks.map { draft.parameters.row($0).minYes }
+            .min { $0.isLess(than: $1) }
+        guard let minYes, minYes.numerator > 0, draft.revision.needsQuorumToPay,
+            let all = multiplyDividingDown(
+                bonds.value, UInt64(minYes.denominator), by: UInt64(minYes.numerator)),
+            all >= bonds.value, all - bonds.value < amounts.clampedSum.value
+        else { return " Their Yes votes alone can then pass a spend from the treasury." }
+        let needed = PercentText.print(all - bonds.value, of: amounts.clampedSum.value)
+        return " Members must stake over \(needed) of their tokens, so that no spend passes on the "
+            + "operators' Yes votes alone."
     }
 
-    private var delayExplanation: [Line] {
-        guard draft.parameters.committeeDelay > 0 else { return [] }
+    private var safeguards: [Line] {
+        guard draft.revision.requiresCommitteeDelay, draft.hasMainnetRules else { return [] }
+        let parameters = draft.parameters
+        let timelock = Genesis.spendTracks.map { parameters.row($0).delay }.min() ?? 0
         return [
             .field(
-                "committees",
-                "An elected committee's approved payments wait "
-                    + "\(DurationText.print(draft.parameters.committeeDelay)), so that "
-                    + "holders of 3% "
-                    + "can hold them and call a vote. --set gov.committeeDelay=TIME changes this.")
+                "safeguards",
+                "For the first \(DurationText.print(2 * parameters.warmUp)), while members join, neither "
+                    + "the treasury nor an elected committee can pay."),
+            .more(
+                "A spend needs its full quorum, waits at least \(DurationText.print(timelock)) and must "
+                    + "fit a monthly limit."),
+            .more(
+                "An elected committee's payment waits \(DurationText.print(parameters.committeeDelay)), "
+                    + "in which 3% of the votes can hold it and call a vote."),
+            .more("They work only if members watch, for example with `althing notify`."),
         ]
     }
 }

@@ -14,7 +14,7 @@ package struct CommitteeCommand: ParsableCommand {
         subcommands: [
             Create.self, List.self, Show.self, Queue.self, ShowMotion.self, Approve.self,
             Reject.self, Execute.self, ExecuteDue.self, Withdraw.self, Resign.self, SetMembers.self,
-            Dissolve.self, Waiting.self, Object.self,
+            Waiting.self, Object.self,
         ])
 
     package init() {}

@@ -7,9 +7,6 @@ import Texts
 
 /// Committees and motions as a terminal shows them.
 struct CommitteeText {
-    static let dissolutionWarning =
-        "a dissolved committee permanently loses unclaimed proposal deposits, and control of its "
-        + "tokens and contracts"
     private static let tasksMax = 20
 
     let chain: ChainInfo
@@ -41,7 +38,7 @@ struct CommitteeText {
                     "a proposal to change its members must meet the voting rules of: "
                         + printable(tracks.joined(separator: ", "))),
             ]
-            lines += delayText(committee).map { [Line.field("delay", $0).hint] } ?? []
+            lines += delayText(committee).map { [Line.field("delay", $0)] } ?? []
         }
         if committee.frozen {
             lines.append(.warning("it has fewer members than its threshold", label: "FROZEN"))
@@ -63,14 +60,8 @@ struct CommitteeText {
     }
 
     private func delayText(_ committee: CommitteeJSON) -> String? {
-        guard let delay = committee.delay?.value else { return nil }
-        guard delay == 0 else {
-            return "approved motions wait \(DurationText.print(delay)), so that holders can object"
-        }
-        guard chain.parameters.rulesKind != .development else { return nil }
-        return "none, so holders cannot stop a motion; to add one: "
-            + NextCommand.text(
-                ["gov", "propose", "param", "gov.committeeDelay=3d"], from: ["NAME"])
+        guard let delay = committee.delay?.value, delay > 0 else { return nil }
+        return "approved motions wait \(DurationText.print(delay)), so that holders can object"
     }
 
     func lines(_ motion: MotionJSON, _ dryRun: MotionDryRunJSON? = nil) -> [Line] {
@@ -84,8 +75,8 @@ struct CommitteeText {
             "approvals": motion.approvalsText,
             "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
             motion.isApproved ? "not voted" : "awaiting": list(motion.awaiting),
-            "run by": motion.wait?.lapseMs.map { WhenText.print(at: $0) } ?? "",
-            "expires": motion.status == .open ? WhenText.print(at: motion.expiresMs) : "",
+            "expires": motion.status == .open && motion.wait?.heldBy == nil
+                ? WhenText.print(at: motion.wait?.lapseMs ?? motion.expiresMs) : "",
             "ended": motion.endedHeight.map {
                 "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"
             } ?? "",

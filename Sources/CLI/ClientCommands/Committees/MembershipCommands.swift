@@ -110,30 +110,6 @@ extension CommitteeCommand {
         }
     }
 
-    struct Dissolve: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "dissolve",
-            abstract: "Open a motion to dissolve a self-governed committee.",
-            discussion: """
-                The committee must have no balance, stake, stream, invitation, profile, \
-                representatives or other open motion.
-
-                Example:
-                  althing committee dissolve crew --from alice
-                """)
-
-        @Argument(help: "The committee's name or address.") var committee: String
-        @OptionGroup var options: WriteOptions
-
-        func run() async throws {
-            let builder = try await TransactionBuilder(options.acting(as: committee))
-            builder.warn([CommitteeText.dissolutionWarning])
-            try await builder.send(
-                [.committee(.dissolve)],
-                summary: "dissolve the committee, and refund its creator's deposit")
-        }
-    }
-
     struct RosterOptions: ParsableArguments {
         @Option(help: "1 to 16 comma-separated accounts.") var members: String
         @Option(help: "How many members must approve a motion.") var threshold: UInt8

@@ -86,9 +86,6 @@ struct MotionReview {
         var check = LookAlikes(chain, home: home, client)
         lookAlikes = await check.warnings(about: content.actions, of: content.committee)
         warnings += lookAlikes
-        if content.actions.contains(.committee(.dissolve)) {
-            warnings.append(CommitteeText.dissolutionWarning)
-        }
         guard let dryRun, let client else { return }
         // A payroll's movements would only repeat its rows.
         if content.payments.count < content.actions.count {

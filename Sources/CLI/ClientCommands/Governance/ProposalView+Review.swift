@@ -21,13 +21,17 @@ extension ProposalView {
                 .field("opens", "\(WhenText.print(opening: opening.time)): \(opening.reason)"))
         }
         lines += periodLines(proposal, from: opening?.time ?? proposal.discussion?.untilMs ?? .now)
-        lines += ruleLines(proposal)
+        let hasVeto =
+            !proposal.suspends
+            && !GovernanceQueries.countsVetoAsNo(
+                in: decisions, isRanked: proposal.options != nil, chain.revision)
+        lines += ruleLines(proposal, hasVeto: hasVeto)
         if chain.revision.hasSecondCall, chain.parameters.allowsSecondCall, proposal.track != .fast
         {
             lines.append(
-                .field("low turnout", secondCall(for: decisions, on: proposal.track)).verbose)
+                .field("low turnout", secondCall(for: decisions, of: proposal)).verbose)
         }
-        let veto = proposal.suspends ? "if a third of all power is against" : "on a veto"
+        let veto = hasVeto ? "on a veto" : "if a third of all power is against"
         lines.append(.field("deposit", "\(deposit); you lose a fifth on low turnout, all \(veto)"))
         if proposal.discussion == nil, proposal.deposit.missing > .zero {
             lines.append(
@@ -52,7 +56,7 @@ extension ProposalView {
         return [.field("vote", length), .more(dates).verbose]
     }
 
-    private func ruleLines(_ proposal: ProposalJSON) -> [Line] {
+    private func ruleLines(_ proposal: ProposalJSON, hasVeto: Bool) -> [Line] {
         let rules = proposal.rules
         let isMajority = 2 * UInt64(rules.approve.numerator) == rules.approve.denominator
         let approval = isMajority ? "a majority" : "more than \(ratio(rules.approve)) Yes"
@@ -68,15 +72,16 @@ extension ProposalView {
             let support = "Yes from at least \(ratio(rules.minYes)) of all voting power"
             lines.append(Line.more(support).verbose(if: own <= implied))
         }
-        if !proposal.suspends { lines.append(.more("at most 1/3 Veto").verbose) }
+        if hasVeto { lines.append(.more("at most 1/3 Veto").verbose) }
         return lines + [trackLine(proposal)]
     }
 
-    private func secondCall(for decisions: [Decision], on track: Name<Track>) -> String {
-        guard chain.revision.restrictsSecondCalls, let track = track.value else {
+    private func secondCall(for decisions: [Decision], of proposal: ProposalJSON) -> String {
+        guard chain.revision.restrictsSecondCalls, let track = proposal.track.value else {
             return "once the vote opens, `gov show` says if a second call applies"
         }
-        return GovernanceQueries.allowsSecondCall(for: decisions, on: track)
+        return GovernanceQueries.allowsSecondCall(
+            for: decisions, isRanked: proposal.options != nil, on: track, chain.revision)
             ? "with clear support, a second call adds one period with a reduced quorum"
             : "no second call: this proposal needs its full quorum"
     }

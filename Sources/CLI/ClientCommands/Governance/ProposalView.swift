@@ -21,6 +21,8 @@ struct ProposalView {
     var committees: [AddressJSON: CommitteeJSON] = [:]
     /// The node's warnings about competing proposals and the accounts that are paid.
     var warnings: [String] = []
+    /// The motions that an unfinished suspension holds, or can hold.
+    var heldMotions: [WaitingMotionJSON] = []
 
     /// For amounts that nobody signs, such as voting power.
     var roundsAmounts = false
@@ -254,6 +256,14 @@ extension ProposalView {
             view.warnings =
                 (try? await client.unverified(Routes.proposalWarnings, proposal.id))?
                 .unmarked(.advice).warnings ?? []
+        }
+        if let committee = proposal.suspension?.committee, let opening = proposal.opensAtMs,
+            !proposal.isOver
+        {
+            view.heldMotions = try await WaitingMotions().read(of: committee, client, chain)
+                .map(\.value).filter { $0.first.wait?.endMs ?? opening > opening }
+            view.names = await view.names.adding(
+                in: view.heldMotions.flatMap { $0.second.payees.prefix(3) }, client, chain)
         }
         for slate in proposal.slates ?? [] {
             view.slateSigners[slate.account] = try await client.get(

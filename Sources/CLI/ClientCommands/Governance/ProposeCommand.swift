@@ -35,7 +35,7 @@ struct ProposeCommand: ParsableCommand {
             CommandGroup(
                 name: "Emergency",
                 subcommands: [
-                    Pause.self, Resume.self, PauseContract.self, ResumeContract.self,
+                    Pause.self, Resume.self, ResumeContract.self,
                     CancelQueued.self,
                 ]),
         ])
@@ -240,10 +240,14 @@ struct ProposeCommand: ParsableCommand {
                   althing gov propose text "A logo?" --from alice
                   althing gov propose text "A logo?" --body-file logo.md --from alice
                   althing gov propose text "This budget?" --attach budget.csv --from alice
+                  althing gov propose text "Amend article 2?" --charter --from alice
                 """)
 
         @Argument(help: "The question; the same as --title.")
         var question: String?
+
+        @Flag(help: "Use the rules of the constitution track, to amend the community's charter.")
+        var charter = false
 
         @OptionGroup var options: Options
 
@@ -262,7 +266,7 @@ struct ProposeCommand: ParsableCommand {
                         ["gov", "propose", "text", "A logo?"], from: [try options.write.actor()]),
                     exit: .usage)
             }
-            try await proposer.submit([], title: title)
+            try await proposer.submit(charter ? [.community(.amendCharter)] : [], title: title)
         }
     }
 }

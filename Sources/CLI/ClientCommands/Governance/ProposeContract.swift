@@ -92,34 +92,10 @@ extension ProposeCommand {
         }
     }
 
-    struct PauseContract: AsyncParsableCommand {
-        static let configuration = CommandConfiguration(
-            commandName: "pause-contract", abstract: "Pause a contract for up to 7 days.",
-            discussion: """
-                From protocol version 4, the contract's deadlines keep running. To stop the clock \
-                of all contracts, use `gov propose pause contracts`.
-
-                Example:
-                  althing gov propose pause-contract $pool 7d --from alice
-                """)
-
-        @Argument(help: "The contract's address.") var contract: String
-        @Argument(help: "The duration, like 2d.") var duration: String
-        @OptionGroup var options: Options
-
-        func run() async throws {
-            let time = try MomentText.duration(duration, "the duration")
-            let proposer = try await Proposer(options)
-            let address = try await CallDesk(proposer.builder).contract(contract).address
-            try await proposer.submit(
-                [.pauseContract(address, duration: time)],
-                title: "Pause \(contract) for \(DurationText.print(time))")
-        }
-    }
-
     struct ResumeContract: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "resume-contract", abstract: "Resume a paused contract early.",
+            commandName: "resume-contract",
+            abstract: "End a contract's pause from before version 7.",
             discussion: """
                 Example:
                   althing gov propose resume-contract $pool --from alice

@@ -24,7 +24,7 @@ extension NoticeSource {
     }
 
     func waitingNotices(at now: Timestamp) async throws -> [ChainNotice] {
-        let waiting = try await client.waitingMotions().map(\.value)
+        let waiting = try await waitingMotions.read(client, ChainInfo(client)).map(\.value)
         return waiting.moments(at: now).map { notice(for: $0.moment, key: $0.key) }
             + dueNotices(among: waiting.map(\.first))
     }

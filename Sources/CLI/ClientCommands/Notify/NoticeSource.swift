@@ -15,6 +15,7 @@ struct NoticeSource {
     let chain: ChainInfo
     let watched: Set<String>
     let page: String?
+    let waitingMotions = WaitingMotions()
 
     func notice(for event: EventJSON, at place: EventPlaceJSON, _ known: inout Memberships)
         async throws -> ChainNotice?

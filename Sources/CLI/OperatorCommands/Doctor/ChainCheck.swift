@@ -112,7 +112,8 @@ struct ChainCheck {
             risk = "new stake can bypass the activation limit and withdrawn stake can decide a vote"
         case .four: risk = "a small holder can capture a committee through an election"
         case .five: risk = "a minority can take an elected committee, and nobody can stop it"
-        case .six: return nil
+        case .six: risk = "a spend can pass without a quorum, and a committee may pay at once"
+        case .seven: return nil
         }
         let released = Revision.allCases.last { $0 > revision && !$0.isDraft }
         let remedy =

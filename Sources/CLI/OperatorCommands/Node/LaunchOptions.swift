@@ -27,11 +27,11 @@ struct LaunchOptions: ParsableArguments {
 
     /// - Parameter hash: the value of `--genesis-hash`, if any.
     static func read(_ path: String, hash: String?) throws -> Genesis {
-        guard let hash else { return try GenesisFile.readChecked(path) }
+        guard let hash else { return try GenesisFile.readOffered(path) }
         guard let expected = Digest(hex: hash.trimmingInvisible.lowercased()) else {
             throw ValidationError("--genesis-hash must be 64 hexadecimal digits")
         }
-        let chain = try GenesisFile.readChecked(path)
+        let chain = try GenesisFile.readOffered(path)
         guard chain.hash == expected else {
             throw CommandError(
                 "genesis.other", "\(path) has the hash \(chain.hash), not \(expected)",

@@ -10,7 +10,7 @@ extension DecisionJSON {
         case .setParameter(let name, _, _, _, _): name.hasPrefix("treasury.")
         case .recallStream, .createAsset, .returnStake, .upgrade, .cancelUpgrade, .pause, .resume,
             .cancelQueued, .pauseContract, .resumeContract, .describe, .appointCommittee,
-            .electCommittee, .suspendCommittee:
+            .electCommittee, .suspendCommittee, .amendCharter:
             false
         }
     }
@@ -63,6 +63,7 @@ extension ActionSentences {
                 + ". It cannot be recalled, and all of it can be staked and vote."
         case .describe(let name, let statement, let link):
             profile("the community's profile", name, statement, link)
+        case .amendCharter: "Amend the charter as the proposal's text says. Nothing is executed."
         case .appointCommittee(let name, let members, let threshold, let term):
             "Appoint the committee “\(line(name))” \(tenure(term)), replacing any sitting members "
                 + "with \(roster(members, threshold))"

@@ -35,7 +35,7 @@ public struct CommitteeJSON: Codable, Sendable {
     /// How long its approved motions wait, in milliseconds. This and `waiting` are absent for a
     /// self-governed committee, and before protocol version 6.
     public let delay: Number?
-    /// The open motions whose wait has begun and not lapsed, oldest first.
+    /// The open motions that have a wait, oldest first.
     public let waiting: [MotionID]?
     /// Absent unless it is suspended.
     public let suspendedUntil: TimeJSON?

@@ -71,6 +71,13 @@ extension GovernanceKinds {
             .spendSmall, "as for a recall", [committeeName])
     ]
 
+    /// From protocol version 7.
+    static let charter: [KindJSON] = [
+        KindJSON(
+            "charter", "amendCharter", "Amend the community's charter; nothing is executed.",
+            .protocol, .constitution, "always", [])
+    ]
+
     private static let membershipRule =
         "the strictest of people and the tracks that gave the committee its funds and roles"
     private static let committeeName = text(

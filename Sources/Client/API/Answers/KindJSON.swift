@@ -24,7 +24,7 @@ public struct KindJSON: Codable, Sendable {
     /// Of the newest rules.
     public static let all =
         GovernanceKinds.all + GovernanceKinds.contracts + GovernanceKinds.community
-        + GovernanceKinds.committees + GovernanceKinds.oversight
+        + GovernanceKinds.committees + GovernanceKinds.oversight + GovernanceKinds.charter
 
     init(
         _ kind: String, _ action: String, _ summary: String, _ group: TopicGroup, _ track: Track?,
@@ -144,6 +144,7 @@ public struct KindsJSON: Codable, Sendable {
             + (parameters.revision.hasCommunityFeatures ? GovernanceKinds.community : [])
             + (parameters.revision.hasCommittees ? GovernanceKinds.committees : [])
             + (parameters.revision.overseesCommittees ? GovernanceKinds.oversight : [])
+            + (parameters.revision >= .seven ? GovernanceKinds.charter : [])
         conditions = GovernanceKinds.conditions
         draft = Draft(
             titleCharactersMax: 140, bodyBytesMax: Number(ProposalDraft.bodyBytesMax),
@@ -276,10 +277,7 @@ enum GovernanceKinds {
             "Transfer or renounce the treasury's admin role for a contract.", .treasury,
             .protocol, "always", [contract, keeper]),
         KindJSON(
-            "pause-contract", "pauseContract", "Pause a contract for at most 7 days.", .general,
-            .fast, "always", isAtOnce: true, [contract, pauseDuration]),
-        KindJSON(
-            "resume-contract", "resumeContract", "Unpause a contract.",
+            "resume-contract", "resumeContract", "End a contract's pause from before version 7.",
             .general, .fast, "always", [contract]),
     ]
 
@@ -381,13 +379,13 @@ enum GovernanceKinds {
         case .contract(.call): "call"
         case .contract(.migrate): "migrate"
         case .contract(.setKeeper): "set-keeper"
-        case .pauseContract: "pause-contract"
         case .resumeContract: "resume-contract"
+        case .community(.amendCharter): "charter"
         case .community(let decision): decision.actionType.rawValue
         case .committee(.appoint): "appoint"
         case .committee(.elect): "election"
         case .committee(.suspend): "suspend"
-        case .misplaced, .contract(.store): nil
+        case .misplaced, .contract(.store), .pauseContract: nil
         }
     }
 }

@@ -30,8 +30,7 @@ public struct MotionJSON: Codable, Sendable {
     /// How long it waits once it has enough approvals, in milliseconds. Absent if it need not wait,
     /// and unless it is open.
     public let delay: Number?
-    /// Absent unless its wait has begun and not lapsed. If a motion with a `delay` has enough
-    /// approvals but no wait, any approval starts one.
+    /// If a motion with a `delay` has enough approvals but no wait, any approval starts one.
     public let wait: MotionWaitJSON?
     /// Refunded to the author at `endedHeight`.
     public let deposit: Amount

@@ -10,12 +10,13 @@ public struct MotionWaitJSON: Codable, Sendable {
     public let end: TimeJSON
     public let endMs: Timestamp
     public let ended: Bool
-    /// From this time, the motion needs a new approval and wait. Null while it is held.
+    /// The motion must run before this time. Null while it is held.
     @Nullable public var lapse: TimeJSON?
     @Nullable public var lapseMs: Timestamp?
     /// The suspension that holds the motion.
     @Nullable public var heldBy: ProposalID?
-    /// The suspension that all objectors to this motion join. If it is null, first propose one.
+    /// The suspension that objectors to this motion join. If it is null, or if you have no power in
+    /// it, propose another.
     @Nullable public var suspension: ProposalID?
     /// To object, vote Yes on each of these that is open for votes. They include the two above.
     public let suspensions: [ProposalID]

@@ -155,6 +155,8 @@ public struct ChainJSON: Codable, Sendable {
     public let genesisTime: TimeJSON
     public let genesisTimeMs: Timestamp
     public let parameters: [ParameterJSON]
+    /// The most stake that a validator can carry, in multiples of its self-bond; 20 if absent.
+    public var selfBondMultiple: UInt8?
 
     public init(_ chain: ChainDescription, _ parameters: Parameters) {
         self.init(chain, parameters, supply: nil)

@@ -192,7 +192,7 @@ public struct ProposalJSON: Codable, Sendable {
         election = ElectionJSON(view, chain)
         ratifies = if case .ratification(let election) = view.role { election } else { nil }
         suspension = SuspensionJSON(view, chain)
-        vetoCountsAsNo = view.role?.countsVetoAsNo(in: proposal) == true ? true : nil
+        vetoCountsAsNo = proposal.countsVetoAsNo(role: view.role) ? true : nil
         discussion = DiscussionJSON(proposal.phase, dates)
         comments = HashChainJSON(proposal.comments)
         revisions = HashChainJSON(proposal.revisions)

@@ -23,6 +23,13 @@ extension MotionContent {
         actions.flatMap { Self.outflows(of: $0) }.filter { $0.funds.amount > .zero }
     }
 
+    /// Largest payment first.
+    package var payees: [Address] {
+        var seen: Set<Address> = []
+        return outflows.sorted { $0.funds.amount > $1.funds.amount }.compactMap(\.payee)
+            .filter { seen.insert($0).inserted }
+    }
+
     private static func outflows(of action: Action) -> [MotionOutflow] {
         if let draft = action.proposalDraft { return [native(.deposit, draft.deposit)] }
         switch action {

@@ -110,7 +110,7 @@ public indirect enum DecisionJSON: Codable, Sendable {
     case upgrade(name: String, version: Digest, firstEpoch: Epoch, lastEpoch: Epoch)
     /// Cancels the scheduled upgrade to this version.
     case cancelUpgrade(version: Digest)
-    /// The duration is in milliseconds.
+    /// Until version 6. The duration is in milliseconds.
     case pauseContract(contract: AddressJSON, duration: Number)
     case resumeContract(contract: AddressJSON)
     /// The manager may pay anyone from an allowance that grows linearly, or at once if `over` is 0.
@@ -120,6 +120,8 @@ public indirect enum DecisionJSON: Codable, Sendable {
     /// An irrevocable stream of native tokens that can be staked before they vest.
     case vesting(recipient: AddressJSON, amount: Amount, cliff: Number, over: Number)
     case describe(name: String, statement: String, link: String)
+    /// Puts a poll on the *constitution* track, and executes nothing. Must be the only action.
+    case amendCharter
     case appointCommittee(name: String, members: [AddressJSON], threshold: UInt8, term: Number)
     /// Must be the only action of a draft, whose discussion is the nomination period.
     case electCommittee(name: String, seats: UInt8, threshold: UInt8, term: Number)
@@ -145,6 +147,7 @@ public indirect enum DecisionJSON: Codable, Sendable {
         case grant
         case vesting
         case describe
+        case amendCharter
         case appointCommittee
         case electCommittee
         case suspendCommittee
@@ -170,6 +173,7 @@ public indirect enum DecisionJSON: Codable, Sendable {
         case .grant(let recipient, let reviewer, let milestones, let expires): return .community(.grant(recipient: try chain.address(recipient, "recipient"), reviewer: try chain.address(reviewer, "reviewer"), milestones.map { $0.value }, lifetime: expires.value))
         case .vesting(let recipient, let amount, let cliff, let over): return .community(.vesting(VestingPlan(recipient: try chain.address(recipient, "recipient"), amount: amount, cliff: cliff.value, over: over.value)))
         case .describe(let name, let statement, let link): return .community(.describe(PublicProfile(name: name, statement: statement, link: link)))
+        case .amendCharter: return .community(.amendCharter)
         case .appointCommittee(let name, let members, let threshold, let term): return .committee(.appoint(Appointment(name: name, roster: Roster(try members.reading("members") { item throws(IntentProblem) in try chain.address(item, "") }, threshold: threshold), term: term.value)))
         case .electCommittee(let name, let seats, let threshold, let term): return .committee(.elect(ElectionPlan(name: name, seats: seats, threshold: threshold, term: term.value)))
         case .suspendCommittee(let name): return .committee(.suspend(name: name))
@@ -209,7 +213,7 @@ public indirect enum CommitteeActionJSON: Codable, Sendable {
     case createCommittee(name: String, members: [AddressJSON], threshold: UInt8)
     /// Only for a self-governed committee.
     case setMembers(members: [AddressJSON], threshold: UInt8)
-    /// Only as the last action in a self-governed committee's motion.
+    /// Until version 6, as the last action in a self-governed committee's motion.
     case dissolveCommittee
     case resign(committee: AddressJSON)
     /// Counts as the author's approval. The lifetime is in milliseconds.
@@ -491,6 +495,7 @@ extension ActionJSON {
         case .community(.grant(let recipient, let reviewer, let milestones, let lifetime)): self = .decision(.grant(recipient: chain.text(recipient), reviewer: chain.text(reviewer), milestones: milestones.map { MilestoneJSON($0) }, expires: Number(lifetime)))
         case .community(.vesting(let content)): self = .decision(.vesting(recipient: chain.text(content.recipient), amount: content.amount, cliff: Number(content.cliff), over: Number(content.over)))
         case .community(.describe(let content)): self = .decision(.describe(name: content.name, statement: content.statement, link: content.link))
+        case .community(.amendCharter): self = .decision(.amendCharter)
         case .committee(.appoint(let content)): self = .decision(.appointCommittee(name: content.name, members: content.roster.members.map { chain.text($0) }, threshold: content.roster.threshold, term: Number(content.term)))
         case .committee(.elect(let content)): self = .decision(.electCommittee(name: content.name, seats: content.seats, threshold: content.threshold, term: Number(content.term)))
         case .committee(.suspend(let name)): self = .decision(.suspendCommittee(name: name))

@@ -133,7 +133,7 @@ public indirect enum EventJSON: Codable, Sendable {
     /// A nomination, or a raise of the candidate's deposit to this total.
     case nominated(proposal: ProposalID, candidate: AddressJSON, deposit: Amount)
     case candidacyEnded(proposal: ProposalID, candidate: AddressJSON, displaced: Bool)
-    /// Holders can object until the wait ends. The motion now expires 60 days after this event.
+    /// Holders can object until the wait ends. The wait also moves the motion's expiry.
     case motionWaiting(motion: MotionID, committee: AddressJSON, until: TimeJSON, untilMs: Timestamp)
     /// This suspension has enough Yes votes to hold the committee's waiting motions.
     case motionsHeld(proposal: ProposalID, committee: AddressJSON)

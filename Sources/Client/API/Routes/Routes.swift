@@ -241,7 +241,7 @@ public enum Routes {
         [.account] + Parameter.page())
     public static let waitingMotions = Route<Page<WaitingMotionJSON>>(
         "/v1/motions",
-        "The elected committees' motions whose wait has begun and not lapsed, newest first.",
+        "The elected committees' motions that have a wait, newest first.",
         Parameter.page())
     public static let motion = Route<MotionJSON>.ofState(
         "/v1/motions/:id", "One motion, with its actions and valid votes.", [.motion],

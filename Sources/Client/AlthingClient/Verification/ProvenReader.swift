@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import Foundation
+import Ledger
 import LightClient
 import StateTree
 import Synchronization
@@ -47,8 +48,21 @@ final class ProvenReader: StateReader, Sendable {
             guard BytesKey.precedes(key, upper) else { return nil }
             return value(for: key).map { StateEntry(key: key, value: $0) }
         }
-        lists.store(true, ordering: .relaxed)
+        if CountedRange(from: lower, to: upper).map(isComplete) != true {
+            lists.store(true, ordering: .relaxed)
+        }
         return state.withLock { $0?.firstEntry(from: lower, to: upper) }
+    }
+
+    /// False if the chain has no counts yet. A node must not withhold a key that is counted.
+    private func isComplete(_ range: CountedRange) -> Bool {
+        guard Rules(over: self).revision.countsOpenBusiness, CountedRange.areKept(over: self) else {
+            return false
+        }
+        let count = State(over: self).read(range.count, as: UInt64.self) ?? 0
+        let proven = state.withLock { $0?.count(in: range.keys) }
+        if proven.map(UInt64.init) != count { abandon() }
+        return true
     }
 
     /// Nil if the chain may have no link there. A node must not withhold one that exists.

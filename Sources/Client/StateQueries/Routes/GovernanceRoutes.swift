@@ -100,8 +100,12 @@ extension StateRoutes {
     private func addParameterRoutes(to table: inout Table) {
         table.answer(Routes.chain) { _, _ in
             let state = await node.state()
-            return ChainJSON(
-                node.chain, Queries.parameters(over: state), supply: supplyForBounds(over: state))
+            let parameters = Queries.parameters(over: state)
+            var json = ChainJSON(node.chain, parameters, supply: supplyForBounds(over: state))
+            if parameters.revision.hasSelfBondMultiple {
+                json.selfBondMultiple = UInt8(clamping: Queries.selfBondMultiple(over: state))
+            }
+            return json
         }
         table.answer(Routes.kinds) { _, _ in
             KindsJSON(Queries.parameters(over: await node.state()))

@@ -4,11 +4,10 @@ extension CommitteeOversight {
     /// The share of all voting power that holds motions, or demands a ratification.
     public static let objectionShare = Ratio(3, 100)
     public static let suspensionLength = 60 * Milliseconds.day
-    /// How long a motion lives once its wait has begun.
-    public static let waitingMotionLifetime = 60 * Milliseconds.day
-
-    /// Suspensions that open within this time count as one for objectors.
+    /// The least time between a committee's suspensions. In version 6, closer ones count as one for
+    /// objectors.
     private static let rallyPeriod = Milliseconds.day
+
     /// The voting power that reaches `objectionShare`; at least 1.
     public static func objectionPower(of totalPower: UInt64) -> UInt64 {
         let share = objectionShare
@@ -26,6 +25,10 @@ extension CommitteeOversight {
 
     public func hasLapsed(_ wait: MotionWait, at now: Timestamp) -> Bool {
         now >= wait.lapse && hold(of: wait) == nil
+    }
+
+    public func isHeld(_ motion: MotionID) -> Bool {
+        waits.contains { $0.motion == motion && hold(of: $0) != nil }
     }
 
     public func hold(of wait: MotionWait) -> SuspensionVote? {
@@ -55,24 +58,29 @@ extension CommitteeOversight {
         Set((rallies + [hold].compactMap(\.self)).map(\.proposal)).sorted()
     }
 
+    /// The unfinished suspension that opened within the last day, and when that day ends.
+    public func recentSuspension(at now: Timestamp) -> (proposal: ProposalID, until: Timestamp)? {
+        guard let last = rallies.last else { return nil }
+        let end = last.openedAt.advanced(by: Self.rallyPeriod)
+        return now < end ? (last.proposal, end) : nil
+    }
+
     public mutating func didOpen(_ vote: SuspensionVote) {
-        if let last = rallies.last, vote.openedAt < last.openedAt.advanced(by: Self.rallyPeriod) {
-            return
-        }
+        guard recentSuspension(at: vote.openedAt) == nil else { return }
         rallies = rallies.suffix(Self.ralliesMax - 1) + [vote]
     }
 }
 
 extension MotionWait {
-    /// - Parameter delay: in milliseconds.
-    public init(_ motion: MotionID, start: Timestamp, delay: UInt64) {
+    /// - Parameter window: how long the motion can run after the delay. Both are in milliseconds.
+    public init(_ motion: MotionID, start: Timestamp, delay: UInt64, window: UInt64) {
         (self.motion, self.start, end) = (motion, start, start.advanced(by: delay))
-        lapse = end.advanced(by: delay)
+        lapse = end.advanced(by: window)
     }
 
-    /// Leaves the members one delay after a hold to run the motion.
-    public mutating func release(at now: Timestamp) {
-        lapse = max(lapse, now.advanced(by: end.lowered(by: start.value).value))
+    /// Leaves the members a whole window after a hold.
+    public mutating func release(at now: Timestamp, window: UInt64) {
+        lapse = max(lapse, now.advanced(by: window))
     }
 }
 

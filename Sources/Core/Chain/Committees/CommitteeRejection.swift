@@ -24,6 +24,9 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
     case suspensionNotAlone
     case suspensionNotCancellable(ProposalID)
     case ownSuspension
+    case suspensionTooSoon(last: ProposalID, until: Timestamp)
+    case openingDelay(Address)
+    case noRepresentatives
 
     case title
     case lifetime
@@ -93,6 +96,11 @@ public enum CommitteeRejection: Error, Hashable, Sendable {
         case .suspensionNotCancellable(let id):
             Reason("suspension.not_cancellable", ["proposal": .proposal(id)])
         case .ownSuspension: Reason("suspension.own")
+        case .suspensionTooSoon(let id, let end):
+            Reason("suspension.too_soon", ["proposal": .proposal(id), "until": .deadline(end)])
+        case .openingDelay(let address):
+            Reason("committee.opening_delay", ["committee": .account(address)])
+        case .noRepresentatives: Reason("committee.no_representatives")
         case .title: Reason("motion.title")
         case .lifetime: Reason("motion.lifetime")
         case .actionNotAllowed(let action):

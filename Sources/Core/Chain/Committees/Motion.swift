@@ -23,10 +23,14 @@ extension Motion {
 
     /// A voided or expired motion has no `end` until the expiry queue reaches it.
     ///
-    /// - Parameter committee: nil if it has dissolved.
-    public func status(in committee: Committee?, at now: Timestamp) -> MotionStatus {
+    /// - Parameters:
+    ///   - committee: nil if it has dissolved.
+    ///   - isKeptOpen: whether a hold outlasts the expiry; asked only once that has passed.
+    public func status(in committee: Committee?, at now: Timestamp, isKeptOpen: () -> Bool)
+        -> MotionStatus
+    {
         if let end { return end.status }
         guard committee?.isQueued(id) == true else { return .voided }
-        return now < expiry ? .open : .expired
+        return now < expiry || isKeptOpen() ? .open : .expired
     }
 }

@@ -1,23 +1,21 @@
 import Codec
 import Cryptography
 
-extension OversightRole {
-    /// A third of the votes must not keep a captured committee or its budget, or turn an objection
-    /// to a regular election into a veto.
-    public func countsVetoAsNo(in proposal: Proposal) -> Bool {
-        // A ranked vote derives its No total from the rankings, so it cannot record a plain No.
-        guard proposal.vote?.ranked == nil else { return false }
-        return switch self {
-        case .suspension, .recall: true
-        case .ratification: proposal.vote?.row.quorum.numerator == 0
-        case .appointment, .election: false
-        }
-    }
-}
-
 extension Proposal {
     /// No other proposal about people has a spend track.
     public var isSuspension: Bool { group == .people && track == .spendSmall }
+
+    /// - Parameter role: decides this for a vote that opened under version 6.
+    public func countsVetoAsNo(role: @autoclosure () -> OversightRole?) -> Bool {
+        // A ranked vote derives its No total from the rankings, so it cannot record a plain No.
+        guard let vote, vote.ranked == nil else { return false }
+        guard !vote.countsVetoAsNo else { return true }
+        return switch role() {
+        case .suspension, .recall: true
+        case .ratification: vote.row.quorum.numerator == 0
+        case .appointment, .election, nil: false
+        }
+    }
 }
 
 extension ElectionPlan {

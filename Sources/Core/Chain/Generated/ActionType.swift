@@ -83,6 +83,7 @@ public enum ActionType: String, CaseIterable, Sendable {
     case grant
     case vesting
     case describe
+    case amendCharter
     case appointCommittee
     case electCommittee
     case suspendCommittee
@@ -169,6 +170,7 @@ public enum ActionType: String, CaseIterable, Sendable {
         case .grant: ActionDefinition(since: .three, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .vesting: ActionDefinition(since: .three, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .describe: ActionDefinition(since: .three, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
+        case .amendCharter: ActionDefinition(since: .seven, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .appointCommittee: ActionDefinition(since: .four, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .electCommittee: ActionDefinition(since: .four, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
         case .suspendCommittee: ActionDefinition(since: .six, places: [.proposal], permission: nil, traits: [], gas: 0, activity: [], pausedBy: nil)
@@ -330,6 +332,7 @@ extension CommunityDecision {
         case .grant: .grant
         case .vesting: .vesting
         case .describe: .describe
+        case .amendCharter: .amendCharter
         }
     }
 }

@@ -154,7 +154,7 @@ public indirect enum Decision: CanonicalCodable, Hashable, Sendable {
     case cancelUpgrade(Digest)
     /// The treasury acts as an account would.
     case contract(ContractAction)
-    /// The duration is in milliseconds.
+    /// Until version 6. The duration is in milliseconds.
     case pauseContract(Address, duration: UInt64)
     case resumeContract(Address)
     case community(CommunityDecision)

@@ -10,7 +10,7 @@ public enum CommitteeAction: CanonicalCodable, Hashable, Sendable {
     case create(name: String, Roster)
     /// Only for a self-governed committee.
     case setMembers(Roster)
-    /// Only as the last action in a self-governed committee's motion.
+    /// Until version 6, as the last action in a self-governed committee's motion.
     case dissolve
     case resign(committee: Address)
     /// Counts as the author's approval. The lifetime is in milliseconds.
@@ -144,7 +144,7 @@ public enum CommitteeEvent: CanonicalCodable, Hashable, Sendable {
     /// A nomination, or a raise of the candidate's deposit to this total.
     case nominated(ProposalID, candidate: Address, deposit: Amount)
     case candidacyEnded(ProposalID, candidate: Address, wasDisplaced: Bool)
-    /// Holders can object until the wait ends. The motion now expires 60 days after this event.
+    /// Holders can object until the wait ends. The wait also moves the motion's expiry.
     case motionWaiting(MotionID, committee: Address, until: Timestamp)
     /// This suspension has enough Yes votes to hold the committee's waiting motions.
     case motionsHeld(ProposalID, committee: Address)
@@ -297,7 +297,7 @@ public struct Committee: CanonicalCodable, Hashable, Sendable {
 extension Committee {
     /// Who changes the members.
     public enum Control: CanonicalCodable, Hashable, Sendable {
-        /// The members do. Dissolving refunds the deposit to the creator.
+        /// The members do. The deposit pays for the records.
         case selfGoverned(creator: Address, deposit: Amount)
         /// Proposals do. The tracks are ascending.
         case elected(tracks: [Track])
@@ -474,7 +474,7 @@ public struct Motion: CanonicalCodable, Hashable, Sendable {
     /// Outlives the content, so that clients can warn about a repeated payment.
     public let paymentsHash: Digest?
     public let openedHeight: Height
-    /// In chain time. The start of a wait moves it.
+    /// In chain time. Its wait and holds move it.
     public var expiry: Timestamp
     /// Held until the motion has an `end`.
     public let deposit: Amount
@@ -575,7 +575,7 @@ public enum MotionStatus: UInt8, CaseIterable, CanonicalCodable, Hashable, Senda
     case rejected = 2
     case withdrawn = 3
     case expired = 4
-    /// The committee's members or threshold changed, or it was suspended.
+    /// The committee's members or threshold changed, it was suspended, or the chain restarted.
     case voided = 5
 
     public var name: String {
@@ -849,7 +849,7 @@ public enum OversightRole: CanonicalCodable, Hashable, Sendable {
     case election(isRegular: Bool, ratification: ProposalID?)
     case ratification(election: ProposalID)
     case suspension(committee: Address)
-    /// It only recalls streams of suspended committees.
+    /// In version 6, it only recalls streams of suspended committees.
     case recall
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
@@ -930,7 +930,7 @@ public struct MotionWait: CanonicalCodable, Hashable, Sendable {
     public let motion: MotionID
     public let start: Timestamp
     public let end: Timestamp
-    /// From when the motion needs a new wait, unless it is held.
+    /// When the motion expires, unless it is held. In version 6, it needs a new wait instead.
     public internal(set) var lapse: Timestamp
 
     public init(from reader: inout ByteReader) throws(DecodeError) {

@@ -103,6 +103,8 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
     /// An irrevocable stream of native tokens that can be staked before they vest.
     case vesting(VestingPlan)
     case describe(PublicProfile)
+    /// Puts a poll on the *constitution* track, and executes nothing. Must be the only action.
+    case amendCharter
 
     public init(from reader: inout ByteReader) throws(DecodeError) {
         try self.init(tag: reader.readULEB128(), from: &reader)
@@ -114,6 +116,7 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
         case 1: self = .grant(recipient: try Address(from: &reader), reviewer: try Address(from: &reader), try reader.readList(limit: StreamSchedule.tranchesMax, minimumElementSize: 25), lifetime: try UInt64(from: &reader))
         case 2: self = .vesting(try VestingPlan(from: &reader))
         case 3: self = .describe(try PublicProfile(from: &reader))
+        case 4: self = .amendCharter
         default: throw .unknownTag(type: "CommunityDecision", tag: UInt64(tag))
         }
     }
@@ -138,6 +141,8 @@ public enum CommunityDecision: CanonicalCodable, Hashable, Sendable {
         case .describe(let content):
             writer.writeULEB128(3)
             writer.write(content)
+        case .amendCharter:
+            writer.writeULEB128(4)
         }
     }
 }

@@ -334,3 +334,109 @@ extension Revision {
         self >= .six
     }
 }
+
+extension Revision {
+    /// Only Yes/No polls, recalls, suspensions and upgrades can get a second call.
+    public var needsQuorumToPay: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// The genesis fixes the multiple of its self-bond that a validator can carry.
+    public var hasSelfBondMultiple: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A constitution spend waits for earlier outflow too.
+    public var defersEverySpend: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// Under mainnet rules, `gov.committeeDelay` is at least a day.
+    public var requiresCommitteeDelay: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// An elected committee cannot act or be suspended during the opening delay.
+    public var delaysEarlyMotions: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A suspension needs its full deposit and opens at once, at most once a day for a committee.
+    public var limitsSuspensions: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// *Fast* votes open before all others.
+    public var opensFastVotesFirst: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A waiting motion expires one execution window after its wait and holds.
+    public var expiresUnusedApprovals: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A Veto counts as No in elections, and in Yes/No votes that only seat, suspend or recall.
+    public var limitsVetoes: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// An elected committee has no representatives.
+    public var barsCommitteeRepresentatives: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// No committee dissolves, and no single contract is paused.
+    public var removesUnsafeActions: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A restart voids all open motions.
+    public var voidsMotionsAtRestart: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A payment fails if nobody could spend it. A proposal's recipients are checked only when it is
+    /// submitted or revised.
+    public var refusesLostPayments: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// A pause of `transfers` or `assets` also pauses `contracts`.
+    public var pausesContractsWithPayments: Bool {
+        self >= .seven
+    }
+}
+
+extension Revision {
+    /// The state counts the voting and queued proposals, and the elected committees.
+    public var countsOpenBusiness: Bool {
+        self >= .seven
+    }
+}

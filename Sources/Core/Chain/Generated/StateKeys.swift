@@ -340,11 +340,14 @@ public indirect enum CommitteeKey: Hashable, Sendable {
     /// The suspensions that hold motions, by the height of their opening.
     case hold(Address, Height, ProposalID)
     /// Stores `ProposalID`.
-    /// The suspensions that wait to open, largest deposit first.
+    /// The suspensions of version 6 that wait to open, largest deposit first.
     case fundedSuspension(deposit: Amount, ProposalID)
     /// Stores `ProposalID`.
     /// Open and queued votes without a voting slot, by the height whose stake votes on them.
     case slotlessSnapshot(Height, ProposalID)
+    /// Stores `UInt64`.
+    /// How many elected committees exist; absent for none, and before version 7.
+    case electedCount
 
     func append(to writer: inout ByteWriter) {
         switch self {
@@ -407,6 +410,8 @@ public indirect enum CommitteeKey: Hashable, Sendable {
             StateKeyKind.slotlessSnapshot.append(to: &writer)
             height.append(to: &writer)
             proposal.append(to: &writer)
+        case .electedCount:
+            StateKeyKind.electedCount.append(to: &writer)
         }
     }
 }
@@ -652,6 +657,12 @@ public enum ProposalKey: Hashable, Sendable {
     /// The milliseconds that pauses add to the opening delay (<doc:Governance#Opening-delays>);
     /// absent for none.
     case openingDelayExtension
+    /// Stores `UInt64`.
+    /// How many proposals have this status; absent for none, and before version 7.
+    case votingCount
+    /// Stores `UInt64`.
+    /// The same.
+    case queuedCount
 
     func append(to writer: inout ByteWriter) {
         switch self {
@@ -695,6 +706,10 @@ public enum ProposalKey: Hashable, Sendable {
             time.append(to: &writer)
         case .openingDelayExtension:
             StateKeyKind.openingDelayExtension.append(to: &writer)
+        case .votingCount:
+            StateKeyKind.votingCount.append(to: &writer)
+        case .queuedCount:
+            StateKeyKind.queuedCount.append(to: &writer)
         }
     }
 }
@@ -792,6 +807,9 @@ public enum StakingKey: Hashable, Sendable {
     /// Stores `ActivationCheckpoint`.
     /// Absent if the lot follows the baseline.
     indirect case lotActivation(LotID)
+    /// Stores `UInt64`.
+    /// The most stake that a validator can carry, in multiples of its self-bond; absent for 20.
+    case selfBondMultiple
 
     func append(to writer: inout ByteWriter) {
         switch self {
@@ -922,6 +940,8 @@ public enum StakingKey: Hashable, Sendable {
             lot.origin.exit.append(to: &writer)
             lot.validator.append(to: &writer)
             lot.origin.validator.append(to: &writer)
+        case .selfBondMultiple:
+            StateKeyKind.selfBondMultiple.append(to: &writer)
         }
     }
 }
@@ -1052,6 +1072,7 @@ extension StateKeyKind {
     public static var hold: Self { Self(.governance, 143) }
     public static var fundedSuspension: Self { Self(.governance, 144) }
     public static var slotlessSnapshot: Self { Self(.governance, 145) }
+    public static var electedCount: Self { Self(.governance, 146) }
     public static var secondCancellation: Self { Self(.governance, 37) }
     public static var streamExpiry: Self { Self(.governance, 112) }
     public static var advance: Self { Self(.governance, 113) }
@@ -1104,6 +1125,8 @@ extension StateKeyKind {
     public static var documentBytes: Self { Self(.governance, 97) }
     public static var thresholdBeforeCut: Self { Self(.governance, 98) }
     public static var openingDelayExtension: Self { Self(.governance, 99) }
+    public static var votingCount: Self { Self(.governance, 100) }
+    public static var queuedCount: Self { Self(.governance, 101) }
     public static var validator: Self { Self(.staking, 0) }
     public static var operatorOfKey: Self { Self(.staking, 1) }
     public static var validatorSet: Self { Self(.staking, 2) }
@@ -1144,6 +1167,7 @@ extension StateKeyKind {
     public static var activationIndex: Self { Self(.staking, 63) }
     public static var positionActivation: Self { Self(.staking, 64) }
     public static var lotActivation: Self { Self(.staking, 65) }
+    public static var selfBondMultiple: Self { Self(.staking, 66) }
     public static var outflow: Self { Self(.governance, 40) }
     public static var treasuryIntegral: Self { Self(.governance, 41) }
     public static var treasurySample: Self { Self(.governance, 42) }

@@ -98,10 +98,15 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
     /// 100,000 members, and room for operators and committees. Invitations count as accounts.
     public static let accountsMax = 101_000
     public static let delegationsMax = 100_000
+    /// The first value is the default, and the only one before version 7.
+    public static let selfBondMultiples: ClosedRange<UInt64> = 20...100
 
     public var chainID: ChainID
     /// The rules that the chain begins with.
     public var revision: Revision
+    /// The most stake that a validator can carry, in multiples of its self-bond. No vote changes
+    /// it, because lowering it would hand consensus to whoever bonds the most.
+    public var selfBondMultiple = Genesis.selfBondMultiples.lowerBound
     public var time: Timestamp
     /// Of addresses in text: `alth`.
     public var prefix: String
@@ -157,6 +162,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
             throw .invalidValue(type: "Revision")
         }
         revision = named
+        if named.hasSelfBondMultiple { selfBondMultiple = try reader.read() }
         guard reader.remaining > 0 else { return }
         // A genesis that continues a chain has no accounts, so that one place serves both.
         guard !accounts.isEmpty else {
@@ -191,6 +197,7 @@ public struct Genesis: CanonicalCodable, Hashable, Sendable {
         if revision > .one || continuation != nil || !authorities.isEmpty || hasCommunitySection {
             writer.writeString(revision.name)
         }
+        if revision.hasSelfBondMultiple { writer.write(selfBondMultiple) }
         if !authorities.isEmpty || hasCommunitySection { writer.writeList(authorities) }
         if hasCommunitySection {
             writer.writeList(vesting)

@@ -19,6 +19,14 @@ extension Genesis {
         for (id, _) in parameters.all where id.revision > revision {
             problems.add("parameters.\(id.name)", "needs version \(id.revision.name)")
         }
+        let multiples = Genesis.selfBondMultiples
+        if !multiples.contains(selfBondMultiple) {
+            problems.add(
+                "selfBondMultiple",
+                "must be from \(multiples.lowerBound) to \(multiples.upperBound)")
+        } else if selfBondMultiple != multiples.lowerBound, !revision.hasSelfBondMultiple {
+            problems.add("selfBondMultiple", "needs version \(Revision.seven.name)")
+        }
         problems += communityProblems()
         problems += committeeProblems()
         if let continuation { return problems + self.problems(of: continuation) }
@@ -218,12 +226,12 @@ extension Genesis {
         var problems: [GenesisProblem] = []
         for (index, (entry, bond)) in zip(validators, bonds).enumerated() where revision >= .two {
             let (most, overflow) = entry.selfBond.value.multipliedReportingOverflow(
-                by: GenesisEntry.backingMax)
+                by: selfBondMultiple)
             guard !overflow, bond.value > most else { continue }
             problems.add(
                 "validators[\(index)].selfBond",
                 "lets only \(most) of the \(bond.value) bonded count: total stake is limited to "
-                    + "\(GenesisEntry.backingMax) times the self-bond")
+                    + "\(selfBondMultiple) times the self-bond")
         }
         guard problems.isEmpty else { return problems }
         var total = Amount.zero

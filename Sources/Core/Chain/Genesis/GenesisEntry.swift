@@ -6,8 +6,6 @@ import Cryptography
 /// known yet.
 public struct GenesisEntry: CanonicalCodable, Hashable, Sendable {
     public static let commissionMax: UInt16 = 10_000
-    /// So many times the self-bond count in elections, the bond itself among them.
-    public static let backingMax: UInt64 = 20
 
     /// The key of the operator's account: cold, it signs the entry.
     public let operatorKey: PublicKey

@@ -10,6 +10,7 @@ public enum DecisionRejection: Hashable, Sendable {
     case conditionFalse(ProposalCondition)
     /// Balances and supply no longer agree.
     case supplyBroken(AssetID)
+    case charterNotAlone
 
     var reason: Reason {
         switch self {
@@ -21,13 +22,14 @@ public enum DecisionRejection: Hashable, Sendable {
         case .notExecutable(let id): Reason("gov.not_executable", ["proposal": .proposal(id)])
         case .conditionFalse(let condition): Reason("gov.condition_false", [condition.fact])
         case .supplyBroken(let asset): Reason("gov.supply_broken", ["asset": .asset(asset)])
+        case .charterNotAlone: Reason("gov.charter_not_alone")
         }
     }
 
     var mayBeCuredByWaiting: Bool {
         switch self {
         case .notQueued, .notExecutable, .conditionFalse: true
-        case .tooManyConditions, .contradictory, .supplyBroken: false
+        case .tooManyConditions, .contradictory, .supplyBroken, .charterNotAlone: false
         }
     }
 }

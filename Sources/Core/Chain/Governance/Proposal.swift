@@ -52,6 +52,8 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public var isSecondCall = false
     /// Whether this passed as an emergency decision, which no petition can reopen.
     public var isEmergency = false
+    /// Decided at the opening. Version 6 derives this from the vote's `OversightRole` instead.
+    public var countsVetoAsNo = false
     /// No ballot counts from this time on; changes of the outcome near it move it.
     public var end: Timestamp
     /// The latest `end`. Only the start of a suspension's hold can move it.
@@ -87,7 +89,10 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public init(from reader: inout ByteReader) throws(DecodeError) {
         (openedHeight, openedAt, snapshot, totalPower, row, spendTrack) = try reader.read()
         let flags = try reader.readUInt8()
-        guard flags < 48 else { throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags)) }
+        guard flags < 48 || flags < 112 && flags & 80 == 64 else {
+            throw .unknownTag(type: "ProposalVote.flags", tag: UInt64(flags))
+        }
+        countsVetoAsNo = flags & 64 != 0
         (endsEarly, allowsSecondCall) = (flags & 1 != 0, flags & 2 != 0)
         (isSecondCall, isEmergency) = (flags & 4 != 0, flags & 8 != 0)
         (end, hardEnd, tally, ballots, isPassing) = try reader.read()
@@ -98,7 +103,8 @@ public struct ProposalVote: CanonicalCodable, Hashable, Sendable {
     public func encode(into writer: inout ByteWriter) {
         writer.write(openedHeight, openedAt, snapshot, totalPower, row, spendTrack)
         let flags = [
-            election != nil, ranked != nil, isEmergency, isSecondCall, allowsSecondCall, endsEarly,
+            countsVetoAsNo, election != nil, ranked != nil, isEmergency, isSecondCall,
+            allowsSecondCall, endsEarly,
         ]
         .reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) }
         writer.write(flags, end, hardEnd, tally, ballots, isPassing)

@@ -39,6 +39,12 @@ extension Parameters {
     public func bounds(of id: ParameterID, _ revision: Revision, decimals: UInt8) -> ParameterBounds
     {
         guard revision.boundsCosts else { return id.definition.bounds }
+        if id == .general(.committeeDelay), revision.requiresCommitteeDelay,
+            case .integer(let range, let developmentMinimum) = id.definition.bounds
+        {
+            let raised = Self.committeeDelayMin...range.upperBound
+            return .integer(raised, developmentMinimum: developmentMinimum)
+        }
         let scale = FeeScale(decimals: decimals)
         if id == .general(.priceFloor) { return scale.priceFloorBounds(on: rulesKind) }
         return id == .general(.byteDeposit)

@@ -238,7 +238,8 @@ extension GeneralParameter {
         case .secondCall:
             .integer("gov.secondCall", .count, 1, dev: 1, 0...1, .constitution)
         case .committeeDelay:
-            // Lowering it takes the constitution track; see `Tracks`.
+            // Lowering it takes the constitution track; see `Tracks`. These are the default and
+            // the bounds of version 6; see `raiseCommitteeDelay`.
             .integer(
                 "gov.committeeDelay", .milliseconds, 0, dev: 0, 0...14 * Milliseconds.day, .people)
         case .depositBase:

@@ -12,6 +12,8 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     private static let rehearsalTag: UInt8 = 4
     /// Encoded only if it is not 0, so that released clients can read a record without it.
     private static let optionalID = ParameterID.general(.committeeDelay)
+    /// From version 7, under mainnet rules.
+    static let committeeDelayMin = Milliseconds.day
 
     public private(set) var kind: ChainKind
     /// Whether this is a development chain with mainnet rules. Its clock can still be advanced.
@@ -55,6 +57,7 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
         let scale = FeeScale(decimals: decimals)
         values[ParameterID.general(.priceFloor).index] = ParameterValue(scale.priceFloor)
         values[ParameterID.general(.byteDeposit).index] = .integer(scale.byteDeposit)
+        raiseCommitteeDelay(for: revision)
     }
 
     /// Those of a main chain whose asset has six decimals.
@@ -128,6 +131,15 @@ public struct Parameters: CanonicalCodable, Hashable, Sendable {
     }
 
     public func hash(into hasher: inout Hasher) { hasher.combine(values) }
+
+    /// Replaces a delay that these rules do not allow with their default.
+    public mutating func raiseCommitteeDelay(for rules: Revision) {
+        guard rules.requiresCommitteeDelay, rulesKind != .development,
+            committeeDelay < Self.committeeDelayMin
+        else { return }
+        committeeDelay = 3 * Milliseconds.day
+        revision = max(revision, Self.optionalID.revision)
+    }
 
     /// The kind of chain whose bounds, periods and rate limits apply.
     public var rulesKind: ChainKind { isRehearsal ? .main : kind }
@@ -275,7 +287,7 @@ extension Parameters {
         -> [ParameterProblem]
     {
         var problems: [ParameterProblem] = []
-        for (id, value) in all {
+        for (id, value) in under(revision).all {
             let bounds = bounds(of: id, revision, decimals: decimals)
             if let rule = boundProblem(of: value, within: bounds) {
                 problems.append(ParameterProblem(id.name, rule))

@@ -4,6 +4,13 @@ extension PausableModule {
     /// The first rules that have the module.
     public var revision: Revision { self == .contracts ? .two : .one }
 
+    /// The modules whose pause stops this one. Without payments, a contract's debt would fall due
+    /// while nobody can repay it.
+    public func stoppedBy(_ revision: Revision) -> [PausableModule] {
+        self == .contracts && revision.pausesContractsWithPayments
+            ? [.contracts, .transfers, .assets] : [self]
+    }
+
     public init?(name: String) {
         guard let module = PausableModule.allCases.first(where: { $0.name == name }) else {
             return nil
@@ -22,6 +29,11 @@ extension PauseTable {
 
     public subscript(module: PausableModule) -> Entry? {
         entries.first { $0.module == module }
+    }
+
+    /// The longest pause that stops a module.
+    public func entry(stopping module: PausableModule, _ revision: Revision) -> Entry? {
+        module.stoppedBy(revision).compactMap { self[$0] }.max { $0.until < $1.until }
     }
 
     /// Writes an entry in place of the module's present one.

@@ -13,9 +13,10 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
     case four = 4
     case five = 5
     case six = 6
+    case seven = 7
 
     /// What new chains begin with.
-    public static let newest = Revision.six
+    public static let newest = Revision.seven
 
     /// What people call it. As long as the rules of a revision change, its name changes with them,
     /// so that a node refuses a chain of an older draft and does not leave it without a word.
@@ -27,6 +28,7 @@ public enum Revision: UInt8, CaseIterable, Comparable, Hashable, Sendable {
         case .four: "4"
         case .five: "5"
         case .six: "6"
+        case .seven: "7-draft-1"
         }
     }
 

@@ -13,12 +13,27 @@ enum Transfers {
             try transfer(amount, of: asset, from: context.sender, to: recipient, in: &state)
             return
         }
+        if context.rules.revision.refusesLostPayments { try checkCanSpend(recipient, in: state) }
         let isNew = try beginsBalance(of: recipient, asset, in: state)
         try transfer(amount, of: asset, from: context.sender, to: recipient, in: &state)
         // First back, so that one who has nothing else can pass an asset on.
         try BalanceDeposits.end(of: context.sender, asset, context.rules.revision, in: &state)
         if isNew {
             try BalanceDeposits.begin(of: recipient, asset, with: amount, context, in: &state)
+        }
+    }
+
+    /// Refuses a contract, and a committee that can never act again. A contract's own payments skip
+    /// this check, so that no recipient can block a call that owes it a refund.
+    static func checkCanSpend(_ recipient: Address, in state: State) throws(Rejection) {
+        let authority = state.read(.account(recipient), as: Account.self)?.authority
+        if authority == .module(ContractRecord.moduleID) { throw .recipientIsContract(recipient) }
+        guard authority == .module(Committee.moduleID) else { return }
+        guard let committee = Committees.find(recipient, in: state) else {
+            throw .committee(.dissolved(recipient))
+        }
+        guard committee.isElected || !committee.isFrozen else {
+            throw .committee(.frozen(recipient))
         }
     }
 

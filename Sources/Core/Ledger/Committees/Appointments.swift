@@ -15,6 +15,7 @@ enum Appointments {
         let (address, revision) = (appointment.committee, context.block.revision)
         let isNew = !Committees.exists(address, in: state)
         seat(appointment, seating, at: context.block.now, in: &state)
+        if isNew { CountedRange.elected.update(isAdded: true, in: &state) }
         if revision.adoptsEarlierStreams, isNew {
             try CommitteeRoles.add([], to: address, in: &state)
         }

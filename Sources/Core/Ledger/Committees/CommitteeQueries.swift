@@ -107,7 +107,10 @@ public enum CommitteeQueries {
         let state = State(over: reader)
         guard var motion = try? Motions.record(id, in: state) else { return nil }
         let committee = Committees.find(motion.committee, in: state)
-        let status = motion.status(in: committee, at: now)
+        let status = motion.status(in: committee, at: now) {
+            committee?.isElected == true
+                && MotionWaits.isKeptOpen(motion, Upgrades.recordedRevision(in: state), in: state)
+        }
         guard status == .open, let committee else {
             return MotionView(motion: motion, committee: committee, status: status)
         }

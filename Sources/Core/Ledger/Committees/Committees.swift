@@ -19,7 +19,11 @@ enum Committees {
             }
             try check(roster, for: context.sender, in: state)
             seat(roster, in: committee, at: context.sender, &state)
-        case .dissolve: try dissolve(context.sender, in: &state)
+        case .dissolve:
+            guard !context.block.revision.removesUnsafeActions else {
+                throw .actionRemoved(action.actionType.rawValue)
+            }
+            try dissolve(context.sender, in: &state)
         case .resign(let address): try resign(from: address, context, in: &state)
         case .open(let content, let lifetime):
             try Motions.open(content, lifetime: lifetime, context, in: &state)
@@ -66,31 +70,6 @@ enum Committees {
         seat(Roster(members, threshold: committee.threshold), in: committee, at: address, &state)
     }
 
-    /// The account record stays, so that later transfers fail instead of losing their tokens.
-    private static func dissolve(_ address: Address, in state: inout State) throws(Rejection) {
-        guard let committee = find(address, in: state),
-            case .selfGoverned(let creator, let deposit) = committee.control
-        else { throw .committee(.notSelfGoverned) }
-        guard committee.queue.isEmpty else { throw .committee(.inUse(by: "motions")) }
-        guard !state.contains(.staking(.account(address))) else {
-            throw .committee(.inUse(by: "stake"))
-        }
-        let holdings: KeyValuePairs<String, StateKeyRange> = [
-            "funds": .balances(of: address), "streams": .streams(of: address),
-            "invitations": .invitations(of: address), "deposits": .recordDeposits(of: address),
-        ]
-        for (name, range) in holdings where state.firstEntry(in: range) != nil {
-            throw .committee(.inUse(by: name))
-        }
-        for id in committee.executed + committee.discarded {
-            state.remove(.committees(.motion(id)))
-        }
-        index(replacing: committee.members, with: [], of: address, in: &state)
-        state.remove(.committees(.committee(address)))
-        CommitteeDeposits.release(deposit, to: creator, in: &state)
-        state.emit(.committee(.dissolved(committee: address)))
-    }
-
     // MARK: Members
 
     static func check(_ roster: Roster, for address: Address, in state: State) throws(Rejection) {
@@ -119,6 +98,23 @@ enum Committees {
             .committee(.membersChanged(MembershipChange(of: address, from: old, to: roster))))
     }
 
+    /// A restart may have dropped the blocks that rejected, withdrew or executed a motion.
+    ///
+    /// - Complexity: O(committees), like the snapshot that the restart has read.
+    static func voidAllMotions(in state: inout State) {
+        var busy: [(address: Address, committee: Committee)] = []
+        state.forEach(in: .committees) { key, value in
+            let committee: Committee = State.decode(value)
+            if !committee.queue.isEmpty { busy.append((Address(Array(key.suffix(32))), committee)) }
+        }
+        for (address, old) in busy {
+            var committee = old
+            committee.queue = []
+            store(committee, at: address, in: &state)
+            Oversight.update(address, in: &state) { $0.waits = [] }
+        }
+    }
+
     /// Checks that an account is a member, and records that it has acted.
     @discardableResult
     static func activate(_ member: Address, in address: Address, _ state: inout State)
@@ -143,7 +139,7 @@ enum Committees {
         return (committee, index)
     }
 
-    private static func index(
+    static func index(
         replacing old: [Committee.Member], with new: [Committee.Member], of address: Address,
         in state: inout State
     ) {

@@ -46,7 +46,7 @@ extension Ledger {
             try content.check()
             let action = try actionContext(of: executor, block, rules, in: state)
             let (committee, _) = try Committees.activate(executor, in: content.committee, &state)
-            try Motions.checkCanAct(committee, content.committee, at: block.now, in: state)
+            try Motions.checkCanAct(committee, content.committee, action, in: state)
             try Motions.run(content, as: Motions.nextID(in: state), action, in: &state)
         }
     }

@@ -4,6 +4,9 @@ import Cryptography
 /// The wait between the approval of an elected committee's motion and its execution
 /// (<doc:Committees#Waiting-motions>).
 enum MotionWaits {
+    /// In version 6, from the start of the wait. The wait itself lapses one delay after its end.
+    private static let earlierLifetime = 60 * Milliseconds.day
+
     /// Call this after an approval, before the motion is stored.
     static func beginIfApproved(
         _ motion: inout Motion, of committee: Committee, _ context: ActionContext,
@@ -17,13 +20,14 @@ enum MotionWaits {
             Oversight.record(of: motion.committee, in: state).wait(of: id, at: now) == nil
         else { return }
         try state.work(GasSchedule.motionWait)
-        let wait = MotionWait(id, start: now, delay: delay)
+        let expires = context.block.revision.expiresUnusedApprovals
+        let window = expires ? context.rules.parameters.executionWindow : delay
+        let wait = MotionWait(id, start: now, delay: delay, window: window)
         Oversight.update(motion.committee, in: &state) {
             $0.waits = $0.waits.filter { $0.motion != id } + [wait]
         }
-        state.remove(.committees(.motionExpiry(motion.expiry, id)))
-        motion.expiry = now.advanced(by: CommitteeOversight.waitingMotionLifetime)
-        state.write(.committees(.motionExpiry(motion.expiry, id)), id)
+        let expiry = expires ? wait.lapse : now.advanced(by: earlierLifetime)
+        moveExpiry(of: &motion, to: expiry, in: &state)
         state.emit(.committee(.motionWaiting(id, committee: motion.committee, until: wait.end)))
     }
 
@@ -36,5 +40,46 @@ enum MotionWaits {
         if let obstacle = oversight.obstacle(to: motion.id, delay: delay, at: context.block.now) {
             throw .committee(obstacle)
         }
+    }
+
+    /// Gives a motion a new window after a hold.
+    ///
+    /// - Parameter isLost: whether the motion needs a new wait, which must begin in that window.
+    static func release(
+        _ wait: inout MotionWait, isLost: Bool, at block: BlockContext, in state: inout State
+    ) {
+        guard block.revision.expiresUnusedApprovals else {
+            return wait.release(at: block.now, window: wait.end.lowered(by: wait.start.value).value)
+        }
+        let window = Decisions.parameters(in: state).executionWindow
+        wait.release(at: block.now, window: window)
+        guard var motion = try? Motions.record(wait.motion, in: state) else {
+            return state.violate("waiting motion \(wait.motion) exists")
+        }
+        moveExpiry(
+            of: &motion, to: isLost ? block.now.advanced(by: window) : wait.lapse, in: &state)
+        state.write(.committees(.motion(motion.id)), motion)
+    }
+
+    /// Whether a hold keeps a motion open beyond its expiry.
+    static func isKeptOpen(_ motion: Motion, _ revision: Revision, in state: State) -> Bool {
+        revision.expiresUnusedApprovals
+            && Oversight.record(of: motion.committee, in: state).isHeld(motion.id)
+    }
+
+    /// The expiry step looks at a held motion again one window later.
+    static func postponeExpiry(of held: Motion, at block: BlockContext, in state: inout State) {
+        var motion = held
+        let window = Decisions.parameters(in: state).executionWindow
+        moveExpiry(of: &motion, to: block.now.advanced(by: window), in: &state)
+        state.write(.committees(.motion(motion.id)), motion)
+    }
+
+    private static func moveExpiry(
+        of motion: inout Motion, to expiry: Timestamp, in state: inout State
+    ) {
+        state.remove(.committees(.motionExpiry(motion.expiry, motion.id)))
+        motion.expiry = expiry
+        state.write(.committees(.motionExpiry(expiry, motion.id)), motion.id)
     }
 }

@@ -14,7 +14,7 @@ enum Motions {
         try content.check()
         guard (1...Motion.lifetimeMax).contains(lifetime) else { throw .committee(.lifetime) }
         var (committee, seat) = try Committees.activate(author, in: address, &state)
-        try checkCanAct(committee, address, at: block.now, in: state)
+        try checkCanAct(committee, address, context, in: state)
         guard committee.queue.count(where: { $0.author == seat }) < Committee.motionsPerMemberMax
         else { throw .committee(.tooManyMotions) }
 
@@ -89,7 +89,11 @@ enum Motions {
             guard let motion = try? record(id, in: state) else {
                 return state.violate("motion \(id) exists until its expiry entry is removed")
             }
-            end(motion, as: .expired, at: block, in: &state)
+            if MotionWaits.isKeptOpen(motion, block.revision, in: state) {
+                MotionWaits.postponeExpiry(of: motion, at: block, in: &state)
+            } else {
+                end(motion, as: .expired, at: block, in: &state)
+            }
         }
     }
 
@@ -135,24 +139,38 @@ enum Motions {
         var motion = try record(id, in: state)
         let committee = try Committees.activate(context.sender, in: motion.committee, &state)
             .committee
-        let status = motion.status(in: committee, at: context.block.now)
+        let status = motion.status(in: committee, at: context.block.now) {
+            MotionWaits.isKeptOpen(motion, context.block.revision, in: state)
+        }
         guard status == .open else { throw .committee(.notOpen(id, status)) }
         guard hash == motion.contentHash else { throw .committee(.contentDiffers(id)) }
-        try checkCanAct(committee, motion.committee, at: context.block.now, in: state)
+        try checkCanAct(committee, motion.committee, context, in: state)
         try state.work(GasSchedule.motionVote * UInt64(motion.votes.count))
         motion.votes = validVotes(on: motion, in: state)
         return (motion, committee)
     }
 
     static func checkCanAct(
-        _ committee: Committee, _ address: Address, at now: Timestamp, in state: State
+        _ committee: Committee, _ address: Address, _ context: ActionContext, in state: State
     ) throws(Rejection) {
+        let now = context.block.now
         guard !committee.isFrozen else { throw .committee(.frozen(address)) }
         if let end = committee.termEnd, now >= end { throw .committee(.termEnded(address)) }
         guard committee.isElected else { return }
         if let end = Oversight.record(of: address, in: state).suspendedUntil, now < end {
             throw .committee(.suspended(address, until: end))
         }
+        try checkOpeningDelayIsOver(for: address, at: context.block, context.rules, in: state)
+    }
+
+    /// Like the treasury, an elected committee pays nothing until members can vote.
+    static func checkOpeningDelayIsOver(
+        for address: Address, at block: BlockContext, _ rules: Rules, in state: State
+    ) throws(Rejection) {
+        guard block.revision.delaysEarlyMotions,
+            OpeningDelay.isInForce(at: block.now, warmUp: rules.parameters.warmUp, in: state)
+        else { return }
+        throw .committee(.openingDelay(address))
     }
 
     /// A thief's vote must not survive the recovery of the account.

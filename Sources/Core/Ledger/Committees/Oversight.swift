@@ -28,9 +28,7 @@ enum Oversight {
     /// Queries check this first, because their reads define the proof format, in which these
     /// records appear only from protocol version 6.
     static func isRecorded(in state: State) -> Bool {
-        let history: RevisionHistory? = state.read(.revisions)
-        guard let version = history?.changes.last?.version else { return false }
-        return Revision(version: version)?.overseesCommittees ?? true
+        Upgrades.recordedRevision(in: state).overseesCommittees
     }
 
     // MARK: Lifecycle
@@ -62,6 +60,7 @@ enum Oversight {
                 return .election(isRegular: isRegular, ratification: nil)
             }
         }
+        guard !rules.revision.limitsVetoes else { return nil }
         let isRecall = decisions.allSatisfy { decision in
             guard case .recallStream(let id) = decision,
                 let stream = try? Streams.record(id, in: state)
@@ -71,12 +70,16 @@ enum Oversight {
         return isRecall && !decisions.isEmpty ? .recall : nil
     }
 
+    static func countsVetoAsNo(in content: ProposalContent, _ revision: Revision) -> Bool {
+        GovernanceQueries.countsVetoAsNo(
+            in: content.decisions, isRanked: !content.options.isEmpty, revision)
+    }
+
     /// The weights with which a ballot counts.
     static func counted(_ weights: BallotWeights, on proposal: Proposal, in state: State)
         -> BallotWeights
     {
-        guard weights.veto > 0,
-            role(of: proposal.id, in: state)?.countsVetoAsNo(in: proposal) == true
+        guard weights.veto > 0, proposal.countsVetoAsNo(role: role(of: proposal.id, in: state))
         else { return weights }
         return BallotWeights(
             yes: weights.yes, no: weights.no + weights.veto, abstain: weights.abstain)
@@ -94,5 +97,19 @@ enum Oversight {
             Ratifications.end(election, with: proposal, at: block, in: &state)
         case .election, .appointment, .recall, nil: break
         }
+    }
+}
+
+extension GovernanceQueries {
+    /// Whether a vote that opens now records a Veto as No. A third of the votes must not keep a
+    /// captured committee or its budget.
+    public static func countsVetoAsNo(
+        in decisions: [Decision], isRanked: Bool, _ revision: Revision
+    ) -> Bool {
+        let types: [ActionType] = [
+            .appointCommittee, .electCommittee, .suspendCommittee, .recallStream,
+        ]
+        return revision.limitsVetoes && !isRanked && !decisions.isEmpty
+            && decisions.allSatisfy { types.contains($0.actionType) }
     }
 }

@@ -117,6 +117,7 @@ enum Ratifications {
         proposal.vote = ProposalVote(
             openedHeight: block.height, openedAt: block.now, snapshot: snapshot,
             totalPower: VotingPower.total(at: snapshot, in: state), row: row)
+        proposal.vote?.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
         state.write(.lastProposal, id)
         state.write(.proposalContent(id), content)
         state.write(.committees(.role(id)), OversightRole.ratification(election: election))

@@ -5,7 +5,7 @@ import StateTree
 /// Votes that hold an elected committee's waiting motions, and stop it if they pass
 /// (<doc:Committees#Suspension>).
 ///
-/// Every step reads and writes a fixed number of records, however many suspensions are open.
+/// No step's work depends on how many suspensions are open.
 enum Suspensions {
     /// An accomplice could otherwise collect the objections, and then let the proposal expire.
     static func checkForm(of submission: ProposalSubmission, isDraft: Bool) throws(Rejection) {
@@ -17,7 +17,29 @@ enum Suspensions {
         }
     }
 
-    /// Opens funded suspensions, greatest deposit first. They need no slot.
+    /// Whether a submission opens its vote. Nothing can then delay it until a wait has ended.
+    static func opensAtOnce(_ decisions: [Decision], _ revision: Revision) -> Bool {
+        revision.limitsSuspensions && decisions.first?.actionType == .suspendCommittee
+    }
+
+    /// Bounds the votes that holders must answer to one a day for each committee.
+    static func checkCanOpen(
+        _ content: ProposalContent, at block: BlockContext, _ rules: Rules, in state: State
+    ) throws(Rejection) {
+        guard opensAtOnce(content.decisions, block.revision),
+            case .committee(let decision) = content.decisions.first
+        else { return }
+        let address = decision.committee
+        try Motions.checkOpeningDelayIsOver(for: address, at: block, rules, in: state)
+        // Such a vote would count as older than the seating: it would hold nothing, but use the day.
+        let seating: Committee.Seating? = state.read(.committees(.elected(address)))
+        guard seating?.height != block.height else { throw .committee(.seatedSince(address)) }
+        if let last = Oversight.record(of: address, in: state).recentSuspension(at: block.now) {
+            throw .committee(.suspensionTooSoon(last: last.proposal, until: last.until))
+        }
+    }
+
+    /// Opens the suspensions that were submitted under version 6, greatest deposit first.
     ///
     /// - Parameter left: how many votes this block may still open.
     static func open(
@@ -91,16 +113,15 @@ enum Suspensions {
         var ended: SuspensionVote? = state.read(key)
         state.removeIfPresent(key)
         if Appointments.isSeated(committee, since: vote, in: state) { ended = nil }
-        let hold = firstHold(of: committee, in: state)
-        Oversight.update(committee, in: &state) { oversight in
-            if vote.hasMajority { oversight.waits.removeAll { ended?.covers($0) == true } }
-            for index in oversight.waits.indices
-            where ended?.covers(oversight.waits[index]) == true {
-                oversight.waits[index].release(at: block.now)
-            }
-            oversight.hold = hold
-            oversight.rallies.removeAll { $0.proposal == proposal.id }
+        var oversight = Oversight.record(of: committee, in: state)
+        for index in oversight.waits.indices where ended?.covers(oversight.waits[index]) == true {
+            MotionWaits.release(
+                &oversight.waits[index], isLost: vote.hasMajority, at: block, in: &state)
         }
+        if vote.hasMajority { oversight.waits.removeAll { ended?.covers($0) == true } }
+        oversight.hold = firstHold(of: committee, in: state)
+        oversight.rallies.removeAll { $0.proposal == proposal.id }
+        Oversight.update(committee, in: &state) { $0 = oversight }
     }
 
     /// Voids the open motions without visiting them, as a seating does.

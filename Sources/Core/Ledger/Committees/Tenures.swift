@@ -26,8 +26,6 @@ enum Tenures {
     /// Queries check this first, because their reads define the proof format, in which these
     /// records appear only from protocol version 5.
     static func areRecorded(in state: State) -> Bool {
-        let history: RevisionHistory? = state.read(.revisions)
-        guard let version = history?.changes.last?.version else { return false }
-        return Revision(version: version)?.protectsCommitteeSeats ?? true
+        Upgrades.recordedRevision(in: state).protectsCommitteeSeats
     }
 }

@@ -27,6 +27,9 @@ enum ManagedStreams {
         guard funds.asset == asset, amount <= available.amount else {
             throw .community(.aboveAllowance(id, available: available))
         }
+        if context.rules.revision.refusesLostPayments {
+            try Transfers.checkCanSpend(recipient, in: state)
+        }
         let isNew = try Transfers.beginsBalance(of: recipient, asset, in: state)
         try Transfers.transfer(
             amount, of: asset, from: id.account, to: recipient, as: .stream, for: record.proposal,

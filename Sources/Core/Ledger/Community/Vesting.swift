@@ -13,7 +13,7 @@ enum Vesting {
         _ amount: Amount, from id: StreamID, to validator: Address, _ context: ActionContext,
         in state: inout State
     ) throws(Rejection) {
-        try Pauses.check(.staking, in: context.rules.pauses, at: context.block.now)
+        try Pauses.check(.staking, in: context.rules.pauses, at: context.block)
         let (account, time) = (context.sender, context.block.headerTime)
         let record = try Streams.record(id, in: state)
         guard record.plan.recipient == account else { throw .stream(.notStreamRecipient(id)) }

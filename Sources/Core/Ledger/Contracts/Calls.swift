@@ -98,7 +98,7 @@ struct Calls {
 
     func checkPause(of module: PausableModule) throws(Rejection) {
         guard let pauses = origin.pauses else { return }
-        try Pauses.check(module, in: pauses, at: origin.block.now)
+        try Pauses.check(module, in: pauses, at: origin.block)
     }
 
     /// Refuses what is no name, and the names that the ledger alone calls.

@@ -27,6 +27,9 @@ enum Tokens {
             }
             if minter != sender { try setMinter(minter, of: id, by: sender, &deposits, in: &state) }
         case .mint(let id, let amount, let recipient):
+            if context.rules.revision.refusesLostPayments {
+                try Transfers.checkCanSpend(recipient, in: state)
+            }
             try Committees.checkNotDissolved(recipient, in: state)
             let new = AssetBalance(asset: id, amount: amount)
             try mint(new, to: recipient, by: sender, &deposits, in: &state)

@@ -13,7 +13,9 @@ enum Assets {
     ///
     /// - Returns: the first supply.
     @discardableResult
-    static func check(_ creation: AssetCreation, in state: State) throws(Rejection) -> Amount {
+    static func check(_ creation: AssetCreation, withRecipients: Bool = true, in state: State)
+        throws(Rejection) -> Amount
+    {
         let symbol = creation.asset.symbol
         try checkForm(of: creation.asset, name: creation.name)
         let native: Asset? = state.read(.asset(.native))
@@ -26,7 +28,7 @@ enum Assets {
         var supply = Amount.zero
         for allotment in creation.allotments {
             guard allotment.amount > .zero else { throw .treasury(.paymentZero) }
-            try checkRecipient(allotment.recipient, in: state)
+            if withRecipients { try checkRecipient(allotment.recipient, in: state) }
             supply = try added(allotment.amount, to: supply, symbol)
         }
         guard supply > .zero || creation.mintAuthority == .governance else {
@@ -48,7 +50,9 @@ enum Assets {
     }
 
     /// Whether governance may mint this, as far as one action says.
-    static func check(_ mint: AssetMint, in state: State) throws(Rejection) {
+    static func check(_ mint: AssetMint, withRecipient: Bool = true, in state: State)
+        throws(Rejection)
+    {
         guard mint.asset != .native else { throw .asset(.mintNative) }
         guard state.contains(.asset(mint.asset)) else { throw .unknownAsset(mint.asset) }
         let record: AssetRecord? = state.read(.assets(.asset(mint.asset)))
@@ -58,7 +62,7 @@ enum Assets {
             throw .asset(.mintForbidden(mint.asset))
         }
         guard mint.amount > .zero else { throw .treasury(.paymentZero) }
-        try checkRecipient(mint.recipient, in: state)
+        if withRecipient { try checkRecipient(mint.recipient, in: state) }
         _ = try supply(of: mint, in: state)
     }
 
@@ -108,9 +112,10 @@ enum Assets {
     }
 
     static func create(
-        _ creation: AssetCreation, of proposal: ProposalID, in state: inout State
+        _ creation: AssetCreation, _ context: DecisionContext, in state: inout State
     ) throws(Rejection) {
-        let supply = try check(creation, in: state)
+        let proposal = context.proposal
+        let supply = try check(creation, withRecipients: context.rechecksRecipients, in: state)
         let id = register(creation.asset, in: &state)
         state.write(
             .assets(.asset(id)),
@@ -133,9 +138,10 @@ enum Assets {
     }
 
     static func mint(
-        _ mint: AssetMint, of proposal: ProposalID, in state: inout State
+        _ mint: AssetMint, _ context: DecisionContext, in state: inout State
     ) throws(Rejection) {
-        try check(mint, in: state)
+        let proposal = context.proposal
+        try check(mint, withRecipient: context.rechecksRecipients, in: state)
         let supply = try supply(of: mint, in: state)
         try state.credit(mint.recipient, mint.amount, asset: mint.asset)
         state.write(.supply(mint.asset), supply)
@@ -160,7 +166,7 @@ extension AssetCreation: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Assets.create(self, of: context.proposal, in: &state)
+        try Assets.create(self, context, in: &state)
     }
 }
 
@@ -179,6 +185,6 @@ extension AssetMint: DecisionRules {
         if context.block.revision.limitsEveryAsset {
             try OutflowLimits.take(self, at: context.block.now, in: &state)
         }
-        try Assets.mint(self, of: context.proposal, in: &state)
+        try Assets.mint(self, context, in: &state)
     }
 }

@@ -23,8 +23,18 @@ extension CommunityDecision {
                 plan: plan, manager: reviewer, lifetime: lifetime, milestones: milestones)
         case .vesting(let plan): return plan
         case .describe(let profile): return profile
+        case .amendCharter: return CharterAmendment()
         }
     }
+}
+
+/// The charter is off-chain, so the vote itself is the decision.
+private struct CharterAmendment: DecisionRules {
+    func need() -> DecisionNeed { DecisionNeed(group: .protocol, track: .constitution) }
+
+    var gas: UInt64 { 0 }
+
+    func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {}
 }
 
 /// Creates a budget or a grant.
@@ -60,7 +70,7 @@ private struct ManagedFunding: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try check(context, in: state)
+        if context.rechecksRecipients { try check(context, in: state) }
         let management = StreamManagement(
             manager: manager, expiry: context.block.now.advanced(by: lifetime),
             milestones: milestones ?? [])
@@ -81,7 +91,7 @@ extension VestingPlan: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Streams.checkForm(stream, in: state)
+        if context.rechecksRecipients { try Streams.checkForm(stream, in: state) }
         try Streams.create(
             stream, terms: .vesting(advanced: .zero), of: context.proposal, at: context.block,
             in: &state)

@@ -73,6 +73,9 @@ struct ContractPause: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
+        guard !context.block.revision.removesUnsafeActions else {
+            throw .actionRemoved(ActionType.pauseContract.rawValue)
+        }
         try Pauses.checkForm(ModulePause(module: .contracts, duration: duration))
         var record = try Contracts.record(of: contract, in: state)
         let now = context.block.now

@@ -54,6 +54,10 @@ struct DecisionContext {
     var gasLeft: UInt64 = 0
     var gasLimit = GasSchedule.proposalLimit
     var eventsEnd = 0
+
+    /// Whether an execution checks its recipients again. A payee could then fail a whole payroll,
+    /// by deploying a contract at its address.
+    var rechecksRecipients: Bool { !block.revision.refusesLostPayments }
 }
 
 /// The topic of a decision, and its row.

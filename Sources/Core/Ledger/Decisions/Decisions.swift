@@ -18,6 +18,8 @@ enum Decisions {
         var parameters = parameters(in: state).under(revision)
         guard revision.overseesCommittees else { return parameters }
         parameters.committeeDelay = state.read(.committees(.delay)) ?? 0
+        // The first block of version 7 reads its rules before its migration stores this.
+        parameters.raiseCommitteeDelay(for: revision)
         return parameters
     }
 
@@ -57,7 +59,18 @@ enum Decisions {
             case .last: break
             }
         }
+        if block.revision.refusesLostPayments {
+            for recipient in decisions.flatMap(recipients) {
+                try Transfers.checkCanSpend(recipient, in: state)
+            }
+        }
         return zip(decisions, contexts).map { $0.rules.guarded($1, in: state) ?? $0 }
+    }
+
+    /// A call is the way to pay a contract.
+    private static func recipients(of decision: Decision) -> [Address] {
+        if case .contract = decision { return [] }
+        return CommitteeRoles.beneficiaries(of: decision)
     }
 
     /// Refuses decisions of which one undoes the other, or says the same again.

@@ -16,10 +16,10 @@ enum Pauses {
     static func check(_ transaction: Transaction, rules: Rules) throws(Rejection) {
         guard !rules.pauses.entries.isEmpty else { return }
         for action in transaction.actions {
-            guard let module = action.pausableModule, let entry = rules.pauses[module] else {
-                continue
-            }
-            throw .pause(.paused(module, until: entry.until))
+            guard let module = action.pausableModule,
+                let entry = rules.pauses.entry(stopping: module, rules.revision)
+            else { continue }
+            throw .pause(.paused(entry.module, until: entry.until))
         }
     }
 
@@ -28,14 +28,15 @@ enum Pauses {
         guard !context.rules.pauses.entries.isEmpty, let module = action.pausableModule else {
             return
         }
-        try check(module, in: context.rules.pauses, at: context.block.now)
+        try check(module, in: context.rules.pauses, at: context.block)
     }
 
     static func check(
-        _ module: PausableModule, in pauses: PauseTable, at now: Timestamp
+        _ module: PausableModule, in pauses: PauseTable, at block: BlockContext
     ) throws(Rejection) {
-        guard let entry = pauses[module], now < entry.until else { return }
-        throw .pause(.paused(module, until: entry.until))
+        guard let entry = pauses.entry(stopping: module, block.revision), block.now < entry.until
+        else { return }
+        throw .pause(.paused(entry.module, until: entry.until))
     }
 
     static func checkForm(_ pause: ModulePause) throws(Rejection) {
@@ -64,6 +65,16 @@ enum Pauses {
         var clock = state.read(.contracts(.clock)) ?? ContractClock()
         clock.setPause(of: contract, until: end, at: block.now)
         state.write(.contracts(.clock), clock)
+    }
+
+    /// Call this after a decision has paused or resumed a module.
+    fileprivate static func updateContractClock(
+        after module: PausableModule, at block: BlockContext, in state: inout State
+    ) {
+        let causes = PausableModule.contracts.stoppedBy(block.revision)
+        guard causes.contains(module) else { return }
+        let end = table(in: state).entry(stopping: .contracts, block.revision)?.until
+        stopContractClock(for: nil, until: end ?? block.now, at: block, in: &state)
     }
 
     fileprivate static func write(
@@ -97,9 +108,7 @@ extension ModulePause: DecisionRules {
         if let present = table[module] { until = max(until, present.until) }
         table.set(PauseTable.Entry(module: module, until: until, proposal: context.proposal))
         Pauses.write(table, at: context.block, in: &state)
-        if module == .contracts {
-            Pauses.stopContractClock(for: nil, until: until, at: context.block, in: &state)
-        }
+        Pauses.updateContractClock(after: module, at: context.block, in: &state)
         state.emit(.governance(.modulePaused(context.proposal, module, until: until)))
     }
 }
@@ -126,10 +135,7 @@ struct ModuleResumption: DecisionRules {
         guard table[module] != nil else { throw .pause(.notPaused(module)) }
         table.remove(module)
         Pauses.write(table, at: context.block, in: &state)
-        if module == .contracts {
-            Pauses.stopContractClock(
-                for: nil, until: context.block.now, at: context.block, in: &state)
-        }
+        Pauses.updateContractClock(after: module, at: context.block, in: &state)
         state.emit(.governance(.moduleResumed(context.proposal, module)))
     }
 }

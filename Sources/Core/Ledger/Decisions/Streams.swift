@@ -210,7 +210,7 @@ extension StreamPlan: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Streams.checkForm(self, in: state)
+        if context.rechecksRecipients { try Streams.checkForm(self, in: state) }
         try Streams.create(self, of: context.proposal, at: context.block, in: &state)
     }
 }

@@ -1,10 +1,19 @@
-// Protocol version 3 lists the votes that get no second call, and allows gradual quorum cuts.
+// Protocol versions 4 to 6 give small and medium spends a second call. Version 3 lists the votes
+// that get none, and allows gradual quorum cuts.
 
 import Chain
 
 extension SecondCall {
     /// Within this time, reduced votes lower a threshold by a quarter at most.
     static let cutWindow = 90 * Milliseconds.day
+
+    static func isAllowedInVersionFour(_ decision: Decision, on track: Track) -> Bool {
+        let spending: [ActionType] = [.spend, .stream, .recallStream, .budget, .grant, .vesting]
+        guard spending.contains(decision.actionType) else {
+            return [.upgrade, .suspendCommittee].contains(decision.actionType)
+        }
+        return track == .spendSmall || track == .spendMedium
+    }
 
     static func isAllowedInVersionThree(
         _ decisions: [Decision], _ kind: ProposalClass, _ parameters: Parameters,

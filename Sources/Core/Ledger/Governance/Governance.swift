@@ -118,6 +118,10 @@ enum Governance {
             let new = isOpen ? count + 1 : count - min(count, 1)
             state.write(.openCount(proposal.track), new, removingIf: new == 0)
         }
+        if old?.status != proposal.status {
+            old.flatMap { CountedRange($0.status) }?.update(isAdded: false, in: &state)
+            CountedRange(proposal.status)?.update(isAdded: true, in: &state)
+        }
         if let old, wasOpen, !isOpen { forgetOpenDeposit(of: old, in: &state) }
         // The deposit that paid for the nodes' room may be free now, and nobody voted on them.
         if case .ended = proposal.phase, proposal.vote == nil, old?.phase != proposal.phase {

@@ -156,10 +156,7 @@ public enum GovernanceQueries {
     public static func unfinished(over reader: some StateReader) -> [Proposal] {
         let state = State(over: reader)
         return [ProposalStatus.queued, .voting, .deposit, .draft].flatMap { status in
-            let range = StateKeyRange(
-                from: .proposalOfStatus(status, ProposalID(.max)),
-                to: .proposalOfStatus(status, ProposalID(0)))
-            let ids: [ProposalID] = state.values(in: range, limit: limitMax)
+            let ids: [ProposalID] = state.values(in: .proposals(ofStatus: status), limit: limitMax)
             return ids.compactMap { Governance.find($0, in: state) }
         }
     }

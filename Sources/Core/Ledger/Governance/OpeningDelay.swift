@@ -15,7 +15,7 @@ enum OpeningDelay {
     }
 
     /// The height whose stake counts in a vote that opens now. Until the delay ends, hardly any
-    /// member's stake is warm. A poll executes nothing, and a suspension only stops a committee.
+    /// member's stake is warm. A poll executes nothing. Only version 6 has early suspensions.
     static func snapshot(
         for decisions: [Decision], at block: BlockContext, _ rules: Rules, in state: State
     ) -> Height {

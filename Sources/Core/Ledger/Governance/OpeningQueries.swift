@@ -64,9 +64,11 @@ extension GovernanceQueries {
             supply: supply, ineligible: supply.lowered(by: eligible))
     }
 
-    /// Whether the second-call allowlist of version 4 covers these decisions.
-    public static func allowsSecondCall(for decisions: [Decision], on track: Track) -> Bool {
-        decisions.allSatisfy { SecondCall.isAllowed($0, on: track) }
+    /// Whether these decisions can get a second call, from version 4 on.
+    public static func allowsSecondCall(
+        for decisions: [Decision], isRanked: Bool, on track: Track, _ revision: Revision
+    ) -> Bool {
+        SecondCall.isAllowed(for: decisions, isRanked: isRanked, on: track, revision)
     }
 
     /// What a changed ballot or a petition signature would carry now. Nil unless that is lowered

@@ -12,6 +12,8 @@ extension Governance {
     /// enough of the votes of its track have ended. Greater deposits go before it, as ever.
     static func open(at block: BlockContext, rules: Rules, in state: inout State) {
         var left = openingsPerBlock
+        let first: Track? = block.revision.opensFastVotesFirst ? .fast : nil
+        if let first { open(first, atMost: &left, at: block, rules: rules, in: &state) }
         if block.revision.overseesCommittees {
             Suspensions.open(atMost: &left, at: block, rules: rules, in: &state)
         }
@@ -19,7 +21,7 @@ extension Governance {
             from: .waiting(.text, deposit: Amount(.max), ProposalID(0)),
             to: .waiting(.constitution, deposit: .zero, ProposalID(.max)))
         guard state.firstEntry(in: line) != nil else { return }
-        for track in Track.allCases {
+        for track in Track.allCases where track != first {
             open(track, atMost: &left, at: block, rules: rules, in: &state)
         }
     }

@@ -86,6 +86,7 @@ extension Governance {
         _ proposal: inout Proposal, at block: BlockContext, rules: Rules, in state: inout State
     ) throws(Rejection) {
         let content = content(of: proposal.id, in: state)
+        try Suspensions.checkCanOpen(content, at: block, rules, in: state)
         let terms = Elections.renewTerms(of: content, at: block, in: &state)
         let kind = try Tracks.classify(content, terms, parameters: rules.parameters, in: state)
             .adding(deposit: Documents.record(of: proposal.id, in: state)?.deposit ?? .zero)
@@ -123,7 +124,8 @@ extension Governance {
             totalPower: VotingPower.total(at: snapshot, in: state), row: row,
             spendTrack: kind.spendTrack, endsEarly: kind.endsEarly)
         proposal.vote?.allowsSecondCall = SecondCall.isAllowed(
-            for: content.decisions, kind, at: block, in: state)
+            for: content, kind, at: block, in: state)
+        proposal.vote?.countsVetoAsNo = Oversight.countsVetoAsNo(in: content, block.revision)
         if !content.options.isEmpty {
             proposal.vote?.ranked = RankedTally(
                 spendTracks: Tracks.spendTracks(of: content, in: state))

@@ -5,7 +5,7 @@ import Chain
 enum SecondCall {
     /// Whether a vote that opens now may get a second call.
     static func isAllowed(
-        for decisions: [Decision], _ kind: ProposalClass, at block: BlockContext,
+        for content: ProposalContent, _ kind: ProposalClass, at block: BlockContext,
         in state: State
     ) -> Bool {
         // Not the block's rules: the first block after an upgrade has only just switched this off.
@@ -14,23 +14,23 @@ enum SecondCall {
             return false
         }
         guard block.revision.restrictsSecondCalls else {
-            return isAllowedInVersionThree(decisions, kind, parameters, at: block, in: state)
+            return isAllowedInVersionThree(
+                content.decisions, kind, parameters, at: block, in: state)
         }
-        return decisions.allSatisfy { isAllowed($0, on: kind.track) }
+        return isAllowed(
+            for: content.decisions, isRanked: !content.options.isEmpty, on: kind.track,
+            block.revision)
     }
 
-    /// Outflow limits bound what these spends can take, and an upgrade also needs the validators.
-    static func isAllowed(_ decision: Decision, on track: Track) -> Bool {
-        switch decision {
-        case .spend, .stream, .recallStream, .community(.budget), .community(.grant),
-            .community(.vesting):
-            track == .spendSmall || track == .spendMedium
-        case .upgrade, .committee(.suspend): true
-        case .setParameter, .createAsset, .mint, .returnStake, .pause, .resume, .cancelQueued,
-            .cancelUpgrade, .contract, .pauseContract, .resumeContract, .community(.describe),
-            .committee(.appoint), .committee(.elect), .misplaced:
-            false
+    /// Only what pays nothing. An upgrade also needs the validators.
+    static func isAllowed(
+        for decisions: [Decision], isRanked: Bool, on track: Track, _ revision: Revision
+    ) -> Bool {
+        guard revision.needsQuorumToPay else {
+            return decisions.allSatisfy { isAllowedInVersionFour($0, on: track) }
         }
+        let eligible: [ActionType] = [.recallStream, .suspendCommittee, .upgrade]
+        return !isRanked && decisions.allSatisfy { eligible.contains($0.actionType) }
     }
 }
 

@@ -35,7 +35,9 @@ struct CheckedSubmission {
             decisions += try Decisions.prepared(own, draft.conditions, at: context.block, in: state)
         }
 
-        let minimum = kind.minimumDeposit.lowered(by: deposited.value)
+        let opensAtOnce = Suspensions.opensAtOnce(decisions, context.block.revision)
+        let minimum = (opensAtOnce ? kind.requiredDeposit : kind.minimumDeposit)
+            .lowered(by: deposited.value)
         guard draft.deposit >= minimum else {
             throw .governance(.depositTooLow(deposit: draft.deposit, minimum: minimum))
         }
@@ -78,6 +80,11 @@ struct CheckedSubmission {
             if !options.isEmpty { try options.check(actionCount: draft.decisions.count) }
         } catch {
             throw .community(error)
+        }
+        if draft.decisions.contains(.community(.amendCharter)) {
+            guard draft.decisions.count == 1, options.isEmpty else {
+                throw .decision(.charterNotAlone)
+            }
         }
         // These hold other proposals or escrows, which only settled content may do.
         for decision in draft.decisions where isDraft || !options.isEmpty {
@@ -134,6 +141,10 @@ extension Governance {
         move(&proposal, to: phase, notice, at: block, in: &state)
         try takeDeposit(submission.draft.deposit, of: context.sender, for: &proposal, in: &state)
         lineUpIfMet(&proposal, at: block)
+        if Suspensions.opensAtOnce(checked.content.decisions, block.revision) {
+            try state.work(GasSchedule.seating)
+            try open(&proposal, at: block, rules: context.rules, in: &state)
+        }
         store(proposal, replacing: nil, in: &state)
     }
 

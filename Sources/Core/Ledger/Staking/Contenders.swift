@@ -23,14 +23,22 @@ extension Staking {
     private static func contenders(
         _ records: [ValidatorRecord], members seated: Set<Address>, in state: State
     ) -> [Contender] {
-        records.map { record in
+        let multiple = selfBondMultiple(in: state)
+        return records.map { record in
             Contender(
                 operatorAddress: record.operatorAddress, consensusKey: record.consensusKey,
                 total: bonded(with: record.operatorAddress, in: state).value,
                 own: selfBond(of: record.operatorAddress, in: state).value,
                 standing: standing(of: record), isMember: seated.contains(record.operatorAddress),
-                counted: nil)
+                counted: nil, selfBondMultiple: multiple)
         }
+    }
+
+    static func selfBondMultiple(in state: State) -> UInt64 {
+        // The proofs of earlier releases lack the record.
+        let isRecorded = Upgrades.revision(in: state)?.hasSelfBondMultiple ?? true
+        return (isRecorded ? state.read(.staking(.selfBondMultiple)) : nil)
+            ?? Genesis.selfBondMultiples.lowerBound
     }
 
     private static func standing(of record: ValidatorRecord) -> Contender.Standing {
@@ -177,4 +185,11 @@ extension Staking {
 
 extension EpochRecord {
     fileprivate var length: UInt64 { last.value - first.value + 1 }
+}
+
+extension Queries {
+    /// The most stake that a validator can carry, in multiples of its self-bond.
+    public static func selfBondMultiple(over reader: some StateReader) -> UInt64 {
+        Staking.selfBondMultiple(in: State(over: reader))
+    }
 }

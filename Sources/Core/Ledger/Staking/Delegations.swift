@@ -68,7 +68,7 @@ extension Staking {
     ) throws(Rejection) {
         guard context.rules.revision >= .two else { return }
         let own = selfBond(of: validator, in: state)
-        let limit = Amount(Contender.totalMax(own: own.value))
+        let limit = Amount(Contender.totalMax(own: own.value, times: selfBondMultiple(in: state)))
         let total = bonded(with: validator, in: state)
         guard total <= limit else {
             throw .staking(.stakeAboveBacking(validator, found: total, limit: limit))

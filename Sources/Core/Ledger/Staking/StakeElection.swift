@@ -24,16 +24,17 @@ public struct Contender: Hashable, Sendable {
     public let isMember: Bool
     /// How much of his weight counts yet (`CountedStake`); nil for all of it.
     public var counted: UInt64?
+    public var selfBondMultiple = Genesis.selfBondMultiples.lowerBound
 
-    /// Nobody has more weight than 20 times what he risks himself.
-    public var weight: UInt64 { min(total, Contender.totalMax(own: own)) }
+    /// Stake beyond the chain's multiple of the self-bond does not count.
+    public var weight: UInt64 { min(total, Contender.totalMax(own: own, times: selfBondMultiple)) }
 
     /// What counts in the election.
     public var power: UInt64 { counted.map { min($0, weight) } ?? weight }
 
     /// The most stake that counts behind an operator that risks so much itself.
-    public static func totalMax(own: UInt64) -> UInt64 {
-        let (bound, overflow) = own.multipliedReportingOverflow(by: GenesisEntry.backingMax)
+    public static func totalMax(own: UInt64, times multiple: UInt64) -> UInt64 {
+        let (bound, overflow) = own.multipliedReportingOverflow(by: multiple)
         return overflow ? .max : bound
     }
 }

@@ -220,7 +220,8 @@ public enum StakeQueries {
             operatorAddress: validator, consensusKey: record.consensusKey,
             total: stake.bonded.value, own: stake.selfBond.value, standing: .eligible,
             isMember: false,
-            counted: sets.keepsCounted ? CountedStake.counted(of: validator, in: state) : nil)
+            counted: sets.keepsCounted ? CountedStake.counted(of: validator, in: state) : nil,
+            selfBondMultiple: Staking.selfBondMultiple(in: state))
         let downtimes = Queries.downtimes(of: validator, over: state.base)
         let offences = sets.offences.filter { $0.record.operatorAddress == validator }
         return ValidatorView(

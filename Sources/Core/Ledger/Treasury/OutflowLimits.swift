@@ -40,7 +40,9 @@ struct OutflowLimits {
     /// When enough earlier spends will have stopped counting for these decisions to fit today's
     /// limits. Nil if they fit now, never will, or may not wait.
     func endOfWait(for decisions: [Decision], in state: State) -> Timestamp? {
-        guard block.revision.defersLimitedSpends, track != .constitution else { return nil }
+        let revision = block.revision
+        guard track == .constitution ? revision.defersEverySpend : revision.defersLimitedSpends
+        else { return nil }
         let lowered = daysLowered(by: decisions, in: state)
         var end = block.now
         for (asset, sum) in Tracks.sums(of: Tracks.outflows(of: decisions)) {

@@ -23,6 +23,14 @@ public enum Upgrades {
         return revision(before: version.since, in: state)
     }
 
+    /// The rules of the last block. Queries check them before they read a newer version's records,
+    /// because their reads define the proof format.
+    static func recordedRevision(in state: State) -> Revision {
+        let history: RevisionHistory? = state.read(.revisions)
+        guard let version = history?.changes.last?.version else { return .one }
+        return Revision(version: version) ?? .newest
+    }
+
     /// The rules that an epoch has or had.
     static func revision(of epoch: Epoch, in state: State) -> Revision? {
         epoch >= version(in: state).since
@@ -70,11 +78,22 @@ public enum Upgrades {
                 CountedStake.startIndex(of: record.operatorAddress, clock, in: &state)
             }
         }
-        if revision.honoursEarlierPause, let pause = Pauses.table(in: state)[.contracts] {
+        if revision.honoursEarlierPause,
+            let pause = Pauses.table(in: state).entry(stopping: .contracts, revision)
+        {
             Pauses.stopContractClock(for: nil, until: pause.until, at: block, in: &state)
         }
         if !previous.suspendsOpeningDelay {
             OpeningDelay.followPauses(replacing: .none, at: block, in: &state)
+        }
+        if revision.requiresCommitteeDelay {
+            Decisions.store(Decisions.parameters(in: state, revision), in: &state)
+        }
+        if revision.barsCommitteeRepresentatives, !previous.barsCommitteeRepresentatives {
+            Representation.removeFromElectedCommittees(at: block, in: &state)
+        }
+        if revision.countsOpenBusiness, !previous.countsOpenBusiness {
+            CountedRange.beginCounting(in: &state)
         }
     }
 

@@ -107,7 +107,7 @@ extension Decision {
         guard case .community(let decision) = self else { return nil }
         switch decision {
         case .budget, .grant, .vesting: return decision.actionType.rawValue
-        case .describe: return nil
+        case .describe, .amendCharter: return nil
         }
     }
 }

@@ -25,15 +25,7 @@ extension Warnings {
                     + "seats and threshold, opens in the last 90 days of the present term or "
                     + "later, and sets a term of over 90 days.")
         }
-        guard parameters.committeeDelay == 0, parameters.rulesKind != .development else {
-            return warnings
-        }
-        let funded = Set(GovernanceQueries.beneficiaries(of: decisions)).sorted()
         return warnings
-            + elected(among: funded, over: state).map {
-                "The motions of committee \($0) run at once, so holders cannot stop a payment. To "
-                    + "make them wait, propose gov.committeeDelay=3d."
-            }
     }
 
     /// The running elections whose committee this proposal seats, or makes harder to seat.

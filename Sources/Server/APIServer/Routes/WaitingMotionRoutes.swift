@@ -32,7 +32,7 @@ struct WaitingMotionRoutes: RouteGroup {
         }
     }
 
-    /// Newest first, including those whose wait has ended but not lapsed.
+    /// Newest first, including those whose wait has ended.
     func waitingMotions(
         before: MotionID = MotionID(.max), limit: Int, after head: NodeStatus,
         over state: some StateReader
@@ -87,9 +87,7 @@ struct WaitingMotionRoutes: RouteGroup {
         over state: some StateReader
     ) -> MotionOutlineJSON {
         let outflows = content.outflows
-        var seen: Set<Address> = []
-        let payees = outflows.sorted { $0.funds.amount > $1.funds.amount }.compactMap(\.payee)
-            .filter { seen.insert($0).inserted }
+        let payees = content.payees
         let new = payees.count { !known.contains($0) }
         let isOnlyPayments = outflows.count { $0.kind == .payment } == content.actions.count
         let runsContract = content.actions.contains {

@@ -2,6 +2,7 @@ import API
 import Chain
 import Cryptography
 import Ledger
+import Metering
 import StateQueries
 import StateTree
 import Texts
@@ -64,6 +65,32 @@ struct Warnings: NodeReader {
             + frozenCommittees(among: paid, over: state)
             + immediateBudgets(in: decisions, over: state) + election(proposal, over: state)
             + oversight(proposal, at: head, over: state)
+            + (await outflow(proposal, at: head, over: state))
+    }
+
+    private func outflow(_ view: ProposalView, at head: NodeStatus, over state: some StateReader)
+        async -> [String]
+    {
+        guard !GovernanceQueries.outflows(of: view.content?.decisions ?? []).isEmpty else {
+            return []
+        }
+        let others = GovernanceQueries.unfinished(over: state)
+            .filter { $0.group == .treasury && $0.vote != nil }.prefix(Self.comparedMax)
+            .compactMap { GovernanceQueries.proposal($0.id, over: state) }
+        WorkMeter.charge(others.count, .request)
+        let point = await queries.point(of: head)
+        guard let forecast = SpendForecast(of: view, among: others, at: point, over: state) else {
+            return []
+        }
+        let numbers = forecast.earlier.map(\.description).joined(separator: ", ")
+        let cause =
+            forecast.earlier.count == 1
+            ? "If proposal \(numbers) executes" : "If proposals \(numbers) execute"
+        guard let end = forecast.waitsUntil else {
+            return ["\(cause) first, this spend will exceed the outflow limit, and fail."]
+        }
+        let date = DeadlineDates(after: head).date(of: end).minuteText
+        return ["\(cause) first, this spend must wait for the outflow limit until about \(date)."]
     }
 
     /// An owner who only pays and votes has to hear that somebody takes the account.
@@ -134,7 +161,7 @@ struct Warnings: NodeReader {
             switch decision {
             case .budget(let manager, _, _, _), .grant(_, let manager, _, _): users.insert(manager)
             case .vesting(let plan): users.insert(plan.recipient)
-            case .describe: break
+            case .describe, .amendCharter: break
             }
         }
         // A committee's members pay its fees.

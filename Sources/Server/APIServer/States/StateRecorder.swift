@@ -39,7 +39,16 @@ final class StateRecorder: StateReader, Sendable {
         let entry = base.firstEntry(from: lower, to: upper)
         if let entry { note(entry.key) }
         if KeyLink.isLinked(from: lower, to: upper) { noteLink(from: lower) }
+        if let range = CountedRange(from: lower, to: upper) { noteAll(of: range) }
         return entry
+    }
+
+    /// Records a range's count and all its keys, which show that a search skipped nothing.
+    private func noteAll(of range: CountedRange) {
+        guard CountedRange.areKept(over: base),
+            keys.withLock({ $0.insert(BytesKey(range.count.bytes)).inserted })
+        else { return }
+        _ = range.recount(in: State(over: self))
     }
 
     /// Records the link which shows that a search skipped nothing, or that there is none yet.

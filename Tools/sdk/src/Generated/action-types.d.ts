@@ -83,6 +83,7 @@ export type ProposalActionType =
   | 'grant'
   | 'vesting'
   | 'describe'
+  | 'amendCharter'
   | 'appointCommittee'
   | 'electCommittee'
   | 'suspendCommittee';

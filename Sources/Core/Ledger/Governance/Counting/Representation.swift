@@ -22,6 +22,13 @@ enum Representation {
         let account = context.sender
         let height = context.block.height
         try check(action.representatives, of: account)
+        // Holders can hold a committee's ballot, but not that of its representative.
+        if context.block.revision.barsCommitteeRepresentatives,
+            !action.representatives.entries.isEmpty,
+            state.contains(.committees(.elected(account)))
+        {
+            throw .committee(.noRepresentatives)
+        }
         let key = StateKey.representation(.representatives(account))
         var table = state.read(key) ?? RepresentativeTable()
         let old = table[action.group]
@@ -56,6 +63,25 @@ enum Representation {
         state.emit(
             .governance(
                 .representativesSet(account: account, group: action.group, new)))
+    }
+
+    /// Only votes and the genesis create elected committees, which bounds this migration.
+    static func removeFromElectedCommittees(at block: BlockContext, in state: inout State) {
+        for entry in state.entries(in: .electedCommittees, limit: .max) {
+            let committee = Address(Array(entry.key.suffix(32)))
+            guard state.contains(.representation(.representatives(committee))) else { continue }
+            let context = ActionContext(
+                sender: committee, block: block, rules: Rules(over: state.base))
+            do throws(Rejection) {
+                for group in TopicGroup.allCases {
+                    try set(
+                        RepresentationAction(group: group, representatives: []), context, in: &state
+                    )
+                }
+            } catch {
+                state.violate("removing representatives costs nothing: \(error.code)")
+            }
+        }
     }
 
     private static func check(_ list: RepresentativeList, of account: Address) throws(Rejection) {

@@ -54,6 +54,15 @@ export const RULES = {
   protectsCommitteeSeats: 5,
   protectsCommitteeFunds: 5,
   servesReceiptProofs: 5,
+  needsQuorumToPay: 7,
+  defersEverySpend: 7,
+  delaysEarlyMotions: 7,
+  expiresUnusedApprovals: 7,
+  limitsVetoes: 7,
+  barsCommitteeRepresentatives: 7,
+  refusesLostPayments: 7,
+  pausesContractsWithPayments: 7,
+  countsOpenBusiness: 7,
 };
 
 /** @type {Table} */
@@ -80,6 +89,7 @@ export const PROPOSAL_ACTIONS = {
   grant: [[48, 1], { recipient: address, reviewer: address, milestones: list(Milestone), expires: u64 }, { since: 3 }],
   vesting: [[48, 2], { recipient: address, amount: u64, cliff: u64, over: u64 }, { since: 3 }],
   describe: [[48, 3], { name: text, statement: text, link: text }, { since: 3 }],
+  amendCharter: [[48, 4], {}, { since: 7 }],
   appointCommittee: [[49, 0], { name: text, members: list(address), threshold: u8, term: u64 }, { since: 4 }],
   electCommittee: [[49, 1], { name: text, seats: u8, threshold: u8, term: u64 }, { since: 4 }],
   suspendCommittee: [[49, 2], { name: text }, { since: 6 }],

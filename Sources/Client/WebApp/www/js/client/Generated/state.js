@@ -139,6 +139,7 @@ export const keys = {
   oversight: stateKey('05008e', CommitteeOversight, address),
   /** Takes committee, height, proposal. */
   hold: stateKey('05008f', SuspensionVote, address, bigEndian(8), bigEndian(8)),
+  electedCount: stateKey('050092', u64),
   /** Takes invitation. */
   invitation: stateKey('050073', Invitation, bigEndian(8)),
   /** Takes account. */
@@ -173,6 +174,8 @@ export const keys = {
   dryRun: stateKey('050020', DryRun, bigEndian(8)),
   /** Takes proposal. */
   documents: stateKey('050060', ProposalDocuments, bigEndian(8)),
+  votingCount: stateKey('050064', u64),
+  queuedCount: stateKey('050065', u64),
   /** Takes epoch. */
   validatorSet: stateKey('040002', StoredValidatorSet, bigEndian(8)),
   bondedTotal: stateKey('040006', bigint),

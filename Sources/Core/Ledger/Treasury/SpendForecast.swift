@@ -1,0 +1,95 @@
+import Chain
+import StateTree
+
+/// What the outflow limits will do to a spend if the open and queued spends before it execute. The
+/// ledger's own estimate counts only what has been paid (<doc:Governance#Deferred-spends>).
+public struct SpendForecast: Hashable, Sendable {
+    /// The proposals that would spend the same asset first.
+    public let earlier: [ProposalID]
+    /// In chain time. Nil if the spend would not fit even after a wait.
+    public let waitsUntil: Timestamp?
+
+    /// Nil if nothing stands before the spend, or if it would fit. Of a ranked proposal's options,
+    /// the first that is affected counts.
+    ///
+    /// - Parameter others: the voting and queued proposals.
+    public init?(
+        of view: ProposalView, among others: [ProposalView], at point: ChainPoint,
+        over reader: some StateReader
+    ) {
+        let (state, block) = (State(over: reader), BlockContext(after: point, over: reader))
+        let pending = others.filter { $0.proposal.id != view.proposal.id }.compactMap { other in
+            let leader = other.proposal.winner ?? other.proposal.vote?.ranked?.leader ?? 0
+            return Spend.all(of: other, at: block, in: state).dropFirst(Int(leader)).first
+        }
+        let forecasts = Spend.all(of: view, at: block, in: state).lazy.compactMap { own in
+            own.forecast(after: pending.filter { $0.precedes(own) }, over: reader)
+        }
+        guard let first = forecasts.first else { return nil }
+        self = first
+    }
+
+    fileprivate init(earlier: [ProposalID], waitsUntil: Timestamp?) {
+        (self.earlier, self.waitsUntil) = (earlier, waitsUntil)
+    }
+}
+
+/// One alternative of a proposal, in the block that is expected to execute it.
+private struct Spend {
+    let id: ProposalID
+    let decisions: [Decision]
+    let sums: [(asset: AssetID, sum: UInt128)]
+    let limits: OutflowLimits
+
+    static func all(of view: ProposalView, at present: BlockContext, in state: State) -> [Spend] {
+        guard let content = view.content else { return [] }
+        let (proposal, row) = (view.proposal, view.row)
+        let end = proposal.vote?.end ?? present.now.advanced(by: row.period)
+        var block = present
+        block.now = max(proposal.eta ?? end.advanced(by: row.delay), present.now)
+        let tracks = proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
+        return zip(content.alternatives, tracks).map { alternative, track in
+            Spend(
+                id: proposal.id, decisions: alternative.decisions,
+                sums: Tracks.sums(of: Tracks.outflows(of: alternative.decisions)),
+                limits: OutflowLimits(
+                    track: track ?? .spendSmall, block: block, openedAt: proposal.vote?.openedAt))
+        }
+    }
+
+    func precedes(_ other: Spend) -> Bool {
+        (limits.block.now, id) < (other.limits.block.now, other.id)
+            && sums.contains { own in other.sums.contains { $0.asset == own.asset } }
+    }
+
+    func forecast(after earlier: [Spend], over reader: some StateReader) -> SpendForecast? {
+        var state = State(over: reader)
+        var paid: [ProposalID] = []
+        for spend in earlier.sorted(by: {
+            ($0.limits.block.now, $0.id) < ($1.limits.block.now, $1.id)
+        })
+        where spend.pay(in: &state) {
+            paid.append(spend.id)
+        }
+        guard !paid.isEmpty, !pay(in: &state) else { return nil }
+        return SpendForecast(earlier: paid, waitsUntil: limits.endOfWait(for: decisions, in: state))
+    }
+
+    /// Changes only the treasury's balance and its outflow, and nothing unless the spend fits.
+    private func pay(in state: inout State) -> Bool {
+        state.checkpoint()
+        do throws(Rejection) {
+            limits.offsetRecalls(in: decisions, &state)
+            for (asset, sum) in sums {
+                try state.debit(
+                    ModuleAccounts.treasury, Amount(UInt64(clamping: sum)), asset: asset)
+            }
+            try limits.take(sums, in: &state)
+            state.commit()
+            return true
+        } catch {
+            state.revert()
+            return false
+        }
+    }
+}
