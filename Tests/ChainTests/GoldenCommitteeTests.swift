@@ -131,7 +131,7 @@ import Testing
 
     @Test func `waits, holds and the roles of votes`() throws {
         var oversight = CommitteeOversight()
-        oversight.waits = [MotionWait(motion, start: Timestamp(1), delay: 2)]
+        oversight.waits = [MotionWait(motion, start: Timestamp(1), delay: 2, window: 2)]
         oversight.hold = SuspensionVote(proposal: proposal, openedAt: Timestamp(2))
         oversight.suspendedUntil = Timestamp(9)
         try expect(oversight, "01 #7 #1 #3 #5 01 #8 #2 00 01 #9")

@@ -48,6 +48,7 @@ extension Generator {
         case .grant: .community(grant())
         case .vesting: .community(vesting())
         case .describe: .community(.describe(publicProfile()))
+        case .amendCharter: .community(.amendCharter)
         case .appointCommittee: .committee(.appoint(appointment()))
         case .electCommittee: .committee(.elect(electionPlan()))
         case .suspendCommittee: .committee(.suspend(name: electedName()))

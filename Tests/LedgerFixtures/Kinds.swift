@@ -19,7 +19,7 @@ enum DecisionKind: CaseIterable {
     case cancelQueued, upgrade, cancelUpgrade, pauseContract, resumeContract
     case storeCode, createContract, callContract, migrateContract, setKeeper
     case budget, grant, vesting, describe, appointCommittee, electCommittee, suspendCommittee
-    case misplaced
+    case amendCharter, misplaced
 
     init(_ decision: Decision) {
         self =
@@ -42,6 +42,7 @@ enum DecisionKind: CaseIterable {
             case .community(.grant): .grant
             case .community(.vesting): .vesting
             case .community(.describe): .describe
+            case .community(.amendCharter): .amendCharter
             case .committee(.appoint): .appointCommittee
             case .committee(.elect): .electCommittee
             case .committee(.suspend): .suspendCommittee

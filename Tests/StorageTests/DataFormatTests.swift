@@ -29,6 +29,7 @@ import Testing
             case .four: .protocolFour
             case .five: .protocolFive
             case .six: .protocolSix
+            case .seven: .protocolSeven
             }
         #expect(required.rawValue <= Database.format)
     }

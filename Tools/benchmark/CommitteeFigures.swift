@@ -45,10 +45,6 @@ struct CommitteeFigures {
             enlargeRights()
             fillHistory()
         }
-        let dissolution = open(each { _ in [.committee(.dissolve)] })
-        approve(dissolution)
-        time("execute dissolveCommittee", answers(CommitteeAction.execute, to: dissolution))
-        chain.append(block { .committee(.withdraw(dissolution[$0])) })
         // Leaves room for two more motions by the first member.
         for index in 2..<Committee.queueMax where isWorstCase {
             open(each { _ in [.staking(.claim)] }, seat: index / Committee.motionsPerMemberMax)
@@ -95,7 +91,6 @@ struct CommitteeFigures {
         }
     }
 
-    /// Leaves the committees without funds, so that they can dissolve.
     private mutating func fillHistory() {
         let refund = each {
             [Action.transfer(to: people[$0], asset: .native, amount: Self.deposit)]

@@ -2,19 +2,19 @@ import Chain
 import Cryptography
 import Ledger
 
-/// The CPU time of waiting motions and suspensions, with few and with many suspensions open.
+/// The CPU time of waiting motions and suspensions, with two suspensions open and with a week's.
 ///
 /// Every committee is elected, and has a threshold of 1 and members of its own.
 struct OversightFigures {
     private static let seats = Roster.membersMax
     private static let senders = Genesis.committeesMax * seats
-    private static let delay = 10 * Milliseconds.minute
+    private static let delay = 14 * Milliseconds.day
     private static let deposit = Amount(30_000_000)
 
     private var chain: LedgerChain
 
     static func measure(into report: inout Report) {
-        for count in [10, 1_000] {
+        for count in [2, 7] {
             var figures = OversightFigures()
             figures.measureSuspensions(count, into: &report)
         }
@@ -28,7 +28,8 @@ struct OversightFigures {
             accounts: accounts,
             Members.intervals + [
                 ("consensus.epochLength", 100_000), ("gov.committeeDelay", Self.delay),
-                ("gov.spendSmallPeriod", Self.delay / 2),
+                ("gov.spendSmallPeriod", 8 * Milliseconds.day),
+                ("gov.executionWindow", 60 * Milliseconds.day),
             ])
         for index in 0..<Genesis.committeesMax {
             let members = accounts.addresses[index * Self.seats..<(index + 1) * Self.seats]
@@ -58,7 +59,7 @@ struct OversightFigures {
                 title: "t", body: "", decisions: [.committee(.suspend(name: Self.name(0)))],
                 deposit: Self.deposit)
             chain.append([chain.transaction([.submitProposal(draft)], from: Int(id.value))])
-            chain.append()
+            chain.append(after: Milliseconds.day)
             if id.value < count {
                 chain.append([ballot(BallotWeights(yes: 10_000), on: id, by: 0)])
             }

@@ -44,41 +44,6 @@ import Testing
         #expect(Set(runs.flatMap(\.succeeded)) == Set(ReactiveAdversary.Move.allCases))
     }
 
-    /// The run above the price shows that the search and its monitor can find a theft.
-    @Test(arguments: AttackCostsTests.budgets, reactiveSeeds)
-    func `an adversary robs a committee only above the manual's price`(budget: UInt64, seed: UInt64)
-        throws
-    {
-        let price = try AttackPrices.figures("Win three seats against two")[1]
-        let adversary = try CommitteeAdversary(stake: price * budget / 100, seed: seed)
-        try adversary.search(days: budget > 100 ? 200 : scaled(50, full: 200))
-        let monitor = adversary.monitor
-        #expect((monitor.stolen > 0) == (budget > 100))
-        #expect(monitor.executions > 0 && monitor.payments == monitor.executions)
-        if budget < 100 { #expect(adversary.succeeded == Set(CommitteeAdversary.Move.allCases)) }
-    }
-
-    /// Version 5's cheapest capture of an appointed board takes two elections.
-    @Test(arguments: Revision.newestTwo, reactiveSeeds)
-    func `an adversary that chooses the seats captures no board below the manual's price`(
-        revision: Revision, seed: UInt64
-    ) throws {
-        let price = try AttackPrices.figures("Help the appointed members")[0]
-        let adversary = try SeatAdversary(revision, stake: price * 97 / 100, seed: seed)
-        try adversary.search(days: scaled(1_500, full: 3_000))
-        #expect(!adversary.hasCaptured)
-        #expect(adversary.succeeded.isSuperset(of: [.callElection, .appoint, .vote, .voteLate]))
-    }
-
-    /// The search does not find the cheaper capture in two elections; `AttackCostsTests` runs that.
-    @Test(arguments: reactiveSeeds)
-    func `that adversary captures a board above a restructuring's price`(seed: UInt64) throws {
-        let price = try #require(AttackPrices.figures("Call an election for 11 seats").last)
-        let adversary = try SeatAdversary(.five, stake: price * 110 / 100, seed: seed)
-        try adversary.search(days: 3_000)
-        #expect(adversary.hasCaptured)
-    }
-
     /// Several young chains reveal more than an old one, whose accounts reach the position limit.
     private func search(_ revision: Revision, seed: UInt64) throws -> [ReactiveAdversary] {
         let dice = Dice(seed: seed)

@@ -39,7 +39,11 @@ import Testing
         let spends: [DecisionKind] = [.spend, .stream, .budget, .grant, .vesting, .recallStream]
         for kind in DecisionKind.allCases where kind != .upgrade && kind != .suspendCommittee {
             let decision = generator.decision(kind)
-            let tracks = Track.allCases.filter { SecondCall.isAllowed(decision, on: $0) }
+            func isAllowed(on track: Track, _ revision: Revision) -> Bool {
+                SecondCall.isAllowed(for: [decision], isRanked: false, on: track, revision)
+            }
+            #expect(isAllowed(on: .spendSmall, .seven) == (kind == .recallStream), "\(kind)")
+            let tracks = Track.allCases.filter { isAllowed(on: $0, .six) }
             #expect(
                 tracks == (spends.contains(kind) ? [.spendSmall, .spendMedium] : []), "\(kind)")
         }

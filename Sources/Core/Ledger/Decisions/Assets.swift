@@ -112,10 +112,10 @@ enum Assets {
     }
 
     static func create(
-        _ creation: AssetCreation, _ context: DecisionContext, in state: inout State
+        _ creation: AssetCreation, of proposal: ProposalID, checksRecipients: Bool = true,
+        in state: inout State
     ) throws(Rejection) {
-        let proposal = context.proposal
-        let supply = try check(creation, withRecipients: context.rechecksRecipients, in: state)
+        let supply = try check(creation, withRecipients: checksRecipients, in: state)
         let id = register(creation.asset, in: &state)
         state.write(
             .assets(.asset(id)),
@@ -166,7 +166,8 @@ extension AssetCreation: DecisionRules {
     }
 
     func perform(_ context: DecisionContext, in state: inout State) throws(Rejection) {
-        try Assets.create(self, context, in: &state)
+        try Assets.create(
+            self, of: context.proposal, checksRecipients: context.rechecksRecipients, in: &state)
     }
 }
 
