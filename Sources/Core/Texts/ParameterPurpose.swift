@@ -77,7 +77,8 @@ extension GeneralParameter {
             "The minimum 30-day allowance for small and medium treasury spends."
         case .outflowFloorLarge:
             "The minimum 30-day allowance for large treasury spends."
-        case .executionWindow: "How long a failed execution can be retried."
+        case .executionWindow:
+            "How long a failed proposal can be retried, and a motion can run after its wait."
         case .byteDeposit:
             "The refundable deposit per byte of storage."
         case .petitionPeriod: "The voting period after a petition reopens a vote."

@@ -68,8 +68,8 @@ extension Sentences {
             A committee cannot vote on its own suspension.
             - Its members can vote with their own accounts.
         suspension.too_soon
-            Proposal {proposal} opened within the last day to suspend the same committee.
-            - Vote on that proposal, or submit another one after {until}.
+            Suspension {proposal} opened within the last day, so no other can open until {until}.
+            - Vote on that proposal instead.
         committee.opening_delay
             The committee {committee} cannot act or be suspended until members can vote.
             - Wait for the end of the opening delay, which `gov params` shows.

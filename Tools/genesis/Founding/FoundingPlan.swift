@@ -178,8 +178,9 @@ struct FoundingPlan {
             all >= bonds.value, all - bonds.value < amounts.clampedSum.value
         else { return " Their Yes votes alone can then pass a spend from the treasury." }
         let needed = PercentText.print(all - bonds.value, of: amounts.clampedSum.value)
+        let isPlanned = all - bonds.value < amounts.clampedSum.value / 10_000 * stakeShare
         return " Members must stake over \(needed) of their tokens, so that no spend passes on the "
-            + "operators' Yes votes alone."
+            + "operators' Yes votes alone." + (isPlanned ? "" : " That is more than --stake.")
     }
 
     private var safeguards: [Line] {

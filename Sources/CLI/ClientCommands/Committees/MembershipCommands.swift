@@ -10,7 +10,7 @@ extension CommitteeCommand {
     struct Create: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "create",
-            abstract: "Create a self-governed committee, for a refundable deposit.",
+            abstract: "Create a self-governed committee, for a permanent deposit.",
             discussion: """
                 The name is public but not unique. If it is free in your home directory, it is \
                 saved as a contact. Only a proposal can create an elected committee.

@@ -12,7 +12,8 @@ extension ProposeCommand {
         static let configuration = CommandConfiguration(
             commandName: "pause", abstract: "Pause a module for up to 7 days.",
             discussion: """
-                Modules are transfers, staking, assets, streams and contracts.
+                Modules are transfers, staking, assets, streams and contracts. Pausing transfers \
+                or assets also pauses contracts.
 
                 Example:
                   althing gov propose pause transfers 2d --from alice

@@ -16,7 +16,7 @@ extension ProposeCommand {
             discussion: """
                 Examples:
                   althing gov propose upgrade --from alice
-                  althing gov propose upgrade 7 VERSION-HASH --from-epoch 40 --until-epoch 80 \\
+                  althing gov propose upgrade 8 VERSION-HASH --from-epoch 40 --until-epoch 80 \\
                     --from alice
                 """)
 

@@ -51,7 +51,7 @@ extension ActionSentences {
     func sentence(_ action: CommitteeActionJSON) -> String {
         switch action {
         case .createCommittee(let name, let members, let threshold):
-            "Create the self-governed committee “\(line(name))”, for a refundable deposit, with "
+            "Create the self-governed committee “\(line(name))”, for a permanent deposit, with "
                 + "the members \(roster(members, threshold))"
         case .setMembers(let members, let threshold):
             "Replace the committee's members with \(roster(members, threshold)) "

@@ -21,7 +21,7 @@ enum MotionWaits {
         else { return }
         try state.work(GasSchedule.motionWait)
         let expires = context.block.revision.expiresUnusedApprovals
-        let window = expires ? context.rules.parameters.executionWindow : delay
+        let window = window(after: delay, context.rules.parameters, context.block.revision)
         let wait = MotionWait(id, start: now, delay: delay, window: window)
         Oversight.update(motion.committee, in: &state) {
             $0.waits = $0.waits.filter { $0.motion != id } + [wait]
@@ -48,11 +48,10 @@ enum MotionWaits {
     static func release(
         _ wait: inout MotionWait, isLost: Bool, at block: BlockContext, in state: inout State
     ) {
-        guard block.revision.expiresUnusedApprovals else {
-            return wait.release(at: block.now, window: wait.end.lowered(by: wait.start.value).value)
-        }
-        let window = Decisions.parameters(in: state).executionWindow
+        let delay = wait.end.lowered(by: wait.start.value).value
+        let window = window(after: delay, Decisions.parameters(in: state), block.revision)
         wait.release(at: block.now, window: window)
+        guard block.revision.expiresUnusedApprovals else { return }
         guard var motion = try? Motions.record(wait.motion, in: state) else {
             return state.violate("waiting motion \(wait.motion) exists")
         }
@@ -73,6 +72,13 @@ enum MotionWaits {
         let window = Decisions.parameters(in: state).executionWindow
         moveExpiry(of: &motion, to: block.now.advanced(by: window), in: &state)
         state.write(.committees(.motion(motion.id)), motion)
+    }
+
+    /// How long the members have to run a motion. A devnet's execution window is only minutes.
+    private static func window(after delay: UInt64, _ parameters: Parameters, _ revision: Revision)
+        -> UInt64
+    {
+        revision.expiresUnusedApprovals ? max(parameters.executionWindow, delay) : delay
     }
 
     private static func moveExpiry(

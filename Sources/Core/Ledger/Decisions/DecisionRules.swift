@@ -55,8 +55,8 @@ struct DecisionContext {
     var gasLimit = GasSchedule.proposalLimit
     var eventsEnd = 0
 
-    /// Whether an execution checks its recipients again. A payee could then fail a whole payroll,
-    /// by deploying a contract at its address.
+    /// Whether an execution checks again that no recipient is a contract. A payee could then fail a
+    /// whole payroll, by deploying one at its address.
     var rechecksRecipients: Bool { !block.revision.refusesLostPayments }
 }
 
