@@ -72,7 +72,7 @@ extension Sentences {
             - Vote on that proposal instead.
         committee.opening_delay
             The committee {committee} cannot act or be suspended until members can vote.
-            - Wait for the end of the opening delay, which `gov params` shows.
+            - Wait until the opening delay ends, by default two weeks after the launch.
         committee.no_representatives
             An elected committee cannot name representatives.
             - Cast its ballots by motion.

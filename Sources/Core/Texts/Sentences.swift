@@ -104,7 +104,7 @@ public enum Sentences {
             - Check the recipient's address.
         bank.recipient_is_contract
             The account {contract} is a contract, which would not record this payment.
-            - Pay it with a call. `contract show` lists its methods.
+            - Pay it with a call. `contract inspect` lists its methods.
         tx.action_removed
             This chain's protocol version has removed the action {action}.
             - A committee can hand over to one member, and a vote can pause all contracts.
@@ -184,8 +184,7 @@ public enum Sentences {
             The stake can still be slashed for {validator} and can only be redelegated back there.
             - Wait until the redelegation completes, move it back, or undelegate it.
         staking.stake_above_backing
-            {validator} would have {found} of stake, above its limit of {limit}: 20 times its
-            self-bond.
+            {validator} would have {found} of stake, above the {limit} that its self-bond allows.
             - Delegate less or elsewhere. As the operator, keep a larger self-bond or retire.
         staking.no_position
             The account has no such stake.

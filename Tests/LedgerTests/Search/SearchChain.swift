@@ -1,4 +1,5 @@
 import Chain
+import Codec
 import Cryptography
 import StateTree
 
@@ -37,7 +38,7 @@ final class SearchChain {
         genesis.accounts.append(
             GenesisAccount(address: Self.board, balances: [AssetBalance(amount: .whole(90_000))]))
         let members = Self.puppets.prefix(puppetSeats) + Community.operators.prefix(5 - puppetSeats)
-        genesis.committees = [Appointment(name: "board", roster: Roster(members, threshold: 3))]
+        genesis.committees = [Appointment(name: "board", roster: Roster(Array(members), threshold: 3))]
         chain = AuditedChain(genesis)
     }
 

@@ -60,7 +60,8 @@ struct FoundingPlan {
             draft.selfBondMultiple = Genesis.selfBondMultiples.upperBound
         }
         // Twice the planned stake needs self-bonds of 2% of it, which is below any Minimum Yes of
-        // a spend that `capQuorums` leaves. There is always room for all of the members' tokens.
+        // a spend that `capQuorums` leaves. With a small planned stake, room for all of the
+        // members' tokens matters more.
         let capacity = max(total.value / 5_000 * stakeShare, total.value + total.value / 4)
         let least = total.value / (draft.selfBondMultiple - 1) / UInt64(validators)
         let share = max(capacity / draft.selfBondMultiple / UInt64(validators), 1)
@@ -180,7 +181,7 @@ struct FoundingPlan {
         let needed = PercentText.print(all - bonds.value, of: amounts.clampedSum.value)
         let isPlanned = all - bonds.value < amounts.clampedSum.value / 10_000 * stakeShare
         return " Members must stake over \(needed) of their tokens, so that no spend passes on the "
-            + "operators' Yes votes alone." + (isPlanned ? "" : " That is more than --stake.")
+            + "operators' Yes votes alone." + (isPlanned ? "" : " --stake gives them less, so they must stake more at launch.")
     }
 
     private var safeguards: [Line] {

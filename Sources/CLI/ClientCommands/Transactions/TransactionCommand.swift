@@ -160,6 +160,7 @@ package struct TransactionCommand: Decodable {
                 do {
                     try await client.send(signed)
                 } catch let error as CommandError {
+                    journal.markRefused(signed.id, by: error)
                     try await client.checkIsUsable(signed.transaction, dryRun: error.code)
                     throw earlier == nil && chain != nil ? error.doubting(signed.id) : error
                 }

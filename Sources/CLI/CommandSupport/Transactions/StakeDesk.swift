@@ -356,7 +356,7 @@ extension StakeDesk {
             lines.append(
                 .field(
                     "capped",
-                    "\(name) has reached 20 times its self-bond: more stake adds no "
+                    "\(name) has all the stake that its self-bond allows: more stake adds no "
                         + "consensus power"))
         }
         if let seat = validator.nextSeat,

@@ -44,11 +44,7 @@ struct TransactionSender {
     }
 
     private func markRefused(_ open: [SignedTransaction], by error: CommandError) {
-        // `tx.unconfirmed` is a node's unproven claim that the transaction has ended.
-        guard error.exit != .timedOut && !error.isOutage || error.code == "tx.unconfirmed" else {
-            return
-        }
-        for signed in open { journal.markRefused(signed.id) }
+        for signed in open { journal.markRefused(signed.id, by: error) }
     }
 
     /// - Parameter open: the released transactions that may still execute. They all have one lane

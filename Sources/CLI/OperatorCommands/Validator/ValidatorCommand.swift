@@ -254,7 +254,7 @@ struct ValidatorLine {
                     "capped",
                     "voting power is limited to \(chain.text(cap)): "
                         + (cap == validator.weight
-                            ? "20 times the self-bond" : "the maximum share for one validator")))
+                            ? "what the self-bond allows" : "the maximum share for one validator")))
         }
         if let counted = validator.counted, counted < validator.weight {
             lines.append(

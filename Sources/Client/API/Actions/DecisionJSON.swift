@@ -63,7 +63,8 @@ extension ActionSentences {
                 + ". It cannot be recalled, and all of it can be staked and vote."
         case .describe(let name, let statement, let link):
             profile("the community's profile", name, statement, link)
-        case .amendCharter: "Amend the charter as the proposal's text says. Nothing is executed."
+        case .amendCharter:
+            "Amend the charter as the text says, by the constitution track's rules. Nothing executes."
         case .appointCommittee(let name, let members, let threshold, let term):
             "Appoint the committee “\(line(name))” \(tenure(term)), replacing any sitting members "
                 + "with \(roster(members, threshold))"

@@ -74,7 +74,7 @@ extension GovernanceKinds {
     /// From protocol version 7.
     static let charter: [KindJSON] = [
         KindJSON(
-            "charter", "amendCharter", "Amend the community's charter; nothing is executed.",
+            "charter", "amendCharter", "Amend the community's charter: `gov propose text --charter`.",
             .protocol, .constitution, "always", [])
     ]
 

@@ -104,7 +104,8 @@ extension Revision {
             ]
         case .six:
             [
-                "Adds gov.committeeDelay, for which an elected committee's approved motions wait.",
+                "Adds gov.committeeDelay, for which an elected committee's approved motions wait. "
+ + "It starts at 0.",
                 "Lets 3% of the voting power hold waiting motions, and a small vote suspend a "
                     + "committee for 60 days.",
                 "Lets 3% demand a yes/no vote on an election's winners. An election in mid-term, "
@@ -122,7 +123,8 @@ extension Revision {
                 "Lets a constitution spend wait for earlier outflow, and a poll amend the charter "
                     + "on that track.",
                 "Makes elected committees' motions wait at least a day, and raises a shorter "
-                    + "gov.committeeDelay to three days. Approved motions then need another approval.",
+                    + "gov.committeeDelay to three days. Motions that were approved without a wait "
+ + "need another approval.",
                 "Expires a motion that is not executed within gov.executionWindow after its wait.",
                 "Allows one suspension a day for each committee, and opens emergency votes first.",
                 "Counts a Veto as No in votes that only seat, suspend or recall.",

@@ -32,8 +32,8 @@ struct SentTransactions: Sendable {
 
     private var entries: [Position: [Entry]] = [:]
     private var positions: [Transaction.Purpose: Set<Position>] = [:]
-    /// Their senders may correct these, so nothing follows one unless another holds its sequence.
-    private var refused: [Position: SignedTransaction] = [:]
+    /// Their senders may correct these, so another transaction can only replace them.
+    private var refused: [SignedTransaction] = []
     /// Each lane's newest proven use, which may be later than a concurrent task's account proof.
     private var lastUses: [LaneID: (height: Height, sequence: UInt64)] = [:]
 
@@ -74,11 +74,11 @@ struct SentTransactions: Sendable {
         // Repeating a defence is harmless, and its outcome may be impossible to prove.
         guard !draft.defendsAccount else { return transaction }
 
-        if let (_, earlier) = refused.first(where: {
-            $0.key.lane.sender == draft.sender
-                && ($0.key.lane != position.lane || $0.key.sequence < position.sequence)
-                && !account.isPastExpiry(of: $0.value.transaction)
-                && !entries[$0.key, default: []].contains(where: \.holdsSequence)
+        if let earlier = refused.first(where: {
+            transaction.mustAwait(refused: $0.transaction) && !$0.transaction.defendsAccount
+                && !account.rulesOut($0.transaction)
+                // After its expiry, no account proof shows the outcome in another lane.
+                && ($0.transaction.lane == 0 || !account.isPastExpiry(of: $0.transaction))
         }) {
             throw .unsettled(earlier)
         }
@@ -99,7 +99,7 @@ struct SentTransactions: Sendable {
     /// Call this before the signature leaves the client.
     mutating func record(_ signed: SignedTransaction) {
         let position = Position(signed.transaction)
-        if refused[position]?.id == signed.id { refused[position] = nil }
+        refused.removeAll { $0.id == signed.id }
         entries[position, default: []].removeAll { $0.signed.id == signed.id }
         entries[position, default: []].append(Entry(signed: signed, holdsSequence: true))
         positions[signed.transaction.purpose, default: []].insert(position)
@@ -111,7 +111,7 @@ struct SentTransactions: Sendable {
         guard let index = entries[position]?.firstIndex(where: { $0.signed.id == signed.id })
         else { return }
         entries[position]?[index].holdsSequence = false
-        if isRefused, refused[position] == nil { refused[position] = signed }
+        if isRefused { refused = refused.filter { $0.id != signed.id } + [signed] }
     }
 
     /// Forgets a transaction whose proven outcome the caller is about to receive.
@@ -129,7 +129,9 @@ struct SentTransactions: Sendable {
             return !other.isCopy(of: transaction) && receipt?.rulesOut(other) != true
         }
         entries[position] = kept.isEmpty ? nil : kept
-        if refused[position] != nil { refused[position] = kept.first?.signed }
+        refused.removeAll { signed in
+            Position(signed.transaction) == position && !kept.contains { $0.signed.id == signed.id }
+        }
         let keptPurposes = kept.map(\.signed.transaction.purpose)
         for purpose in before.map(\.signed.transaction.purpose) {
             if !keptPurposes.contains(purpose) { positions[purpose]?.remove(position) }

@@ -22,8 +22,12 @@ enum CommitteeRoles {
             {
                 throw .committee(.frozen(beneficiary))
             }
-            // An admin can migrate a contract and take its funds.
-            let address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary
+            // An admin can migrate a contract and take its funds. A payee that has become a contract
+            // since the submission must not affect the committee that it names as its admin.
+            var address = beneficiary
+            if decision.isOnContract || context.rechecksRecipients {
+                address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary
+            }
             guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
             else { continue }
             let vote = state.read(.proposal(context.proposal), as: Proposal.self)?.vote

@@ -30,11 +30,15 @@ enum Suspensions {
             case .committee(let decision) = content.decisions.first
         else { return }
         let address = decision.committee
-        try Motions.checkOpeningDelayIsOver(for: address, at: block, rules, in: state)
+        let oversight = Oversight.record(of: address, in: state)
+        // A longer warm-up can bring the delay back while motions wait.
+        if oversight.waits.isEmpty {
+            try Motions.checkOpeningDelayIsOver(for: address, at: block, rules, in: state)
+        }
         // Such a vote would count as older than the seating: it would hold nothing, but use the day.
         let seating: Committee.Seating? = state.read(.committees(.elected(address)))
         guard seating?.height != block.height else { throw .committee(.seatedSince(address)) }
-        if let last = Oversight.record(of: address, in: state).recentSuspension(at: block.now) {
+        if let last = oversight.recentSuspension(at: block.now) {
             throw .committee(.suspensionTooSoon(last: last.proposal, until: last.until))
         }
     }

@@ -94,6 +94,8 @@ extension DecisionRules {
 }
 
 extension Decision {
+    var isOnContract: Bool { if case .contract = self { true } else { false } }
+
     var rules: any DecisionRules {
         switch self {
         case .setParameter(let change): change

@@ -69,8 +69,7 @@ enum Decisions {
 
     /// A call is the way to pay a contract.
     private static func recipients(of decision: Decision) -> [Address] {
-        if case .contract = decision { return [] }
-        return CommitteeRoles.beneficiaries(of: decision)
+        decision.isOnContract ? [] : CommitteeRoles.beneficiaries(of: decision)
     }
 
     /// Refuses decisions of which one undoes the other, or says the same again.

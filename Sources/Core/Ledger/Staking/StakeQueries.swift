@@ -91,7 +91,7 @@ extension UptimeView: CanonicalCodable {
 public struct ValidatorView: Hashable, Sendable {
     public let record: ValidatorRecord
     public let stake: ValidatorStake
-    /// The stake that elections can count: all of it, or 20 times the operator's own.
+    /// The stake that elections can count: all of it, or a multiple of the operator's own.
     public let weight: UInt64
     /// How much of the weight has come to count (`CountedStake`).
     public let counted: UInt64

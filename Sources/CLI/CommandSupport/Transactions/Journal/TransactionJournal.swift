@@ -24,8 +24,8 @@ package struct TransactionJournal {
         case sent = ""
         /// Its command succeeded without waiting, or it was replaced, so no retry can pay twice.
         case accepted = ".accepted"
-        /// The node said no, but has the signature. Its sender may now correct it, so nothing may
-        /// follow it unless another transaction holds its sequence.
+        /// The node said no, but has the signature. Its sender may now correct it, so another
+        /// transaction can only replace it.
         case refused = ".refused"
     }
 
@@ -57,7 +57,14 @@ package struct TransactionJournal {
     /// Undoes `accept` before a wait, whose timeout would again invite a retry.
     package func reopen(_ hash: Digest) { move(hash, from: .accepted, to: .sent) }
 
-    func markRefused(_ hash: Digest) { move(hash, from: .sent, to: .refused) }
+    /// Does nothing after a timeout or an outage, which claim no refusal.
+    package func markRefused(_ hash: Digest, by error: CommandError) {
+        // `tx.unconfirmed` is a node's unproven claim that the transaction has ended.
+        guard error.exit != .timedOut && !error.isOutage || error.code == "tx.unconfirmed" else {
+            return
+        }
+        move(hash, from: .sent, to: .refused)
+    }
 
     /// Settles what a finalized transaction has replaced, because a node may prune the proof. The
     /// entries stay for `tx status`.

@@ -1,4 +1,5 @@
 import API
+import AlthingClient
 import Chain
 import Cryptography
 import Terminal
@@ -11,16 +12,13 @@ extension TransactionPlanner {
     func refuseRepeat(_ new: Transaction) async throws {
         // A replacement takes the earlier one's sequence, so at most one of them executes.
         guard cancelled == nil, !isUrgent, !new.isDefensive else { return }
-        let entries = try journal.entries(of: new.sender, on: chain)
-        let held = entries.filter { $0.state != .refused }.map(\.transaction)
-        for entry in entries {
+        for entry in try journal.entries(of: new.sender, on: chain) {
             let old = entry.transaction
             if JournalRule.isRepeat(new, of: old) {
                 try await settle(entry, isIdentical: true)
-            } else if entry.state == .refused, old.lane != new.lane || old.sequence < new.sequence,
-                !held.contains(where: { ($0.lane, $0.sequence) == (old.lane, old.sequence) }),
-                try await client.reachedHeight() < old.validUntil
-            {
+            } else if entry.state == .refused, !old.isDefensive, new.mustAwait(refused: old) {
+                // Soon after its expiry, no node can prove the outcome in another lane.
+                if old.lane != 0, try await client.reachedHeight() >= old.validUntil { continue }
                 try await settle(entry, isIdentical: false)
             }
         }

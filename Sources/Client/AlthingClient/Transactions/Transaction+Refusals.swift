@@ -1,0 +1,17 @@
+import Chain
+
+extension Transaction {
+    /// Whether this must wait until a transaction that a node refused is settled. It may be the
+    /// correction, and the node could execute both.
+    ///
+    /// Only in lane 0 does a shared sequence exclude one of them, because other lanes restart.
+    package func mustAwait(refused other: Transaction) -> Bool {
+        sender == other.sender && (lane, other.lane, sequence) != (0, 0, other.sequence)
+            && ![self, other].contains { $0.isRepeatable }
+    }
+
+    /// Whether a duplicate costs no more than its fee.
+    private var isRepeatable: Bool {
+        actions.allSatisfy { $0.actionType.definition.traits.contains(.isRepeatable) }
+    }
+}
