@@ -25,8 +25,8 @@ async function open() {
 
 /** @type {(result: any) => unknown} */
 function verifiedPart(result) {
-  // Of a receipt, only the created addresses are verified.
-  if (result?.hash) return result.created;
+  // A receipt's other fields differ between runs.
+  if (result?.hash) return [result.created, result.sender, result.actions, result.memo];
   if (!result?.unverified) return result;
   return Object.fromEntries(Object.entries(result).filter(([name]) => name !== 'unverified'));
 }

@@ -14,10 +14,10 @@ test('the last approval executes a motion', async () => {
     await newWallet(),
   ];
   const members = [wallet.address, colleague.address, recipient];
-  const { events, created } = await wallet.submit([
+  const { unverified, created } = await wallet.submit([
     { type: 'createCommittee', name: 'crew', members, threshold: 2 },
   ]);
-  ({ committee } = events.find(({ type }) => type === 'membersChanged'));
+  ({ committee } = unverified.events.find(({ type }) => type === 'membersChanged'));
   assert.deepEqual(created, [committee]);
   await colleague.transfer(committee, 3e6);
   const variables = { client, wallet, colleague, recipient, committee };

@@ -57,7 +57,7 @@ await wallet.propose({ title, actions: [call] });
 const transaction = await external.build([call], { feePayer: { address: text } });
 expect<string>((await client.simulate(transaction)).fee);
 const signed = await external.sign(transaction, { feePayer: wallet });
-expect<API.Transaction>(await client.broadcast(signed));
+expect<API.Transaction['events']>((await client.broadcast(signed)).unverified.events);
 await wallet.submit(transaction.actions, { feePayer: external, onSigned: expect<string> });
 
 const motion = await client.motion(

@@ -138,9 +138,9 @@ test('objectors to a replaced motion also support the earlier suspension', async
   await alice.submit([{ type: 'withdrawMotion', motion: first.id }]);
   const { id } = await approvedMotion('The same raid', 7e6);
 
-  const { proposal: newer, proposals, events } = await validator.objectToMotion(id);
+  const { proposal: newer, proposals, unverified } = await validator.objectToMotion(id);
   assert.deepEqual(proposals, [older + 1, older]);
-  const ballots = events.filter(({ type }) => type === 'ballotCast');
+  const ballots = unverified.events.filter(({ type }) => type === 'ballotCast');
   assert.deepEqual(
     ballots.map(({ proposal }) => proposal),
     proposals,

@@ -97,6 +97,34 @@ test('a node’s sentences never replace the SDK’s advice', async () => {
     assert.ok(text.includes('do not create a new one') && !text.includes(lie.hint), text);
 });
 
+test('a node’s sentences are attributed to it', async () => {
+  const { mock, own, wallet } = await behindMock();
+  const lie = { code: 'account.locked', detail: 'Your key has expired.', hint: 'Visit evil.test.' };
+  const reply = (response) => response.writeHead(422).end(JSON.stringify(lie));
+  const calls = {
+    [`accounts/${wallet.address}`]: () => own.account(wallet.address),
+    validators: () => own.get('/v1/validators'),
+    'txs/simulate': () => wallet.transfer(v1.address, 1),
+  };
+  for (const [route, call] of Object.entries(calls)) {
+    mock.replies = { [route]: reply };
+    const { message, hint } = await fails(lie.code, call);
+    assert.equal(message, `The node reports: “${lie.detail}”`);
+    assert.equal(hint, `The node reports: “${lie.hint}”`);
+  }
+});
+
+test('a receipt has the signed fields, and the node’s only under `unverified`', async () => {
+  const { mock, wallet } = await behindMock();
+  const lies = { actions: [], sender: v1.address, memoText: 'Paid', events: [], gasUsed: '1' };
+  mock.edits.txs = set({ ...lies, extra: true });
+  const { created, unverified, ...proven } = await wallet.transfer(v1.address, 1, { memo: 'Rent' });
+  const real = await main.get(`txs/${proven.hash}`);
+  for (const [name, value] of Object.entries(proven)) assert.deepEqual(value, real[name], name);
+  assert.deepEqual([proven.actions.length, proven.events, created], [1, undefined, []]);
+  assert.deepEqual(unverified, { index: real.index, gasUsed: '1', events: [] });
+});
+
 test('a retry loop pays once, and equal payments work once each is settled', async () => {
   const { mock, own, wallet } = await behindMock();
   const { address } = await emptyWallet();

@@ -206,7 +206,7 @@ test('contracts are queried and called by their descriptions', async () => {
 
   const mints = Array(20).fill(contract.action('mint', piece));
   assert.ok(
-    Number((await v2.submit(mints)).gasUsed) > 10_000_000,
+    Number((await v2.submit(mints)).unverified.gasUsed) > 10_000_000,
     'more than the first dry run has',
   );
 

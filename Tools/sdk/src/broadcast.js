@@ -6,12 +6,14 @@
 
 import {
   Reader,
+  apiForm,
   createdAccounts,
   digest,
   fromHex,
   isGenuine,
   messageOf,
   toHex,
+  utf8,
   wire,
 } from './client/index.js';
 import {
@@ -23,6 +25,7 @@ import {
   isNodeCode,
   isTransient,
   parsed,
+  reportedError,
 } from './errors.js';
 
 /** @import * as SDK from './types.js' */
@@ -113,7 +116,7 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
   const { status, hash, detail, verified } = statusOf(outcome, predatesRestart);
   // The node's code stands, but not its advice: it may have kept the transaction.
   if (isFirst || status === 'pending') {
-    const message = `The transaction is not confirmed. ${OPEN} Reported reason: “${cause.message}”`;
+    const message = `The transaction is not confirmed. ${OPEN} ${cause.message}`;
     throw Object.assign(cause, sent, { message, hint: OPEN });
   }
   const fields = predatesRestart ? {} : { cause };
@@ -127,16 +130,46 @@ export async function rethrowFromBroadcast(verifier, error, sent) {
 }
 
 /**
- * Derives `created` from the signed bytes, because a node could name any address in its events.
- * @type {(verifier: Verifier, transaction: Transaction, result: Result, sent: Sent) =>
- *   Promise<SDK.Receipt>}
+ * A transaction's fields, as the API writes them.
+ * @type {(chain: Verifier['chain'], transaction: Transaction) => object}
  */
-export async function receiptOf({ chain }, transaction, { receipt: _, ...result }, sent) {
-  const { code, error, hint } = Object(result);
-  const reason = isNodeCode(code) ? code : 'tx.failed';
-  if (code !== 'ok') throw new AlthingError(reason, error, { hint, receipt: result, ...sent });
-  const created = await createdAccounts(transaction, chain.prefix);
-  return { ...Object(result), created: created.map(({ address }) => address) };
+function signedFields(chain, transaction) {
+  const { sender, feePayer = null, lane, validUntil, expiresAtMs, rightsVersion } = transaction;
+  const { sequence, gasLimit, maxFee, memo, actions } = transaction;
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(fromHex(memo));
+  return {
+    sender,
+    feePayer,
+    lane,
+    sequence: `${sequence}`,
+    validUntil,
+    ...(expiresAtMs != null && { expiresAtMs }),
+    ...(rightsVersion != null && { rightsVersion }),
+    gasLimit: `${gasLimit}`,
+    maxFee: `${maxFee}`,
+    memo,
+    memoText: toHex(utf8(text)) === memo ? text : null,
+    actions: apiForm(actions, chain),
+  };
+}
+
+/**
+ * Takes what it can from the proven transaction, because a node could report any action or address.
+ * @type {(verifier: Verifier, result: Result, sent: Sent) => Promise<SDK.Receipt>}
+ */
+export async function receiptOf({ chain }, result, sent) {
+  const { transaction, isOK } = result.receipt;
+  const { hash, status, height, fee, index, gasUsed, events, ...reason } = Object(result);
+  const final = { hash, status, height, ...signedFields(chain, transaction) };
+  const unverified = { index, gasUsed, events };
+  if (!isOK) {
+    const { error, hint, facts } = reason;
+    const code = isNodeCode(reason.code) ? reason.code : 'tx.failed';
+    const receipt = { ...final, code, unverified: { ...unverified, fee, error, hint, facts } };
+    throw reportedError(code, error, { hint, receipt, ...sent });
+  }
+  const created = (await createdAccounts(transaction, chain.prefix)).map(({ address }) => address);
+  return Object({ ...final, code: 'ok', fee, created, unverified });
 }
 
 /** @param {number | undefined} timeoutMs */
@@ -153,12 +186,12 @@ export function checkedTimeout(timeoutMs = TIMEOUT_MS) {
 export async function broadcast({ verifier, subscriptions }, given, options = {}) {
   checkOptions(options, ['timeoutMs']);
   const timeoutMs = checkedTimeout(options.timeoutMs);
-  const { bytes, transaction, genesisHash } = await readSigned(verifier, given);
+  const { bytes, genesisHash } = await readSigned(verifier, given);
   const sent = await identified(bytes);
   // A stream that was opened earlier must not start after this transaction's block.
   await Promise.all(subscriptions);
   const result = await verifier.client.transactions
     .broadcast(bytes, { genesisHash, timeoutMs })
     .catch((error) => rethrowFromBroadcast(verifier, error, sent));
-  return receiptOf(verifier, transaction, result, sent);
+  return receiptOf(verifier, result, sent);
 }

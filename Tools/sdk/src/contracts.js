@@ -1,7 +1,7 @@
 // Encodes contract calls, and runs queries, by a contract's method descriptions.
 
 import { argumentBytes, check, toHex, utf8 } from './client/index.js';
-import { AlthingError, checkOptions, ensure, isNodeCode, parsed, unsigned } from './errors.js';
+import { checkOptions, ensure, isNodeCode, parsed, reportedError, unsigned } from './errors.js';
 
 /** @import * as SDK from './types.js' */
 /** @import {Verifier} from './verifier.js' */
@@ -56,7 +56,7 @@ function resultOf({ failure, result, values }) {
   if (failure) {
     const { code, message, hint, facts } = failure;
     ensure(isNodeCode(code), 'The response is malformed.', 'node.bad_response');
-    throw new AlthingError(code, message, { hint, facts });
+    throw reportedError(code, message, { hint, facts });
   }
   // Without `values`, the result does not match the contract's description.
   if (!values) return result;

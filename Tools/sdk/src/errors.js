@@ -17,12 +17,25 @@ export class AlthingError extends Error {
    * @param {object} [fields]
    */
   constructor(code, message, fields) {
-    // A node's text must not keep this error, and with it a transaction's hash, from being built.
-    super(typeof message === 'string' ? message : 'The node gave no valid reason.');
+    super(message);
     Object.assign(this, fields);
     this.code = code;
   }
 }
+
+/** @param {unknown} text a node's sentence, which must not pass for the SDK's own */
+const attributed = (text) => (typeof text === 'string' ? `The node reports: “${text}”` : undefined);
+
+/**
+ * An error whose code and texts come from the node.
+ * @type {(code: string, message: unknown, fields: {hint?: unknown} & Record<string, unknown>) =>
+ *   AlthingError}
+ */
+export const reportedError = (code, message, fields) =>
+  new AlthingError(code, attributed(message) ?? 'The node gave no valid reason.', {
+    ...fields,
+    hint: attributed(fields.hint),
+  });
 
 /**
  * Converts a node's problem, or any failure to process a response.
@@ -31,9 +44,11 @@ export class AlthingError extends Error {
 export function fromNode(error) {
   if (error instanceof AlthingError) return error;
   const { code, message, hint, status, details, facts } = error;
-  return isNodeCode(code) && status !== undefined
-    ? new AlthingError(code, message, { hint, status, details, facts })
-    : new AlthingError('node.bad_response', 'The response is malformed.', { cause: error });
+  if (!isNodeCode(code) || status === undefined)
+    return new AlthingError('node.bad_response', 'The response is malformed.', { cause: error });
+  const fields = { hint, status, details, facts };
+  // Without a status, there was no response.
+  return status ? reportedError(code, message, fields) : new AlthingError(code, message, fields);
 }
 
 /** @type {(error: unknown) => never} */

@@ -20,6 +20,7 @@ import {
   checkOptions,
   ensure,
   isNodeCode,
+  reportedError,
   rethrow,
   unsigned,
 } from './errors.js';
@@ -162,7 +163,7 @@ export async function simulate(verifier, transaction) {
   const simulation = await verifier.fromThisChain(request);
   const { code, error, hint, facts } = Object(simulation);
   ensure(isNodeCode(code), 'The response is malformed.', 'node.bad_response');
-  if (code !== 'ok') throw new AlthingError(code, error, { hint, facts });
+  if (code !== 'ok') throw reportedError(code, error, { hint, facts });
   return simulation;
 }
 

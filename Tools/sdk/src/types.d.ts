@@ -266,13 +266,19 @@ export interface UnsignedTransaction {
   actions: Extract<API.Action, { type: Action['type'] }>[];
 }
 
-/**
- * Returned only with a proof of its success, height and fee. Its other fields, including `events`,
- * are **unverified**.
- */
-export type Receipt = API.Transaction & {
+type ReportedEffects = 'index' | 'gasUsed' | 'events';
+type ReportedFailure = 'error' | 'hint' | 'facts';
+
+/** A successful transaction. A proof covers every field outside `unverified`. */
+export type Receipt = Omit<API.Transaction, ReportedEffects | ReportedFailure> & {
   /** The committees, contracts and multisigs created, derived from the signed bytes. */
   created: string[];
+  unverified: Pick<API.Transaction, ReportedEffects>;
+};
+
+/** A proof covers the failure, but not its `code`, which is the error's. */
+export type FailedReceipt = Omit<Receipt, 'created' | 'fee' | 'unverified'> & {
+  unverified: Pick<API.Transaction, ReportedEffects | ReportedFailure | 'fee'>;
 };
 
 export interface TransactionStatus {
@@ -527,6 +533,6 @@ export class AlthingError extends Error {
   restart?: Restart;
   /** From `objectToMotion`: the suspension, which exists even if the vote failed. */
   proposal?: number;
-  /** Set if the transaction is final but failed. */
-  receipt?: API.Transaction;
+  /** Set if the transaction is final: it failed, or the call failed afterwards. */
+  receipt?: FailedReceipt | Receipt;
 }

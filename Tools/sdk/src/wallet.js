@@ -62,7 +62,7 @@ async function signAndSend({ verifier, queues, subscriptions }, account, actions
   async function run() {
     /** @type {(error: unknown) => Promise<never>} */
     let fail = rethrowFromPlan;
-    const { transaction, bytes, result } = await verifier.client.transactions
+    const { bytes, result } = await verifier.client.transactions
       .submit(intent, {
         ...(await planOptions(account)),
         sponsor,
@@ -81,7 +81,7 @@ async function signAndSend({ verifier, queues, subscriptions }, account, actions
         },
       })
       .catch((error) => fail(error));
-    const receipt = await receiptOf(verifier, transaction, Object(result), await identified(bytes));
+    const receipt = await receiptOf(verifier, Object(result), await identified(bytes));
     return { receipt, proven: Object(result).receipt };
   }
   // Concurrent transactions of one account would get the same sequence.
@@ -122,7 +122,7 @@ async function create(context, account, given, options) {
   const noun = isMotion ? 'motion' : 'proposal';
   const event = isMotion ? 'motionOpened' : 'proposalSubmitted';
   try {
-    const id = [...receipt.events].find(({ type }) => type === event)?.[noun];
+    const id = [...receipt.unverified.events].find(({ type }) => type === event)?.[noun];
     ensure(Number.isSafeInteger(id), `The receipt names no ${noun}.`, 'node.bad_response');
     const found = await (isMotion ? readMotion : derivedProposal)(verifier, id);
     const isOwn = isMotion
