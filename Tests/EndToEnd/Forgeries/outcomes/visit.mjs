@@ -8,7 +8,7 @@ import { deserialize, serialize } from 'node:v8';
 const AMOUNT = '1000000';
 const request = JSON.parse(readFileSync(0, 'utf8'));
 const { fetch } = globalThis;
-const { mainText, module, storage } = await import('../../Page/support/app.mjs');
+const { control, mainText, module, storage } = await import('../../Page/support/app.mjs');
 const { disk } = await import('../../Page/support/indexeddb.mjs');
 Object.assign(globalThis, {
   fetch,
@@ -25,14 +25,6 @@ if (existsSync(request.siteData)) {
 (await module('model/node')).client.node.url = request.node;
 const session = await module('model/session');
 await session.begin();
-
-/** @returns {Function | undefined} the handler of the form or button that has this label */
-function control(template, label) {
-  const parts = Array.isArray(template) ? template : (template?.values ?? []);
-  const inner = parts.map((each) => control(each, label)).find(Boolean);
-  if (inner || !template?.strings || !mainText(template).includes(label)) return inner;
-  return parts.find((_, at) => /@(submit|click)="$/.test(template.strings[at]));
-}
 
 const screens = {
   async payment() {

@@ -1,10 +1,11 @@
-"""Every payment is made exactly once, despite crashes, a full disk and a bad network.
+"""Every payment is made exactly once, despite crashes, a full disk, a bad network and false errors.
 
 $SEED changes the random crashes and losses. $SCREENSHOTS may name a directory for pictures.
 """
 
 import csv
 import itertools
+import json
 import os
 import random
 import subprocess
@@ -13,6 +14,7 @@ import time
 from collections import Counter
 from contextlib import contextmanager
 
+from harness import api
 from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
@@ -25,6 +27,7 @@ SEED = int(os.environ.get("SEED", "4"))
 ROWS = 200 if IS_LONG else 130  # A transaction pays 64.
 PAID = "This list is paid in full"
 UNSAVED = "Cannot save in this browser"
+REFUSAL = "The amount is too high."
 ADDRESSES = """
 const { addressText } = await import(process.argv[1]);
 for (let n = 1; n <= process.argv[2]; n += 1)
@@ -58,6 +61,16 @@ class Tripwire(Server):
         super().__init__(self.relay)
         self.node, self.mutex, self.trap = node, threading.Lock(), None
         self.tripped, self.released = threading.Event(), threading.Event()
+        self.kept = None
+
+    @contextmanager
+    def refusing(self):
+        """Refuses submissions, and yields the list of their bytes."""
+        self.kept = []
+        try:
+            yield self.kept
+        finally:
+            self.kept = None
 
     @contextmanager
     def armed(self, prefix, count, is_delivered):
@@ -71,6 +84,10 @@ class Tripwire(Server):
             self.released.set()
 
     def relay(self, request):
+        if self.kept is not None and request.path.startswith("/v1/txs?"):
+            self.kept.append(request.body)
+            request.reply(422, json.dumps({"code": "tx.invalid", "detail": REFUSAL}).encode())
+            return
         with self.mutex:
             trap, tripped, released = self.trap, self.tripped, self.released
             if is_watched := trap and request.path.startswith(trap[0]):
@@ -226,6 +243,35 @@ class Treasurer:
         self.click("Make another payment")
         self.finish("Transfer complete")
         equal(self.paid(4), {self.payees[0]: 2})
+
+    def correct_a_refused_payment(self):
+        payee = self.payees[0]
+
+        def review(amount, text="Sign and send"):
+            self.browser.open(f"{self.page}/#/do/send?to={payee}&amount={amount}", text)
+
+        def refuse(amount):
+            review(amount)
+            with self.wire.refusing() as kept:
+                self.click("Sign and send")
+                self.browser.wait(REFUSAL)
+            return kept[0]
+
+        refuse(21)
+        review(22)
+        self.finish("Transfer complete")
+
+        api.post(self.net.node, "txs?wait=final", refuse(23))
+        self.crash()
+        review(24, "was executed, although the node refused it")
+        self.see("refusal-review", "The new transaction is not signed")
+        assert "Sign and send" not in self.browser.text()
+        self.browser.press("See the earlier transaction")
+        self.see("refusal-outcome", "Succeeded")
+        self.browser.wait("23 ALT")
+        self.click("Continue")
+        self.finish("Transfer complete")
+        equal([self.paid(amount)[payee] for amount in range(21, 25)], [0, 1, 1, 1])
 
     def correct_a_list_of_release_03(self):
         self.choose_payroll(5, "May")
@@ -386,7 +432,12 @@ def tell():
             user.pay_from_two_tabs,
             user.crash_during_invitations,
         )
-        chapters = user.crash_during_payroll, *long, user.fill_the_disk
+        chapters = (
+            user.crash_during_payroll,
+            user.correct_a_refused_payment,
+            *long,
+            user.fill_the_disk,
+        )
         try:
             play((*chapters, user.lose_requests_and_responses), long=long)
         finally:

@@ -103,3 +103,11 @@ export function mainText(template) {
   while (innermost.test(source)) source = source.replace(innermost, '');
   return withoutTags(source);
 }
+
+/** @returns {Function | undefined} the handler of the form or button that has this label */
+export function control(template, label) {
+  const parts = Array.isArray(template) ? template : (template?.values ?? []);
+  const inner = parts.map((each) => control(each, label)).find(Boolean);
+  if (inner || !template?.strings || !mainText(template).includes(label)) return inner;
+  return parts.find((_, at) => /@(submit|click)="$/.test(template.strings[at]));
+}

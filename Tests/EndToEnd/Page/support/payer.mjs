@@ -5,6 +5,7 @@ import { accountProof } from './prover.mjs';
 
 const { addressText } = await module('client/address');
 const { invitationKey } = await module('model/accounts/invitations');
+const { client } = await module('model/node');
 const { chain, keyring } = await module('model/session');
 
 export const address = (byte) => addressText(new Uint8Array(32).fill(byte), 'alth');
@@ -21,6 +22,11 @@ export const account = {
 export async function useSequence(sequence = account.pendingSequence + 1) {
   const proof = await accountProof(sender, { sequence });
   Object.assign(account, { pendingSequence: sequence, proof });
+}
+/** Continues after every refused transaction, as a user can choose to. */
+export async function dismissRefusals() {
+  for (const { transaction } of await client.transactions.refusals())
+    await client.transactions.settle(transaction);
 }
 Object.assign(responses, {
   status: { height: 1, timeMs: 0 },

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
 import { clearSiteData, mainText, markup, module, responses } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
-import { account, address, sender, useSequence } from '../support/payer.mjs';
+import { account, address, dismissRefusals, sender, useSequence } from '../support/payer.mjs';
 import { signed } from '../support/signing.mjs';
 import { accountProof, execute, finalize, trustChain } from '../support/prover.mjs';
 
@@ -197,6 +197,8 @@ for (const [name, response] of [
     responses.txs = response;
     responses['txs/status'] = { status: 'unknown', unused: true };
     await resendAttempt(await record()).catch(() => {});
+    await assert.rejects(record(), { code: 'client.unsettled' });
+    await dismissRefusals();
     await assert.rejects(record(), { code: 'page.repeated' });
   });
 }

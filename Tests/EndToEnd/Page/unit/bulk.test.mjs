@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { clearSiteData, mainText, module, responses, storage } from '../support/app.mjs';
 import { disk } from '../support/indexeddb.mjs';
-import { account, address, sender, useSequence } from '../support/payer.mjs';
+import { account, address, dismissRefusals, sender, useSequence } from '../support/payer.mjs';
 import { execute, finalize, trustChain } from '../support/prover.mjs';
 
 const { rowsOf, savedRun, savedRuns } = await module('model/bulk/journal');
@@ -169,6 +169,7 @@ test('a corrected list replaces its unsigned version', async () => {
 
 test('nothing is sent unless it can be recorded', async () => {
   const { id, sent } = await interrupted();
+  await dismissRefusals();
   const reviewed = await planBatch(savedRun(id), savedRun(id).batches[1]);
   disk.writesLeft = 0;
   await assert.rejects(sendBatch(id, 1, reviewed), { code: 'page.storage' });
@@ -230,8 +231,19 @@ test('rows whose transaction is abandoned may be corrected', async () => {
   await assert.rejects(runStatus(id), { code: 'page.no_list' });
 });
 
+test('a list with another note does not follow a refused batch', async () => {
+  await interrupted();
+  await succeed();
+  const id = await open(corrected, 'Corrected');
+  await assert.rejects(pay(id, 0), { code: 'client.unsettled' });
+  const screen = await module('screens/bulk');
+  const text = mainText(screen.view({ data: await screen.load({ id }), state: {} }));
+  assert.match(text, /was executed, although the node refused it.*See the earlier transaction/);
+});
+
 test('another asset for the same recipient is another payment', async () => {
   await interrupted();
+  await dismissRefusals();
   responses['txs/status'] = { status: 'pending' };
   await pay(await open([{ label: '', action: { ...rows[0].action, asset: 1 } }]), 0);
 });
@@ -239,6 +251,7 @@ test('another asset for the same recipient is another payment', async () => {
 test('a list of the remaining rows takes them from the earlier list', async () => {
   const { id } = await interrupted();
   responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await dismissRefusals();
   const stale = await planBatch(savedRun(id), savedRun(id).batches[1]);
   await pay(await open(corrected.slice(66)), 0);
   await assert.rejects(sendBatch(id, 1, stale), { code: 'page.changed' });
@@ -251,6 +264,7 @@ test('a list of the remaining rows takes them from the earlier list', async () =
 test('resuming the earlier list withdraws an unsigned list of its remaining rows', async () => {
   const { id } = await interrupted();
   responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await dismissRefusals();
   const rest = await open(corrected.slice(64));
   await pay(id, 1);
   await assert.rejects(sendBatch(rest, 0), { code: 'page.no_list' });

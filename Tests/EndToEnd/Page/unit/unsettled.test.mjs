@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test, { beforeEach } from 'node:test';
-import { module, responses } from '../support/app.mjs';
+import { clearSiteData, module, responses } from '../support/app.mjs';
 import { account, address, sender, useSequence } from '../support/payer.mjs';
 import { execute, finalize } from '../support/prover.mjs';
 
@@ -37,6 +37,7 @@ beforeEach(async (context) => {
   const real = setTimeout;
   context.mock.method(globalThis, 'setTimeout', (run) => real(run));
   client.unsettled.clear();
+  await clearSiteData();
   responses['txs/status'] = { status: 'pending' };
   await useSequence(5);
 });

@@ -25,7 +25,7 @@ export class Client {
   light = new LightClient(this);
   /**
    * See `unsettled.js`.
-   * @type {Map<string, {transaction: Transaction, bytes: Uint8Array, isRefused: boolean}>}
+   * @type {Map<string, {transaction: Transaction, bytes: Uint8Array}>}
    */
   unsettled = new Map();
   /** @type {Lazy<typeof import('./transactions/submit.js'), [Client]>} */

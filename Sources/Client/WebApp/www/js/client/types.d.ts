@@ -51,7 +51,7 @@ export interface ClientStorage {
   /** The root of trust and the genesis facts, as in `localStorage`. A crash may lose the latest write. */
   getItem(key: string): string | null;
   setItem(key: string, text: string): void;
-  /** Reserved lanes. An update must be atomic and durable. */
+  /** Reserved lanes and refused transactions. An update must be atomic and durable. */
   readRecord(key: string): unknown;
   updateRecord<T>(key: string, change: (value?: T) => T): Promise<void>;
 }
@@ -162,6 +162,8 @@ export interface PlanOptions {
   mayShare?: boolean;
   /** Whether it may repeat an unsettled transaction, because the caller has its own safeguard. */
   mayRepeat?: boolean;
+  /** Whether it may execute in addition to a transaction that a node has refused. */
+  mayFollowRefusal?: boolean;
   /** Refuses an account's proof from an earlier block. */
   heightMin?: number;
 }

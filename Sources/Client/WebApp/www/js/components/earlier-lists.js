@@ -2,7 +2,16 @@
 
 import { Problem } from '../client/index.js';
 import { html } from './dom.js';
-import { bdi, caution, folded, link, paragraph, small, withoutCommands } from './parts.js';
+import {
+  bdi,
+  caution,
+  folded,
+  link,
+  paragraph,
+  refusalTrouble,
+  small,
+  withoutCommands,
+} from './parts.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -45,7 +54,8 @@ const refundChoice = (keys) => html`<p class="row">
  * Like `trouble`, with the rows and runs that an overlap names.
  * @param {Fields} problem
  */
-export const listTrouble = ({ message, hint, code, rows, runs, keys }) =>
+export const listTrouble = ({ message, hint, code, hash, rows, runs, keys }) =>
+  refusalTrouble({ message, code, hash }) ||
   caution('bad', message, withoutCommands(hint), [
     rows && nameList(rows),
     runs && runLinks(runs),

@@ -95,7 +95,10 @@ export const submissionTrouble = (problem) =>
     ? caution(
         'bad',
         'The submission is not confirmed, but the transaction may still execute.',
-        [sure(null, 'The node’s reason'), `: “${localized(problem.message)}”`],
+        // This code need not count as a refusal, so its text must not invite a correction.
+        problem.code === 'tx.known'
+          ? 'The node reports that it already has this transaction.'
+          : [sure(null, 'The node’s reason'), `: “${localized(problem.message)}”`],
         small(problem.code),
       )
     : trouble(problem);

@@ -261,13 +261,19 @@ export const withoutCommands = (hint) => (hint ?? '')
   .replace(/( with|,? or( run| use)?) `\w+ [^`]+`/g, '')
   .split(/(?<=\.)\s+/).filter((sentence) => !/`[\w-]+ [^`]+`/.test(sentence)).join(' ');
 
+/** @param {Record<string, any>} problem stopped a transaction that would follow a refused one */
+export const refusalTrouble = ({ message, code, hash }) => code === 'client.unsettled'
+  && caution('care', message,
+    'The new transaction is not signed. Check the earlier one first, or you could pay twice.',
+    paragraph(link(`sent/${hash}`, 'See the earlier transaction', 'button'), 'row'));
+
 /**
  * What went wrong, whether anything happened, and what can be done; the code last.
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
-export const trouble = ({ message, hint, code }, consequence = '') =>
-  caution('bad', localized(message), localized(`${consequence} ${withoutCommands(hint)}`.trim()),
-    small(code));
+export const trouble = (problem, consequence = '') => refusalTrouble(problem)
+  || caution('bad', localized(problem.message),
+    localized(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;

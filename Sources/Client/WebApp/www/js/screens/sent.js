@@ -1,20 +1,52 @@
 // The outcome of a journaled transaction. It replaces the review in the browser's history, so that
-// Reload and Back never offer to sign again.
+// Reload and Back never offer to sign again. With a hash as its ID, it shows a refused transaction
+// that keeps its account from signing another.
 
-import { Problem, readJournalFile, wire } from '../client/index.js';
+import { Problem, fromHex, readJournalFile, wire } from '../client/index.js';
 import { client, pageProblem } from '../model/node.js';
 import { chain } from '../model/session.js';
+import { loadRecords } from '../model/storage.js';
 import { attemptStatus, resendAttempt } from '../model/transactions/attempts.js';
 import { allFields } from '../components/details.js';
-import { attemptNotice, receipt, resumeButton, submissionTrouble } from '../components/outcome.js';
-import { column, heading, link, paragraph, small, who } from '../components/parts.js';
+import { intents } from '../components/intents.js';
+import {
+  attemptNotice,
+  outcomeNotice,
+  receipt,
+  resumeButton,
+  submissionTrouble,
+} from '../components/outcome.js';
+import {
+  button,
+  caution,
+  column,
+  goTo,
+  heading,
+  link,
+  paragraph,
+  small,
+  terms,
+  userText,
+  who,
+} from '../components/parts.js';
 import { shown } from '../model/transactions/transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
 
+/** @param {string} hash */
+async function loadRefusal(hash) {
+  await loadRecords();
+  const refused = (await client.transactions.refusals()).find((each) => each.hash === hash);
+  if (!refused) return undefined;
+  const { transaction } = refused;
+  return { transaction, outcome: await client.transactions.outcomeOf({ transaction }) };
+}
+
 /** @param {Fields} page */
 export async function load({ id, data }) {
   if (data?.result) return data;
+  const refusal = await loadRefusal(id);
+  if (refusal) return { refusal };
   const earlier = await attemptStatus(id);
   if (!earlier) {
     throw pageProblem(
@@ -43,8 +75,45 @@ async function resend({ data, set, reload }) {
   set({ step: null });
 }
 
+/** @param {Fields} refusal */
+function refusalView({ transaction, outcome }) {
+  const { sender, actions, memo } = transaction;
+  async function proceed() {
+    await client.transactions.settle(transaction, outcome.state);
+    if (history.length > 1) history.back();
+    else goTo('wallet');
+  }
+  const isKnown = outcome.isVerified || outcome.hasLapsed;
+  return column(
+    heading('Earlier transaction', ['Signed by ', who(sender), ', and refused by the node.']),
+    isKnown
+      ? outcomeNotice(outcome)
+      : caution(
+          'care',
+          'No proof shows its outcome.',
+          `It may have been executed, or may still be. Wait here, or check the account’s history on
+          another node.`,
+        ),
+    terms([
+      ...intents(actions),
+      memo && ['Public note', userText(new TextDecoder().decode(fromHex(memo)))],
+    ]),
+    (!outcome.isVerified || outcome.receipt?.isOK) &&
+      paragraph('Continue only if you want the new transaction in addition to this one.'),
+    paragraph(
+      [
+        button(outcome.isVerified ? 'Continue' : 'Continue anyway', proceed),
+        link(`accounts/${sender}`, 'See the account’s history'),
+      ],
+      'row',
+    ),
+    allFields(wire.transaction, transaction),
+  );
+}
+
 /** @param {Fields} page */
 export function view(page) {
+  if (page.data.refusal) return refusalView(page.data.refusal);
   const { earlier, transaction, result } = page.data;
   const { problem, step } = page.state;
   /** @type {[string, string]} */

@@ -146,7 +146,11 @@ function acts(page) {
     <p class="row">${chosen ? main('Submit', () => submit(page, withSignatures(bytes, chosen)),
     simulation.code !== 'ok' || outcome?.state === 'queued')
       : own.length > 0 && main('Sign', async () => {
-    await withStorageLock(() => transactions.reserveLane(transaction, page.data.status));
+    await withStorageLock(async () => {
+      // The last signer sees a refusal, but another one may create the corrected file.
+      await transactions.refuseSuccessor(transaction);
+      await transactions.reserveLane(transaction, page.data.status);
+    });
     for (const key of own) {
       signatures.push(...(await transactions.sign(transaction, [signerOf(key)])).signatures);
     }

@@ -137,18 +137,20 @@ export async function broadcast(client, bytes, options = {}) {
   for (let count = 0, unproven = 0; ; count += 1) {
     try {
       const result = await attempt(client, { transaction, bytes, genesisHash }, isFirst && !count);
-      settle(client, transaction, result.receipt.isOK ? 'succeeded' : 'failed');
+      await settle(client, transaction, result.receipt.isOK ? 'succeeded' : 'failed');
       return result;
     } catch (error) {
       /** @type {Rejection} */
       const cause = Object(error);
-      if (cause.outcome?.isVerified) settle(client, transaction);
+      if (cause.outcome?.isVerified) await settle(client, transaction);
       const isPending =
         cause.outcome?.state === 'pending' && !cause.isFirst && timeoutMs < Infinity;
       const mayBeProven =
         cause.code === 'client.unproven' && ++unproven <= PROOF_RETRIES && Date.now() < deadline;
       if (cause instanceof Problem && !cause.isTransient && !isPending && !mayBeProven) {
-        if (cause.outcome?.state !== 'pending' || cause.isFirst) markRefused(client, transaction);
+        // Also on a later attempt: a node can let the first one time out.
+        const isHeld = cause.code === 'tx.known' && cause.outcome?.state === 'pending';
+        if (!isHeld) await markRefused(client, transaction);
         throw cause;
       }
       if (Date.now() >= deadline)

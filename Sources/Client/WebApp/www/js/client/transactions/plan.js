@@ -9,7 +9,13 @@ import { FILE_BLOCKS_MAX, FILE_LIFETIME_MS, fileExpiry, hasRule, pace } from '..
 import { hasTrait, traitsOf } from '../wire.js';
 import { estimate } from './gas.js';
 import { lanesOf, slotForFile } from './lanes.js';
-import { refuseRepeat, refuseSuccessor, sequenceAfterOwn } from './unsettled.js';
+import {
+  expiryOfRefused,
+  refuseRepeat,
+  refuseSuccessor,
+  securesAccount,
+  sequenceAfterOwn,
+} from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */
@@ -110,12 +116,6 @@ async function chooseSlot(client, account, head, { session, isWhole, isUrgent })
   return { lane: session.lane, sequence: live?.pendingSequence ?? 0, validUntil };
 }
 
-/**
- * Securing an account must not wait for a checkpoint, or for what a thief has left pending.
- * @param {T.Action} action
- */
-const securesAccount = (action) => hasTrait('isUrgent')(action) || hasTrait('managesKeys')(action);
-
 const lapsedProblem = () =>
   clientProblem(
     'trust_expired',
@@ -168,7 +168,7 @@ export async function plan(client, intent, options) {
 
 /** @type {typeof plan} */
 async function planOnce(client, intent, options) {
-  const { keys, payerKey, isSponsored, mayShare, mayRepeat, heightMin } = options;
+  const { keys, payerKey, isSponsored, mayShare, heightMin } = options;
   const { chain, node } = client;
   const { sender, actions, feePayer, memo = '' } = intent;
   const invitation = payerKey && { address: feePayer, authority: { publicKey: payerKey } };
@@ -194,21 +194,23 @@ async function planOnce(client, intent, options) {
   const lane = { sender, lane: slot.lane };
   const next = await nextSequence(state, lane, height + 1).catch(rethrowUnverified);
   const afterOwn = sequenceAfterOwn(client, lane, next, head);
+  const sequence = intent.sequence ?? chooseSequence(slot, next, afterOwn, actions);
+  const inherited = choice.isWhole ? expiryOfRefused(client, { ...lane, sequence }, head) : null;
   const draft = {
     chainID: chain.chainID,
     sender,
     ...slot,
-    sequence: intent.sequence ?? chooseSequence(slot, next, afterOwn, actions),
-    validUntil: intent.validUntil ?? slot.validUntil,
+    sequence,
+    validUntil: intent.validUntil ?? inherited ?? slot.validUntil,
     feePayer,
     ...(changesRights && { rightsVersion: intent.rightsVersion ?? 0 }),
     actions,
     memo: toHex(utf8(memo)),
   };
   // Before the dry run, which would blame the balance that the earlier attempt has spent.
-  if (!mayRepeat && intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
-    await refuseRepeat(client, draft);
-    if (!actions.every(securesAccount)) await refuseSuccessor(client, draft, head);
+  if (intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
+    if (!options.mayRepeat) await refuseRepeat(client, draft);
+    if (!options.mayFollowRefusal) await refuseSuccessor(client, draft, head);
   }
   const estimated = await estimate(client, draft);
   // After the dry run, in which an honest node explains a used sequence that the caller chose.

@@ -13,7 +13,7 @@ export { simulate } from './gas.js';
 export { reserveLane, unusedLane } from './lanes.js';
 export { claimedOutcome } from './outcome.js';
 export { blockTime, plan, setsOf, signingTime } from './plan.js';
-export { settle } from './unsettled.js';
+export { refusals, refuseSuccessor, settle } from './unsettled.js';
 
 /** @import {Client} from '../client.js' */
 /** @import * as T from '../types.js' */

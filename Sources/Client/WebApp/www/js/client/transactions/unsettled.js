@@ -1,7 +1,7 @@
 // The transactions that a client has sent, and whose proven outcome its caller has not received.
 // They are the only ones that a new sequence may follow, and they must not be repeated by accident.
 
-import { isEqual, toHex } from '../bytes.js';
+import { Reader, digest, fromHex, isEqual, toHex } from '../bytes.js';
 import { encoded } from '../codec.js';
 import { clientProblem } from '../connection.js';
 import { checkedOutcome } from '../light/receipts.js';
@@ -10,8 +10,21 @@ import * as wire from '../wire.js';
 import { claimedOutcome } from './outcome.js';
 
 /** @import {Client} from '../client.js' */
-/** @import {Head, Outcome, Transaction} from '../types.js' */
+/** @import {Action, Head, Outcome, Transaction} from '../types.js' */
 /** @typedef {Omit<Transaction, 'gasLimit' | 'maxFee'>} Draft */
+/** @typedef {Pick<Transaction, 'sender' | 'lane' | 'sequence'>} Slot */
+/** @typedef {{transaction: Transaction, bytes: Uint8Array}} Entry */
+/** @typedef {{hash: string, signed: string}} Refusal as stored, in hexadecimal */
+
+/**
+ * Securing an account must not wait for a checkpoint, or for what a thief has left pending.
+ * @param {Action} action
+ */
+export const securesAccount = (action) =>
+  wire.hasTrait('isUrgent')(action) || wire.hasTrait('managesKeys')(action);
+
+/** @param {Transaction['actions']} actions */
+const areRepeatable = (actions) => actions.every(wire.hasTrait('isRepeatable'));
 
 /** @param {Draft} draft a proposal's deposit comes from a dry run, so attempts may differ in it */
 const askedActions = ({ actions }) =>
@@ -26,39 +39,76 @@ const hasSameIntent = (one, other) =>
   one.memo === other.memo &&
   isEqual(askedActions(one), askedActions(other));
 
+/** @type {(one: Slot, other: Slot) => boolean} */
+const sharesSlot = (one, other) =>
+  one.sender === other.sender &&
+  one.lane === other.lane &&
+  BigInt(one.sequence) === BigInt(other.sequence);
+
 /**
- * Whether at most one of two transactions of a sender can execute. Other lanes can restart.
+ * Whether at most one of two transactions can execute. A lane other than 0 can restart once the
+ * first has expired, so the second must not outlast it.
  * @type {(one: Draft, other: Draft) => boolean}
  */
 const excludes = (one, other) =>
-  !one.lane && !other.lane && BigInt(one.sequence) === BigInt(other.sequence);
-
-/** @type {(one: Draft, other: Draft) => boolean} */
-const sharesLane = (one, other) => one.sender === other.sender && one.lane === other.lane;
+  sharesSlot(one, other) && (!one.lane || BigInt(one.validUntil) === BigInt(other.validUntil));
 
 /** @param {Transaction} transaction copies with other signatures share a record */
 const keyOf = (transaction) => toHex(wire.bytesOf(transaction));
 
-/** @type {(client: Client, transaction: Transaction, bytes: Uint8Array) => void} */
-export function record({ unsettled }, transaction, bytes) {
-  unsettled.set(keyOf(transaction), { transaction, bytes, isRefused: false });
+/** @param {Client} client */
+const refusalsKey = ({ chain }) => `refused.${chain.genesisHash}`;
+
+/**
+ * The unsettled transactions that a node has refused. They are in the client's storage, because a
+ * user often reloads the page before a correction.
+ * @type {(client: Client) => (Entry & {hash: string})[]}
+ */
+export function refusals(client) {
+  const stored = /** @type {Refusal[]} */ (client.storage.readRecord(refusalsKey(client)) ?? []);
+  return stored.map(({ hash, signed }) => {
+    const bytes = fromHex(signed);
+    const transaction = wire.transaction.read(new Reader(bytes, client.chain.prefix));
+    return { hash, bytes, transaction };
+  });
 }
 
-/** @type {(client: Client, transaction: Transaction) => void} */
-export function markRefused({ unsettled }, transaction) {
-  const entry = unsettled.get(keyOf(transaction));
-  if (entry) entry.isRefused = true;
+/** @type {(client: Client, transaction: Transaction, bytes: Uint8Array) => void} */
+export function record({ unsettled }, transaction, bytes) {
+  unsettled.set(keyOf(transaction), { transaction, bytes });
+}
+
+/** @type {(client: Client, transaction: Transaction) => Promise<void>} */
+export async function markRefused(client, transaction) {
+  const bytes = client.unsettled.get(keyOf(transaction))?.bytes;
+  if (!bytes || areRepeatable(transaction.actions)) return;
+  const hash = toHex(await digest('alt.txid.v1', bytes));
+  await client.storage.updateRecord(refusalsKey(client), (/** @type {Refusal[]} */ all = []) => [
+    ...all.filter((each) => each.hash !== hash),
+    { hash, signed: toHex(bytes) },
+  ]);
 }
 
 /**
- * Forgets a transaction. Its success also settles the other attempts at its sequence.
- * @type {(client: Client, transaction: Transaction, state?: Outcome['state']) => void}
+ * Forgets a transaction. Its execution also settles the refused transactions that it excludes, and
+ * its success the other attempts at its sequence.
+ * @type {(client: Client, transaction: Transaction, state?: Outcome['state']) => Promise<void>}
  */
-export function settle({ unsettled }, transaction, state) {
-  unsettled.delete(keyOf(transaction));
-  if (state !== 'succeeded') return;
-  for (const [key, { transaction: other }] of unsettled)
+export async function settle(client, transaction, state) {
+  const { unsettled } = client;
+  const isExecuted = state === 'succeeded' || state === 'failed';
+  const ended = refusals(client).filter(
+    ({ transaction: other }) =>
+      keyOf(other) === keyOf(transaction) || (isExecuted && excludes(other, transaction)),
+  );
+  for (const each of [{ transaction }, ...ended]) unsettled.delete(keyOf(each.transaction));
+  for (const [key, { transaction: other }] of state === 'succeeded' ? unsettled : [])
     if (excludes(other, transaction) && hasSameIntent(other, transaction)) unsettled.delete(key);
+  if (!ended.length) return;
+  /** @param {Refusal[]} all */
+  const remaining = (all = []) => all.filter(({ hash }) => !ended.some((it) => it.hash === hash));
+  // A failed write must not hide a result. The refusal is then checked again.
+  await client.storage.updateRecord(refusalsKey(client), remaining).catch(() => {});
 }
 
 /**
@@ -66,9 +116,10 @@ export function settle({ unsettled }, transaction, state) {
  * @type {(client: Client, slot: {sender: string, lane: number}, proven: bigint, head: Head) =>
  *   bigint}
  */
-export function sequenceAfterOwn({ unsettled }, { sender, lane }, proven, head) {
+export function sequenceAfterOwn(client, { sender, lane }, proven, head) {
   const taken = new Set(
-    Array.from(unsettled.values(), ({ transaction }) => transaction)
+    [...client.unsettled.values(), ...refusals(client)]
+      .map(({ transaction }) => transaction)
       .filter((each) => each.sender === sender && each.lane === lane && !isExpired(each, head))
       .map(({ sequence }) => BigInt(sequence)),
   );
@@ -84,46 +135,59 @@ export function sequenceAfterOwn({ unsettled }, { sender, lane }, proven, head) 
  */
 export async function refuseRepeat(client, draft) {
   for (const entry of [...client.unsettled.values()]) {
-    if (hasSameIntent(entry.transaction, draft) && !excludes(entry.transaction, draft))
-      await requireNoEffect(client, entry, 'An identical transaction is not settled.');
+    if (!hasSameIntent(entry.transaction, draft) || excludes(entry.transaction, draft)) continue;
+    const effect = await possibleEffect(client, entry);
+    if (!effect) continue;
+    const problem = clientProblem('unsettled', 'An identical transaction is not settled.');
+    throw Object.assign(problem, { bytes: effect.bytes });
   }
 }
 
 /**
- * Refuses a draft that follows a refused transaction. It may be a correction, and the node could
- * execute both.
- * @type {(client: Client, draft: Draft, head: Head) => Promise<void>}
- * @throws like `refuseRepeat`
+ * The expiry that makes a transaction exclude a refused one, whose sequence it takes.
+ * @type {(client: Client, slot: Slot, head: Head) => number | undefined}
+ */
+export const expiryOfRefused = (client, slot, head) =>
+  refusals(client).find(
+    ({ transaction: each }) => each.lane && sharesSlot(each, slot) && !isExpired(each, head),
+  )?.transaction.validUntil;
+
+/**
+ * Refuses a draft that could execute in addition to a refused transaction of its sender, in any
+ * lane. It may be a correction, and the node could execute both.
+ * @type {(client: Client, draft: Draft, head?: Head) => Promise<void>} `head` must be proven
+ * @throws like `refuseRepeat`, and with the refused transaction's `hash`
  */
 export async function refuseSuccessor(client, draft, head) {
-  const lane = [...client.unsettled.values()].filter(
-    ({ transaction }) => sharesLane(transaction, draft) && !isExpired(transaction, head),
-  );
-  const held = new Set(
-    lane.filter(({ isRefused }) => !isRefused).map(({ transaction: t }) => BigInt(t.sequence)),
-  );
-  for (const entry of lane) {
-    const sequence = BigInt(entry.transaction.sequence);
-    if (held.has(sequence) || sequence >= BigInt(draft.sequence)) continue;
-    const detail = 'The node may have executed a transaction that it refused.';
-    await requireNoEffect(client, entry, detail);
+  if (areRepeatable(draft.actions) || draft.actions.every(securesAccount)) return;
+  for (const entry of refusals(client)) {
+    const { transaction, hash } = entry;
+    if (transaction.sender !== draft.sender || excludes(draft, transaction)) continue;
+    // An expired lane forgets its transactions, so even an honest node soon has no proof.
+    if (transaction.lane && head && isExpired(transaction, head)) continue;
+    const effect = await possibleEffect(client, entry);
+    if (!effect) continue;
+    const detail = effect.isProven
+      ? 'An earlier transaction was executed, although the node refused it.'
+      : 'The node refused an earlier transaction, but may have kept or executed it.';
+    throw Object.assign(clientProblem('unsettled', detail), { bytes: effect.bytes, hash });
   }
 }
 
 /**
- * @type {(client: Client, entry: {transaction: Transaction, bytes: Uint8Array}, detail: string) =>
- *   Promise<void>}
+ * Settles a transaction that is proven to have had no effect.
+ * @type {(client: Client, entry: Entry) => Promise<{bytes: Uint8Array, isProven: boolean} | null>}
+ *   the attempt that has executed or may have
  */
-async function requireNoEffect(client, { transaction, bytes }, detail) {
+async function possibleEffect(client, { transaction, bytes }) {
   const claim = await claimedOutcome(client, transaction, bytes).catch(() => null);
   const outcome = await checkedOutcome(client, transaction, claim ?? { state: 'unknown' });
-  const { isVerified, receipt } = outcome;
+  const { isVerified = false, receipt } = outcome;
   // A success stays unsettled until the caller learns of it, or a retry loop would pay again.
   if (!isVerified || (receipt?.isOK && hasSameIntent(receipt.transaction, transaction))) {
     const executed = receipt && client.unsettled.get(keyOf(receipt.transaction));
-    throw Object.assign(clientProblem('unsettled', detail), {
-      bytes: executed?.bytes ?? bytes,
-    });
+    return { bytes: executed?.bytes ?? bytes, isProven: isVerified };
   }
-  settle(client, transaction);
+  await settle(client, transaction);
+  return null;
 }

@@ -77,7 +77,9 @@ async function sendFromFaucet(makeAction) {
   const key = await faucetKey();
   /** @type {Fields | undefined} */
   let signed;
-  const options = { keys: [key], journal: (/** @type {Fields} */ own) => (signed = own) };
+  const journal = (/** @type {Fields} */ own) => (signed = own);
+  // Lost races are routine here, and the faucet's tokens are free.
+  const options = { keys: [key], journal, mayFollowRefusal: true };
   for (let attempt = 1; ; attempt += 1) {
     try {
       return succeeded(

@@ -11,7 +11,7 @@ import {
   withSignatures,
 } from '../../client/index.js';
 import { unitOf } from '../light/seal.js';
-import { get, pageProblem } from '../node.js';
+import { client, get, pageProblem } from '../node.js';
 import { chain, membershipIn } from '../session.js';
 import { withStorageLock } from '../storage.js';
 import { inUnits } from '../text/format.js';
@@ -188,6 +188,7 @@ export const abandonAttempt = (id, attempt) =>
     if (!batch) throw changedProblem();
     batch.isAbandoned = true;
     await saveRuns(run);
+    if (batch.file) await client.transactions.settle(readFile(batch.file, chain).transaction);
   });
 
 /**

@@ -6,6 +6,7 @@ import { learnKeys } from '../accounts/authority.js';
 import { signWithPasskey } from '../accounts/passkeys.js';
 import { client, get, pageProblem, post } from '../node.js';
 import { chain, keyring, membershipIn } from '../session.js';
+import { loadRecords } from '../storage.js';
 import { capital, duration } from '../text/format.js';
 import { isFundedAfterWait, totalAmount } from '../treasury/streams.js';
 
@@ -26,6 +27,9 @@ export function signerOf(key) {
  */
 async function request(sender, actions, given) {
   const { memo, feePayer, rightsVersion, keys = keyring, ...rest } = given;
+  // Another tab may have met a refusal. Unreadable storage must not stop a vote, and the journals
+  // refuse everything else then.
+  await loadRecords().catch(() => {});
   // The journals refuse a repeat, unless the user has seen the earlier attempt.
   const options = { mayShare: true, mayRepeat: true, ...rest,
     keys: (await learnKeys(keys)).map(signerOf) };
