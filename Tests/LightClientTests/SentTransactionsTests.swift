@@ -82,19 +82,31 @@ import Testing
         journal.releaseSequence(of: first, isRefused: true)
         let (corrected, used) = (try Self.draft("corrected"), Self.account(next: 8))
         #expect(throws: NodeClientError.self) { try journal.sequenced(corrected, after: used) }
-        #expect(
-            try journal.sequenced(corrected, after: Self.account(next: 8, at: 101)).sequence == 8)
+        // It may have executed before it expired.
+        #expect(throws: NodeClientError.self) {
+            try journal.sequenced(corrected, after: Self.account(next: 8, at: 101))
+        }
+        #expect(throws: NodeClientError.self) {
+            try journal.sequenced(Self.draft("corrected", lane: 3), after: Self.account(next: 7))
+        }
+        let ballot = Action.signPetition(PetitionSignature(proposal: ProposalID(1), kind: .reopen))
+        #expect(try journal.sequenced(Self.draft("", [ballot]), after: used).sequence == 8)
 
         var settled = journal
         settled.settle(first.transaction, by: nil)
         #expect(try settled.sequenced(corrected, after: used).sequence == 8)
 
-        #expect(try Self.send(corrected, &journal).transaction.sequence == 7)
-        #expect(try Self.send(Self.draft("next"), &journal).transaction.sequence == 8)
-
-        // The refused transaction may be what replaced the correction.
-        journal.settle(try #require(journal.unsettled.dropFirst().first).transaction, by: nil)
+        // The node can still execute the refused transaction instead of its replacement.
+        #expect(try Self.send(Self.draft("other"), &journal).transaction.sequence == 7)
         #expect(throws: NodeClientError.self) { try journal.sequenced(corrected, after: used) }
+    }
+
+    @Test func `a correction does not take an earlier sequence than a refused payment`() throws {
+        var journal = SentTransactions()
+        let lost = try Self.send(Self.draft("earlier"), &journal)
+        journal.releaseSequence(of: try Self.send(Self.draft("rent"), &journal), isRefused: true)
+        journal.releaseSequence(of: lost)
+        #expect(throws: NodeClientError.self) { try Self.send(Self.draft("corrected"), &journal) }
     }
 
     @Test func `expiry frees a payment only if its sequence is proven unused`() throws {

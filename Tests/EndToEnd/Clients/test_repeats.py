@@ -1,5 +1,6 @@
 """The journal refuses an accidental repeat, and lets deliberate payments through."""
 
+import hashlib
 import itertools
 import re
 import shutil
@@ -102,6 +103,31 @@ class RepeatTests(ProxyTestCase):
             run("tx wait", unsettled(pay, "3alt"))
             run(pay, "3alt")
 
+    def test_a_correction_does_not_precede_a_refused_payment(self):
+        account("overtaken")
+        pay = f"send {address(8494)} --from overtaken --timeout 2s"
+        run(pay, "1alt", "--wait=none", "--node", self.serve(keeping(refuses=False)))
+        run(pay, "2alt", "--node", self.serve(keeping(refuses=True, pending="2")), code=1)
+        unsettled(pay, "3alt")
+
+    def test_an_unproven_replacement_does_not_release_a_correction(self):
+        account("shadowed")
+        pay = f"send {address(8495)} --from shadowed --timeout 2s"
+        run(pay, "2alt", "--node", self.serve(keeping(refuses=True)), code=1)
+        run(pay, "1alt", "--wait=none", "--node", self.serve(keeping(refuses=False)))
+        unsettled(pay, "3alt", "--node", self.serve(keeping(refuses=False, pending="2")))
+
+    def test_a_refused_file_blocks_payments_but_no_repeatable_action(self):
+        account("filer")
+        pay = f"send {address(8496)} --from filer"
+        run(pay, "2alt", "--save", "refused.json")
+        run("tx submit refused.json --node", self.serve(keeping(refuses=True)), code=1)
+        refused = unsettled(pay, "3alt")
+        run("account describe --from filer --name Filer")
+        run("tx cancel", refused)
+        run(pay, "3alt")
+        self.assertEqual(balance(address(8496)), 3)
+
     def test_a_correction_is_not_signed_again_after_the_refused_payment_took_its_place(self):
         account("outrun")
         pay, kept = f"send {address(8493)} --from outrun", []
@@ -201,6 +227,22 @@ def refusing_after(spared):
         if route(request) != "/v1/txs" or next(count) < spared:
             return relay(request)
         return execute_and_refuse(request, "fee.too_low")
+
+    return respond
+
+
+def keeping(refuses, pending=None):
+    """A node that accepts or refuses every submission, and delivers none."""
+
+    def respond(request):
+        if pending and re.fullmatch(r"/v1/accounts/\w+", request.path):
+            return relay(request, edit=changing(pendingSequence=pending))
+        if route(request) != "/v1/txs":
+            return relay(request)
+        if refuses:
+            return reply(request, 422, code="fee.too_low", status=422, detail="No.")
+        digest = hashlib.sha256(b"alt.txid.v1".ljust(16, b"\0") + request.body).hexdigest()
+        return reply(request, 202, hash=digest)
 
     return respond
 

@@ -73,7 +73,9 @@ enum StoredRejections {
             .balanceTooSmall(account: account, found: Amount(1), minimum: Amount(2))
         case .balanceTooSmall: .needsRevision(.two)
         case .needsRevision: .expiredAt(Timestamp(5))
-        case .expiredAt, .account, .staking, .governance, .decision, .petition, .pause,
+        case .expiredAt: .recipientIsContract(account)
+        case .recipientIsContract: .actionRemoved("pauseContract")
+        case .actionRemoved, .account, .staking, .governance, .decision, .petition, .pause,
             .treasury,
             .stream, .asset, .upgrade, .contract, .community, .committee:
             nil
@@ -104,7 +106,10 @@ enum StoredRejections {
         case .suspended: .suspensionNotAlone
         case .suspensionNotAlone: .suspensionNotCancellable(id)
         case .suspensionNotCancellable: .ownSuspension
-        case .ownSuspension: .waiting(motion, until: Timestamp(9))
+        case .ownSuspension: .suspensionTooSoon(last: id, until: Timestamp(9))
+        case .suspensionTooSoon: .openingDelay(account)
+        case .openingDelay: .noRepresentatives
+        case .noRepresentatives: .waiting(motion, until: Timestamp(9))
         case .waiting: .held(motion, by: id)
         case .held: .needsWait(motion)
         case .needsWait: .title
@@ -309,7 +314,8 @@ enum StoredRejections {
         case .notQueued: .notExecutable(id)
         case .notExecutable: .conditionFalse(.heightAtMost(Height(1)))
         case .conditionFalse: .supplyBroken(.native)
-        case .supplyBroken: nil
+        case .supplyBroken: .charterNotAlone
+        case .charterNotAlone: nil
         }
     }
 

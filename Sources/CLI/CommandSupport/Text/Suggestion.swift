@@ -86,6 +86,8 @@ package enum Suggestion {
         "signer stop": stopping("althing-signer"),
         "node logs": "a node logs to standard error; for the service, run `journalctl -u althing`",
         "tx bank": unprefixed, "tx send": unprefixed,
+        "gov propose pause-contract": "pause all contracts with `gov propose pause contracts`",
+        "gov propose charter": "amend the charter with `gov propose text --charter`",
     ]
 
     private static let unprefixed = "transaction commands, such as `send`, have no `tx` prefix"
