@@ -65,6 +65,7 @@ export const runStatus = (id) =>
     const run = savedRun(id);
     const statuses = [];
     for (const batch of run.batches) statuses.push(await statusOf(run, batch));
+    await settlePaid(run);
     return { run, statuses };
   });
 
@@ -213,3 +214,15 @@ export const sendBatch = (id, index, reviewed) =>
     await proveBatch(run, batch, result.hash);
     await executeAtOnce(reviewed, result);
   });
+
+/**
+ * A batch whose result first came without a proof counts as refused, which keeps its account from
+ * signing. Its own list now shows the proven payment, so that ends.
+ * @param {Run} run
+ */
+async function settlePaid({ batches }) {
+  for (const { hash, transaction } of await client.transactions.refusals()) {
+    if (batches.some(({ isProven, paidBy }) => isProven && paidBy === hash))
+      await client.transactions.settle(transaction, 'succeeded');
+  }
+}
