@@ -27,7 +27,7 @@ struct JavaScriptKeys {
         for part in schema.parts(of: key) {
             guard case .field(let path, let type, let isDescending) = part,
                 type != .primitive(.text),
-                schema[type]?.attributes["key"] == nil
+                (schema[type]?.attributes["key"] ?? "u64") == "u64"
             else { throw SchemaError(description: "JavaScript cannot write the key \(key.name)") }
             paths.append(path)
             codecs.append(isDescending ? module.use("descending") : codec(type))
@@ -40,6 +40,9 @@ struct JavaScriptKeys {
     private func codec(_ type: FieldType) -> String {
         if case .optional(let type) = type { return module.use("optional", codec(type)) }
         if type == .named("StakePlace") { return module.use("stakeHolding") }
+        if schema[type]?.attributes["key"] == "u64" {
+            return module.use("wide", module.codec(type))
+        }
         if let fields = schema[type]?.fields, !fields.isEmpty {
             return module.use("struct", fields.map { "\($0.publicName): \(codec($0.type))" }.object)
         }

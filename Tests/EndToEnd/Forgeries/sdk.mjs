@@ -40,6 +40,8 @@ const operations = {
   ...Object.fromEntries(
     world.proposals.map((id) => [`proposal ${id}`, ({ client }) => client.proposal(id)]),
   ),
+  proposals: async ({ client }) => (await client.proposals('voting')).map(verifiedPart),
+  waitingMotions: async ({ client }) => (await client.waitingMotions()).map(verifiedPart),
   election: ({ client }) => client.election(4),
   committee: ({ client }) => client.committee(crew),
   motion: ({ client }) => client.motion(1),
@@ -72,7 +74,7 @@ const operations = {
 
 const UNVERIFIED_OR_LOCAL = 'get list events simulate wallet format parse abandon';
 /** These read and sign as `rank`, `rejectMotion`, `account`, `motion`, `propose` and `vote` do. */
-const EQUIVALENT = 'elect approveMotion executeMotion sponsor waitingMotions objectToMotion';
+const EQUIVALENT = 'elect approveMotion executeMotion sponsor objectToMotion';
 
 const { client, wallet } = await open();
 const { methods } = (await client.contract(vesting)).unverified;

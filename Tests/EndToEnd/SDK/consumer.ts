@@ -70,7 +70,9 @@ expect<boolean | null>((await client.election(1)).restructures);
 await wallet.approveMotion(motion.id, { execute: false });
 expect<number | undefined>((await wallet.approveMotion(motion.id)).wait?.endMs);
 expect<string | undefined>((await client.election(1)).ratification?.needed);
-for (const { id, wait, unverified } of await client.waitingMotions()) {
+expect<string | undefined>((await client.proposals('voting'))[0]?.title);
+for (const { id, wait, totals, payees, unverified } of await client.waitingMotions()) {
+  expect<[string | undefined, string[]]>([totals[0]?.amount, payees]);
   expect<number | null>(wait.heldBy);
   expect<number[]>(wait.suspensions);
   expect<number[]>((await wallet.objectToMotion(id)).proposals);

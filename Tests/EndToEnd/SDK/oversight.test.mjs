@@ -33,11 +33,31 @@ async function refuses(path, read, ...edits) {
   delete mock.edits[path];
 }
 
+const [BY_STATUS, ELECTED, ...VERSION_RECORDS] = ['05000a', '050081', '000004', '050047'];
+
+/** Empties a list, and withholds the records whose keys have one of these prefixes. */
+const emptied =
+  (...prefixes) =>
+  (response) => {
+    const { proof } = Object.assign(response, { items: [] });
+    proof.records = proof.records.filter(({ key }) => !prefixes.some((p) => key.startsWith(p)));
+  };
+
+async function listsOnly(status, id) {
+  const read = () => reader.proposals(status);
+  assert.deepEqual(
+    (await read()).map((each) => [each.id, each.status]),
+    [[id, status]],
+  );
+  const edits = [emptied(), emptied(BY_STATUS), emptied(BY_STATUS, ...VERSION_RECORDS)];
+  await refuses('gov/proposals', read, ...edits);
+}
+
 test('a small share of the power demands a ratification of an election', async () => {
   chain = await devnet(
     1,
     `gov.committeeDelay=1h gov.peoplePeriod=30m gov.spendSmallPeriod=30h staking.unbonding=7d
-    gov.peopleDelay=1m gov.spendSmallDelay=1m consensus.blockInterval=20ms`,
+    gov.peopleDelay=1m gov.spendSmallDelay=1m gov.executionWindow=2h consensus.blockInterval=20ms`,
   );
   [client, mock] = [await open(chain), await mockNode(chain)];
   reader = await open(mock);
@@ -55,8 +75,13 @@ test('a small share of the power demands a ratification of an election', async (
   await Promise.all([alice, bob].map((each) => each.submit([candidacy])));
   assert.equal((await client.election(id)).ratification, null);
   await skipTo(30, id, 'voting');
+  await listsOnly('voting', id);
+  assert.equal((await client.proposal(id)).vetoCountsAsNo, true);
   await validator.elect(id, [alice.address, bob.address]);
   await skipTo(30, id, 'queued');
+
+  await listsOnly('queued', id);
+  await fails('input.invalid', () => client.proposals('draft'));
 
   const election = await client.election(id);
   const reported = await client.get('/v1/gov/proposals/{id}', { id });
@@ -89,7 +114,26 @@ test('an objection holds an approved motion, which later executes once', async (
   assert.deepEqual([wait.endMs - wait.startMs, wait.ended], [HOUR, false]);
   await fails('motion.waiting', () => alice.executeMotion(id));
   const [waiting] = await client.waitingMotions();
-  assert.deepEqual([waiting.id, waiting.unverified.payees], [id, [recipient]]);
+  const totals = [{ asset: 0, amount: '2000000' }];
+  assert.deepEqual([waiting.id, waiting.totals, waiting.payees], [id, totals, [recipient]]);
+  await refuses(
+    'committees',
+    () => reader.waitingMotions(),
+    set({ items: [] }),
+    ({ items }) => items[0].waiting.pop(),
+    emptied(ELECTED),
+    emptied(ELECTED, ...VERSION_RECORDS),
+  );
+  // The node's own list is only advice.
+  for (const edit of [
+    set({ items: [] }),
+    ({ items }) => set({ totals: [], payees: [] })(items[0]),
+  ]) {
+    mock.edits.motions = edit;
+    const [shown] = await reader.waitingMotions();
+    assert.deepEqual([shown.totals, shown.payees], [totals, [recipient]]);
+  }
+  delete mock.edits.motions;
   await refuses(
     `motions/${id}`,
     () => reader.motion(id),
@@ -120,8 +164,11 @@ test('an objection holds an approved motion, which later executes once', async (
   await chain.skip(90);
   await executeDue();
   await fails('motion.held', () => alice.executeMotion(id));
+  // A hold outlasts the execution window.
+  await chain.skip(120);
+  assert.equal((await client.motion(id)).status, 'open');
   assert.equal(await client.balance(recipient), 0n);
-  await skipTo(VOTE_MINUTES, heldBy, 'rejected');
+  await skipTo(VOTE_MINUTES - 210, heldBy, 'rejected');
   await fails('motion.not_waiting', () => carol.objectToMotion(id));
   await executeDue();
   await executeDue();
@@ -141,10 +188,12 @@ test('objectors to a replaced motion also support the earlier suspension', async
   const { proposal: newer, proposals, unverified } = await validator.objectToMotion(id);
   assert.deepEqual(proposals, [older + 1, older]);
   const ballots = unverified.events.filter(({ type }) => type === 'ballotCast');
+  // The ballot on the older suspension had a transaction of its own.
   assert.deepEqual(
     ballots.map(({ proposal }) => proposal),
-    proposals,
+    [newer],
   );
+  assert.equal((await chain.get(`gov/proposals/${older}/votes`)).items.length, 2);
   const { wait } = await client.motion(id);
   assert.deepEqual(
     [wait.heldBy, wait.suspension, wait.suspensions],
@@ -162,6 +211,25 @@ test('objectors to a replaced motion also support the earlier suspension', async
   await alice.submit([{ type: 'withdrawMotion', motion: id }]);
   for (const each of proposals) await validator.vote(each, 'no');
   await skipTo(VOTE_MINUTES, newer, 'rejected');
+});
+
+test('an objector who is second to propose joins the first', async () => {
+  const { id } = await approvedMotion('Race', 1e6);
+  let first;
+  mock.replies['txs/simulate'] = async () => {
+    first ??= await validator.objectToMotion(id);
+  };
+  const second = await reader.wallet(await chain.cli('keys export carol'));
+  assert.deepEqual((await second.objectToMotion(id)).proposals, [first.proposal]);
+  delete mock.replies['txs/simulate'];
+
+  // Dave stakes after the snapshot, and may not open another suspension on the same day.
+  const dave = await client.wallet(await chain.cli('keys export dave'));
+  await dave.submit([{ type: 'delegate', validator: validator.address, amount: 5e7 }]);
+  await fails('suspension.too_soon', () => dave.objectToMotion(id));
+  await alice.submit([{ type: 'withdrawMotion', motion: id }]);
+  await validator.vote(first.proposal, 'no');
+  await skipTo(VOTE_MINUTES, first.proposal, 'rejected');
 });
 
 test('a suspension that opens after the wait is not reported as an objection', async () => {
@@ -192,7 +260,7 @@ test('a suspension that passes voids the waiting motion', async () => {
   );
 });
 
-test('a veto counts as no in the recall of a suspended budget, unless it is ranked', async () => {
+test('a veto counts as no in a recall, unless it is ranked', async () => {
   const tranches = [{ timeMs: Date.now() + 9000 * HOUR, amount: 1e6 }];
   const stream = { type: 'stream', recipient: committee, schedule: { kind: 'tranches', tranches } };
   const budget = await alice.propose({ title: 'Budget', actions: [stream] });
@@ -212,11 +280,11 @@ test('a veto counts as no in the recall of a suspended budget, unless it is rank
   assert.equal(await vetoCountsAsNo({ options }), undefined);
 });
 
-test('only a chain without oversight may lack the list of waiting motions', async () => {
+test('only a chain without oversight may lack the list of committees', async () => {
   assert.deepEqual(await (await open(dev)).waitingMotions(), []);
   const older = await mockNode(dev);
   for (const { replies } of [older, mock]) {
-    replies.motions = (response) => response.writeHead(404).end('{"code": "api.not_found"}');
+    replies.committees = (response) => response.writeHead(404).end('{"code": "api.not_found"}');
   }
   assert.deepEqual(await (await open(older)).waitingMotions(), []);
   mock.edits.chain = set({ protocolVersion: 5 });

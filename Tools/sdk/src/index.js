@@ -11,6 +11,7 @@ import {
   readElection,
   readMotion,
   readProposal,
+  readProposals,
   readStake,
   readWaitingMotions,
 } from './reads.js';
@@ -79,6 +80,7 @@ function createClient(verifier, base) {
     },
     stake: (address, ...rest) => readStake(verifier, address, readOptions(rest)),
     proposal: (id, ...rest) => readProposal(verifier, id, readOptions(rest)),
+    proposals: (status) => readProposals(verifier, status),
     election: (id, ...rest) => readElection(verifier, id, readOptions(rest)),
     committee: (address, ...rest) => readCommittee(verifier, address, readOptions(rest)),
     motion: (id, ...rest) => readMotion(verifier, id, readOptions(rest)),

@@ -1,12 +1,16 @@
 // Verified reads. The light client derives each result from the proven records.
 
 import {
+  UNLISTED_MOTION,
   apiForm,
   check,
   checkAccount,
   checkProposal,
+  checkProposals,
   committees,
   countElection,
+  ofStatus,
+  outlineOf,
   recordsOversight,
   votingPower,
 } from './client/index.js';
@@ -16,8 +20,10 @@ import { PROVEN, withUnverified } from './proven.js';
 /** @import * as SDK from './types.js' */
 /** @import {Verifier} from './verifier.js' */
 
-/** Far more than elected committees can queue, so that decoys cannot hide a motion. */
-const WAITING_MOTIONS_MAX = 100_000;
+/** Far more than a chain can have, so that decoys cannot hide a proposal or a motion. */
+const ITEMS_MAX = 100_000;
+/** Stays within a node's rate limit. */
+const CONCURRENT_READS = 8;
 
 /** @param {SDK.ReadOptions} [options] */
 function heightQuery(options = {}) {
@@ -58,6 +64,25 @@ export async function derivedProposal(verifier, number, options, finish) {
 /** @type {(verifier: Verifier, id: SDK.Integer, options?: SDK.ReadOptions) => Promise<any>} */
 export const readProposal = (verifier, id, options) =>
   derivedProposal(verifier, id, options, withUnverified(PROVEN.Proposal));
+
+/** @type {(verifier: Verifier, status: unknown) => Promise<any[]>} */
+export async function readProposals(verifier, status) {
+  ensure(
+    status === 'voting' || status === 'queued',
+    'status must be voting or queued. Use list for other proposals.',
+  );
+  const split = withUnverified(PROVEN.Proposal);
+  /** @type {(page: any, response: any) => object} */
+  const finish = ({ items, next }, response) => ({
+    items: [...items].map((each, index) => split(each, response.items[index])),
+    next,
+  });
+  return verifier.client.node.list('gov/proposals', { status }, ITEMS_MAX, async (path, query) => {
+    const read = ofStatus(Object(query), checkProposals);
+    const { items, next, verifiedAt } = await verifier.read(path, {}, read, query, finish);
+    return { items: [...items].map((each) => ({ ...each, verifiedAt })), next };
+  });
+}
 
 /** @type {(verifier: Verifier, id: number, voter: string) => Promise<{power: string}>} */
 export const readWeight = (verifier, id, voter) =>
@@ -122,21 +147,45 @@ async function hasOversight(verifier) {
 }
 
 /**
- * The list has no proof, so it only names the motions to read.
- * @type {(verifier: Verifier) => Promise<SDK.WaitingMotion[]>}
+ * Each elected committee's record names all of its waiting motions.
+ * @type {(verifier: Verifier) => Promise<number[]>}
  */
+async function waitingIDs(verifier) {
+  /** @type {(path: string, query: any) => Promise<any>} */
+  const readPage = (path, query) =>
+    verifier.read(path, {}, (...input) => committees.checkElected(query, ...input), query);
+  const elected = await verifier.client.node
+    .list('committees', { elected: 1 }, ITEMS_MAX, readPage)
+    .catch(async (error) => {
+      // Nodes before protocol version 4 lack the route.
+      if (error.status !== 404 || (await hasOversight(verifier))) throw error;
+      return [];
+    });
+  return [...new Set(elected.flatMap(({ waiting = [] }) => waiting))];
+}
+
+/** @type {(verifier: Verifier) => Promise<SDK.WaitingMotion[]>} */
 export async function readWaitingMotions(verifier) {
-  const { node } = verifier.client;
-  const request = node.list('motions', {}, WAITING_MOTIONS_MAX).catch(async (problem) => {
-    // Nodes before protocol version 6 lack the route.
-    if (problem.status !== 404 || (await hasOversight(verifier))) throw problem;
-    return [];
-  });
-  const motions = new Map();
-  for (const { id, totals, payees, unusual } of await verifier.fromThisChain(request)) {
-    const motion = await readMotion(verifier, id);
-    const unverified = { ...motion.unverified, totals, payees, unusual };
-    if (motion.wait) motions.set(motion.id, { ...motion, unverified });
+  const ids = (await waitingIDs(verifier)).sort((one, other) => other - one);
+  if (!ids.length) return [];
+  // A node must not be able to hide motions by failing its advice.
+  const advice = verifier.client.node.list('motions', {}, ITEMS_MAX).catch(() => []);
+  const motions = [];
+  for (let first = 0; first < ids.length; first += CONCURRENT_READS) {
+    const batch = ids.slice(first, first + CONCURRENT_READS);
+    motions.push(...(await Promise.all(batch.map((id) => readMotion(verifier, id)))));
   }
-  return [...motions.values()];
+  const reported = new Map((await advice).map((each) => [each?.id, each]));
+  // A motion may have ended since its committee was read.
+  return motions
+    .filter(({ wait }) => wait)
+    .map((motion) => {
+      const {
+        totals = [],
+        payees = [],
+        unusual = [UNLISTED_MOTION],
+      } = reported.get(motion.id) ?? {};
+      const unverified = { ...motion.unverified, totals, payees, unusual };
+      return { ...motion, ...outlineOf(motion.actions), unverified };
+    });
 }

@@ -65,9 +65,13 @@ export type VerifiedMotion = Verified<
 
 export type MotionWait = NonNullable<API.Motion['wait']>;
 
-/** An elected committee's approved motion, whose wait has begun and not lapsed. */
+/** An elected committee's approved motion, whose wait has begun. */
 export type WaitingMotion = VerifiedMotion & {
   wait: MotionWait;
+  /** Everything that its actions pay, mint, burn, stake or deposit, by asset. */
+  totals: { asset: number; amount: string }[];
+  /** Largest payment first. */
+  payees: string[];
   /** The node's summary. `unusual` says why the motion deserves a closer look. */
   unverified: Pick<RouteItem<'/v1/motions'>, 'totals' | 'payees' | 'unusual'>;
 };
@@ -152,6 +156,8 @@ export interface Client {
   /** Verifies the text, actions, status and vote totals. */
   proposal(id: Integer, options?: ReadOptions): Promise<VerifiedProposal>;
   proposal(id: Integer): Promise<VerifiedProposal>;
+  /** All proposals of a status, newest first. Proven complete from protocol version 7. */
+  proposals(status: 'voting' | 'queued'): Promise<Omit<VerifiedProposal, 'body'>[]>;
   /** Verifies a proposal's candidates, and counts their votes. */
   election(proposal: Integer, options?: ReadOptions): Promise<Verified<Election>>;
   election(proposal: Integer): Promise<Verified<Election>>;
@@ -161,7 +167,7 @@ export interface Client {
   /** Verifies the actions, status, valid votes and wait. Fails for an old motion without a proof. */
   motion(id: Integer, options?: ReadOptions): Promise<VerifiedMotion>;
   motion(id: Integer): Promise<VerifiedMotion>;
-  /** Verifies each waiting motion, newest first. A node can omit one; see `committee`. */
+  /** All waiting motions, newest first. Proven complete from protocol version 7. */
   waitingMotions(): Promise<WaitingMotion[]>;
   /** Verifies a contract's code hash and admin, and loads its method descriptions. */
   contract(address: string, options?: ContractOptions): Promise<Contract>;
@@ -437,11 +443,11 @@ export type ObjectionOptions = Omit<SubmitOptions, 'sequence'> & {
   deposit?: Integer;
 };
 
-/** The receipt of the Yes votes. */
+/** The receipt of the last Yes votes. */
 export type Objection = Receipt & {
-  /** The first of `proposals`: `wait.suspension` or `wait.heldBy`, if its vote is open. */
+  /** The first of `proposals`: the suspension that you opened, or else the motion's own. */
   proposal: number;
-  /** Each of `wait.suspensions` that received a Yes vote. */
+  /** Each suspension that received a Yes vote. */
   proposals: number[];
 };
 
@@ -533,6 +539,8 @@ export class AlthingError extends Error {
   restart?: Restart;
   /** From `objectToMotion`: the suspension, which exists even if the vote failed. */
   proposal?: number;
+  /** From `objectToMotion`: the suspensions that had already received its Yes vote. */
+  proposals?: number[];
   /** Set if the transaction is final: it failed, or the call failed afterwards. */
   receipt?: FailedReceipt | Receipt;
 }

@@ -43,8 +43,9 @@ import {
 
 const BUILD_OPTIONS = ['memo', 'feePayer', 'sequence', 'validUntil'];
 const SUBMIT_OPTIONS = [...BUILD_OPTIONS, 'maxFee', 'timeoutMs', 'onSigned'];
+const NO_POWER = 'gov.no_power';
 const MOTION_LIFETIME_MS = 14 * 86_400_000;
-/** A funded suspension opens in the next block. */
+/** Under protocol version 6, a suspension opens in the block after its submission. */
 const OPENING_POLL = { intervalMs: 200, countMax: 150 };
 
 /**
@@ -198,7 +199,7 @@ async function requirePower(verifier, address) {
   const request = verifier.client.node.get(`accounts/${address}/representatives`);
   const { topics } = Object(await verifier.fromThisChain(request));
   const hasPower = [...topics].some(({ own, received }) => own !== '0' || received !== '0');
-  ensure(hasPower, `${address} has no voting power, so it cannot object.`, 'gov.no_power');
+  ensure(hasPower, `${address} has no voting power, so it cannot object.`, NO_POWER);
 }
 
 /**
@@ -222,50 +223,81 @@ async function motionOnceOpen(verifier, id, proposal) {
 }
 
 /**
- * Votes Yes on the committee's open suspensions, and first proposes one if needed.
+ * Votes Yes on the committee's open suspensions, and then opens one if the account could not join
+ * the motion's. The ballots come first and alone, so that a refused proposal cannot undo them.
  * @type {(context: Context, wallet: SDK.Wallet, id: SDK.Integer, options: SDK.ObjectionOptions) =>
  *   Promise<SDK.Objection>}
  */
 async function object({ verifier }, wallet, id, options) {
-  // There can be two transactions, so neither can have a fixed sequence.
+  // There can be several transactions, so none can have a fixed sequence.
   checkOptions(options, [
     'reason',
     'deposit',
     ...SUBMIT_OPTIONS.filter((name) => name !== 'sequence'),
   ]);
   const { reason = '', deposit, ...rest } = options;
-  let motion = await readMotion(verifier, id);
+  const motion = await readMotion(verifier, id);
   ensure(
     isObjectionable(motion),
     `Motion ${id} is not waiting for objections. You can still propose suspendCommittee.`,
     'motion.not_waiting',
   );
-  const proposes = needsSuspension(motion.wait);
-  if (proposes) await requirePower(verifier, wallet.address);
-  let proposal = proposes
-    ? await wallet.propose({ ...suspensionDraft(motion, reason), deposit }, rest)
-    : Number(mainSuspension(motion.wait));
-  try {
-    if (proposes) motion = await motionOnceOpen(verifier, id, proposal);
+  /** @type {number[]} */
+  const proposals = [];
+  /** @type {any} */
+  let receipt;
+  /** @type {(current: any, own?: number) => Promise<void>} */
+  async function support(current, own) {
+    const ids = [...(current.wait?.suspensions ?? []), ...(own ? [own] : [])];
     const open = await suspensionsToSupport(
-      motion,
+      current,
       (each) => derivedProposal(verifier, each),
       (each) => readWeight(verifier, each, wallet.address),
+      ids.filter((each) => !proposals.includes(each)),
     );
-    const closed = `The suspension, proposal ${proposal}, is not open for votes.`;
-    ensure(open.length > 0, closed, 'gov.not_voting');
-    const proposals = open.map((each) => each.id);
-    [proposal] = proposals;
+    if (!open.length) return;
     /** @type {any[]} */
-    const ballots = open.map(({ id: each, contentHash }) => ({
+    const ballots = open.map(({ id: proposal, contentHash }) => ({
       ...weightedBallot('yes'),
-      proposal: each,
+      proposal,
       contentHash,
       reason,
     }));
-    return { ...(await wallet.submit(ballots, rest)), proposal, proposals };
+    receipt = await wallet.submit(ballots, rest);
+    proposals.unshift(...open.map((each) => each.id));
+  }
+
+  /** @type {number | undefined} */
+  let own;
+  async function openAnother() {
+    if (!proposals.length) await requirePower(verifier, wallet.address);
+    try {
+      own = await wallet.propose({ ...suspensionDraft(motion, reason), deposit }, rest);
+    } catch (error) {
+      if (Object(error).code !== 'suspension.too_soon') throw error;
+      // Another objector may have been first.
+      const current = await readMotion(verifier, id);
+      if (current.wait) await support(current);
+      if (!proposals.length) throw error;
+      return;
+    }
+    await support(await motionOnceOpen(verifier, id, own), own);
+    ensure(
+      proposals.includes(own),
+      `You cannot vote on your suspension, proposal ${own}.`,
+      NO_POWER,
+    );
+  }
+
+  try {
+    await support(motion);
+    if (needsSuspension(motion.wait, proposals)) await openAnother();
+    const closed = 'No suspension in which you have voting power is open for votes.';
+    ensure(proposals.length > 0, closed, NO_POWER);
+    return { ...receipt, proposal: proposals[0], proposals };
   } catch (error) {
-    throw Object.assign(Object(error), { proposal });
+    const proposal = own ?? proposals[0] ?? mainSuspension(motion.wait) ?? undefined;
+    throw Object.assign(Object(error), { proposal, proposals });
   }
 }
 

@@ -247,8 +247,8 @@ class Crew:
         self.send("account authority --keys alice --threshold 1", "bob")
         self.browser.go("#/wallet", "These multisigs still accept your old key")
 
-    def dissolve(self) -> None:
-        """the members lower the threshold, spend everything and dissolve"""
+    def wind_up(self) -> None:
+        """the members lower the threshold and spend everything"""
         browser, path = self.browser, f"#/committees/{self.address}"
         browser.go(path, "Membership")
         self.press("Change members", "Current members")
@@ -268,10 +268,7 @@ class Crew:
         browser.go(f"#/do/send?to={self.net.address('dave')}&amount=470", "Motion title")
         self.press("Open and execute motion", "Transfer complete")
         browser.go(path, "Membership")
-        browser.press("Dissolve")
-        self.press("Open and execute motion", "Committee dissolved")
-        self.press("See all committees", "None yet")
-        browser.wait("alice", "#switcher summary")
+        assert "Dissol" not in browser.text()
 
 
 def main() -> None:
@@ -290,7 +287,7 @@ def main() -> None:
         with Proxy(net.node) as proxy, Browser() as browser:
             browser.allowed.add(proxy.host)
             audit = Audit(browser)
-            play([*chapters, Crew.dissolve] if IS_LONG else chapters, Crew(audit, net, proxy))
+            play([*chapters, Crew.wind_up] if IS_LONG else chapters, Crew(audit, net, proxy))
             browser.check()
     equal(audit.faults, [])
     step("done")

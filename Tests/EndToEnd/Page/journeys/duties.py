@@ -187,17 +187,30 @@ class Member(Tour):
         equal(latest["items"][0]["actions"], ["claimDeposit"] * 4)
         assert "refund" not in self.tasks()
 
-    def propose_a_delay(self) -> None:
-        """without a delay, an elected committee's page warns and offers the remedy"""
+    def amend_the_charter(self) -> None:
+        """the poll form offers a charter amendment"""
+        browser = self.browser
+        self.go("propose/text")
+        browser.fill("Kind of poll", "C")
+        self.audit.inspect("charter-form", "stricter rules", on_desktop=True)
+        self.submit("Review proposal", {"Title": "Amend article 2"})
+        self.audit.inspect("charter-review", "The charter is amended")
+        sign(browser, "Proposal submitted")
+        proposal = self.net.node.get(f"gov/proposals/{POLL + 1}")
+        equal(
+            (proposal["track"], proposal["actions"]), ("constitution", [{"type": "amendCharter"}])
+        )
+
+    def name_no_representatives(self) -> None:
+        """an elected committee is not offered representatives"""
         browser = self.browser
         self.go(f"committees/{self.net.node.get('committees?elected=1')['items'][0]['address']}")
-        self.audit.inspect("no-delay", "holders cannot stop a payment")
-        browser.tap("Propose a delay of 3 days")
-        self.submit("Review proposal", {"Title": "Let motions wait"})
-        self.audit.inspect("delay-review", "How long an elected committee")
-        sign(browser, "Proposal submitted")
-        (action,) = self.net.node.get(f"gov/proposals/{POLL + 1}")["actions"]
-        equal((action["name"], action["text"]), ("gov.committeeDelay", "3d"))
+        browser.wait("Approved motions wait this long")
+        browser.tap("Act as this committee")
+        browser.wait("Accounts and tools")
+        assert "#/represent" not in browser.run("return document.querySelector('main').innerHTML")
+        browser.go("#/represent", "An elected committee cannot name representatives")
+        browser.run(ACT_AS_MEMBER)
 
     def await_a_budget(self) -> None:
         """a committee whose budget is being decided is not told to propose one"""
@@ -206,6 +219,21 @@ class Member(Tour):
         self.browser.open(f"{self.page}/#/committees/{council}", f"awaits proposal {POLL + 2}")
         self.audit.inspect("budget-proposed")
         assert "Propose a budget" not in self.browser.text()
+
+    def spend_behind_another(self) -> None:
+        """the proposer and the voters learn until when a spend must wait for another"""
+        browser, first = self.browser, POLL + 3
+        warning = f"If proposals {POLL + 2}, {first} execute first, this spend must wait"
+        self.net.send("gov propose spend paul 1600000alt --title Pier", "nora")
+        self.go("propose/spend")
+        payment = {"Recipient": self.net.accounts["nora"], "Amount": "1600000", "Title": "Crane"}
+        self.submit("Review proposal", payment)
+        self.audit.inspect("outflow-review", warning)
+        sign(browser, "Proposal submitted")
+        for path in f"proposals/{first + 1}", f"do/vote?id={first + 1}&answer=yes":
+            browser.go(f"#/{path}", warning)
+            browser.wait(f"See proposal {first}")
+            assert re.search(r"outflow limit until about .*\d{4}", browser.text()), browser.text()
 
 
 CHAPTERS = (
@@ -219,8 +247,10 @@ CHAPTERS = (
     Member.see_a_new_seat,
     Member.read_reply,
     Member.claim_refunds,
-    Member.propose_a_delay,
+    Member.amend_the_charter,
+    Member.name_no_representatives,
     Member.await_a_budget,
+    Member.spend_behind_another,
 )
 
 

@@ -5,6 +5,8 @@ $SCREENSHOTS may name a directory for pictures of each screen.
 
 from audit import Audit
 from community import Story
+from forgeries import Forger
+from harness.api import Json
 from harness.browser import Browser
 from harness.devnet import Devnet
 from harness.expect import equal, wait_for
@@ -14,13 +16,14 @@ from story import short, sign, visit
 VOTE_HOURS = 30  # Over a day, so that objectors can have two suspensions to support.
 SETTINGS = (
     "gov.committeeDelay=2h",
+    "gov.executionWindow=2h",
     "gov.peoplePeriod=1h",
     f"gov.spendSmallPeriod={VOTE_HOURS}h",
     *(f"gov.{track}Confirm=10m" for track in ("people", "spendSmall")),
     "staking.unbonding=7d",
 )
-ELECTION, RATIFICATION, SUSPENSION, OLDER, NEWER, LATE, GRANT, LAST_SUSPENSION = range(1, 9)
-PAYROLL, RENT, RAID, SECOND_RAID, TRIP, MILESTONE = range(1, 7)
+ELECTION, RATIFICATION, SUSPENSION, OLDER, NEWER, RACED, LATE, GRANT, LAST = range(1, 10)
+PAYROLL, RENT, RAID, SECOND_RAID, RACE, TRIP, MILESTONE = range(1, 8)
 SWITCH = """
 const { accounts, actAs } = await import('./js/model/session.js');
 await actAs(accounts.find(({ name }) => name === arguments[0]).id);
@@ -100,6 +103,15 @@ class Harbour(Story):
     def voters(self, proposal: int) -> set[str]:
         return {each["voter"] for each in self.net.items(f"gov/proposals/{proposal}/votes")}
 
+    def check_disputed(self, name: str) -> None:
+        """A suspension's voters see the payments that they judge."""
+        browser = self.browser
+        for text in "Pays 30 ALT to", "Pays 5 ALT to", short(self.payees[0]), "Nobody hired them":
+            browser.wait(text)
+        browser.wait(f"Motion {PAYROLL}", f"a[href='#/motions/{PAYROLL}']")
+        assert "As this node reports" not in browser.text()
+        self.audit.inspect(name, on_desktop=True)
+
     def elect(self) -> None:
         power = int(self.get("staking")["bonded"])
         for holder in "dave", "erin":
@@ -166,6 +178,7 @@ class Harbour(Story):
         browser.wait("It pays 30 ALT to")
         assert all(short(each) in browser.text() for each in self.payees)
         assert "Why a new vote" not in browser.text()
+        browser.fill("Reason", "Nobody hired them")
         browser.press("Sign and object")
         browser.wait("Your Yes vote is recorded")
         self.audit.inspect("oversight-result", "waiting motions are not held yet")
@@ -176,7 +189,9 @@ class Harbour(Story):
         browser.go(f"#/motions/{PAYROLL}", "Waiting until")
         browser.wait("You objected")
         browser.go(f"#/proposals/{SUSPENSION}", "more in Yes votes will hold")
-        self.audit.inspect("oversight-suspension")
+        self.check_disputed("oversight-suspension")
+        browser.go(f"#/do/vote?id={SUSPENSION}&answer=no", "Sign and send")
+        self.check_disputed("oversight-suspension-vote")
         self.restore_another("erin")
         browser.go(f"#/motions/{RENT}", "Waiting until")
         self.audit.inspect("oversight-motion", "It pays a new payee")
@@ -188,6 +203,33 @@ class Harbour(Story):
         browser.go("#/", f"Held by proposal {SUSPENSION}")
         assert "Object by" in browser.text()
         self.act_as("alice")
+
+    def meet_omissions(self) -> None:
+        """a node cannot hide a vote, a committee or a waiting motion"""
+        browser = self.browser
+
+        def empty(response: Json) -> None:
+            response["items"] = []
+
+        def drop_motion(response: Json) -> None:
+            response["items"][0]["waiting"].pop()
+
+        def understate(response: Json) -> None:
+            response["items"] = [response["items"][0] | {"totals": [], "payees": []}]
+
+        with Forger(browser, self.net) as node:
+            browser.allowed.add(node.host)
+            node.show("", "gov/proposals", empty)
+            node.caught("the open votes are")
+            browser.wait("Cannot verify the open votes")
+            for screen, edit in ("", empty), ("", drop_motion), (f"proposals/{SUSPENSION}", empty):
+                node.show(screen, "committees", edit)
+                node.caught("")
+                browser.wait("may be hiding one")
+            node.show("", "motions", understate)
+            for text in "Pays 30 ALT", "Pays 5 ALT", "The node left it out of its list":
+                node.accepted(text)
+            browser.leave()
 
     def hold(self) -> None:
         """a held payroll stays queued beyond its wait"""
@@ -204,7 +246,7 @@ class Harbour(Story):
         """due motions are one task, and the list is paid once"""
         browser = self.browser
         self.open("", "2 motions to execute")
-        browser.wait("This node reports no pending committee decisions")
+        browser.wait("No committee decisions are pending")
         browser.press("Review as alice: 2 motions to execute")
         self.audit.inspect("oversight-due", "Ready to execute")
         equal(browser.text("h1"), f"Motion {PAYROLL}")
@@ -251,7 +293,7 @@ class Harbour(Story):
     def unite_objectors(self) -> None:
         """objectors to a replaced motion support both suspensions"""
         browser = self.browser
-        for holder in "dave", "erin":
+        for holder in "erin", "validator1":
             self.cli(f"gov vote {OLDER} yes --from {holder}")
         self.skip(25)
         self.cli(f"committee withdraw {RAID} --from alice")
@@ -259,17 +301,20 @@ class Harbour(Story):
         self.open("", f"Held by proposal {OLDER}")
         assert "You objected" not in browser.text()
         browser.press(f"Object to motion {SECOND_RAID}")
-        browser.wait(f"the new suspension, and on proposal {OLDER}")
+        browser.wait(f"You vote Yes on proposal {OLDER},")
+        self.audit.inspect("oversight-first-step", "You then review a new suspension")
+        browser.fill("Reason", "The same raid")
+        browser.press("Sign and object")
+        browser.wait(f"Your Yes vote is recorded in proposal {OLDER}. You propose to suspend")
         browser.wait(f"already held by proposal {OLDER}, but that older vote may end before")
         browser.press("Sign and object")
-        browser.wait(f"Your Yes vote is recorded in proposal {NEWER} and proposal {OLDER}")
+        browser.wait(f"Your Yes vote is recorded in proposal {NEWER}.")
         browser.wait(f"held until proposal {OLDER} has ended")
         browser.wait(f"on proposal {NEWER} will hold them until that vote has ended too")
         title = self.get(f"gov/proposals/{NEWER}")["title"]
         equal(title, f"Suspend the committee board (motion {SECOND_RAID})")
         self.act_as("erin")
         self.open(f"do/object?id={SECOND_RAID}", f"Yes on proposal {NEWER} and proposal {OLDER}")
-        browser.press("Add a reason")
         browser.fill("Reason", "Not in the budget")
         browser.press("Sign and object")
         browser.wait("Vote recorded")
@@ -277,10 +322,29 @@ class Harbour(Story):
             ballots = self.net.items(f"gov/proposals/{proposal}/votes")
             reasons = {each["voter"]: each["reason"] for each in ballots}
             dave, erin = map(self.net.address, ("dave", "erin"))
-            equal(reasons, {dave: "", erin: "Not in the budget"})
+            equal(
+                {each: reasons[each] for each in (dave, erin)},
+                {dave: "The same raid", erin: "Not in the budget"},
+            )
             self.cli(f"gov vote {proposal} no --from validator1")
         self.cli(f"committee withdraw {SECOND_RAID} --from alice")
         self.skip(VOTE_HOURS, NEWER, "rejected")
+
+    def lose_the_race(self) -> None:
+        """an objector who is second to propose joins the first"""
+        browser = self.browser
+        self.approve_payment(RACE)
+        self.open(f"do/object?id={RACE}", "You propose to suspend")
+        self.cli(f"committee object {RACE} --from dave")
+        browser.press("Sign and object")
+        browser.wait("suspension.too_soon")
+        browser.press("Join the other suspension")
+        browser.wait(f"You vote Yes on proposal {RACED},")
+        browser.press("Sign and object")
+        browser.wait("Vote recorded")
+        self.cli(f"gov vote {RACED} no --from validator1")
+        self.cli(f"committee withdraw {RACE} --from alice")
+        self.skip(VOTE_HOURS, RACED, "rejected")
 
     def object_too_late(self) -> None:
         """a suspension that opens after the wait is not reported as an objection"""
@@ -295,30 +359,30 @@ class Harbour(Story):
         self.cli(f"committee withdraw {TRIP} --from alice")
         self.skip(VOTE_HOURS, LATE, "rejected")
 
-    def pay_milestone(self) -> None:
-        """a milestone survives a wait that lapses, and is paid once"""
+    def approve_milestone(self, motion: int) -> None:
         browser = self.browser
-        plan = "dave --milestone design=20alt --reviewer board --expires 90d --title Website"
-        self.cli(f"gov propose grant {plan} --from bob")
-        self.cli(f"gov vote {GRANT} yes --from validator1")
-        self.skip(VOTE_HOURS, GRANT, "executed")
         self.open("", "Milestone to approve")
         browser.press("Review as board: Milestone")
         browser.press("Approve milestone")
         browser.press("Open motion")
         browser.wait("Motion opened")
-        self.cli(f"committee approve {MILESTONE} --from bob")
+        self.cli(f"committee approve {motion} --from bob")
+
+    def pay_milestone(self) -> None:
+        """a milestone whose motion expires is offered again, and is paid once"""
+        browser = self.browser
+        plan = "dave --milestone design=20alt --reviewer board --expires 90d --title Website"
+        self.cli(f"gov propose grant {plan} --from bob")
+        self.cli(f"gov vote {GRANT} yes --from validator1")
+        self.skip(VOTE_HOURS, GRANT, "executed")
+        self.approve_milestone(MILESTONE)
         self.open("", "Pays 20 ALT")
         assert "to approve" not in browser.text()
         self.skip(4)
-        self.open("", "Motion to approve again")
-        assert "Milestone to approve" not in browser.text()
-        browser.press("Review as alice: Motion to approve again")
-        self.audit.inspect("oversight-lapsed", "Another approval starts a wait")
-        browser.press("Approve again")
-        browser.wait("Wait started")
+        self.open(f"motions/{MILESTONE}", "Expired")
+        self.approve_milestone(MILESTONE + 1)
         self.skip(2)
-        self.open(f"motions/{MILESTONE}", "Ready to execute")
+        self.open(f"motions/{MILESTONE + 1}", "Ready to execute")
         browser.press("Execute")
         browser.wait("Motion executed")
         self.open("", "Open votes")
@@ -334,7 +398,7 @@ class Harbour(Story):
         self.open("", "2 routine motions")
         self.audit.inspect("oversight-routine", "Pays 4 ALT")
         self.cli(f"committee object {motion} --from validator1")
-        self.skip(VOTE_HOURS, LAST_SUSPENSION, "executed")
+        self.skip(VOTE_HOURS, LAST, "executed")
         self.open(f"committees/{self.board}", "Holders have suspended this committee")
         self.audit.inspect("oversight-suspended", "No motions are open")
         self.open(self.list_path, "voided")
@@ -346,14 +410,16 @@ def main() -> None:
     with visit(*SETTINGS, rules="dev") as (browser, net):
         story = Harbour(browser, net)
         long = story.pay_milestone, story.suspend
-        quick = story.elect, story.ratify, story.approve, story.object, story.hold, story.execute
+        quick = story.elect, story.ratify, story.approve, story.object
+        held = story.meet_omissions, story.hold, story.execute
         objections = (
             story.object_as_multisig,
             story.refuse_inflated_fee,
             story.unite_objectors,
+            story.lose_the_race,
             story.object_too_late,
         )
-        play((*quick, *objections, *long), long=long)
+        play((*quick, *held, *objections, *long), long=long)
         equal(story.audit.faults, [])
     step("done")
 

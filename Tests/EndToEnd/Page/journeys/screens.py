@@ -221,7 +221,7 @@ class Tour:
                 "contracts/<pool>": "Call a method",
                 "search?q=<nora>": "Nora Nyberg",
                 "search?q=nyb": "Nora Nyberg",
-                "network": "Protocol\nVersion 6",
+                "network": "Protocol\nVersion 7",
                 "devnet": "only on a devnet",
                 "try": "only on a devnet",
                 "nowhere": "Page not found",

@@ -41,7 +41,7 @@ function homeText(changes) {
   const none = { items: [] };
   const data = {
     ...{ voting: none, queued: none, drafts: none, newest: none },
-    ...{ tasks: [], waiting: [], validators: [], treasury: { balances: [] } },
+    ...{ tasks: [], waiting: { motions: [] }, validators: [], treasury: { balances: [] } },
     staking: { bonded: '3', supply: '100', inflationRate: '130000000000' },
     ...changes,
   };
@@ -51,7 +51,9 @@ function homeText(changes) {
 test('Home lists open votes before committee decisions, which stay marked', () => {
   const wait = { endMs: Date.now() + DAY_MS };
   const motion = { id: 4, committee: address(9), title: 'Rent', wait };
-  const text = homeText({ waiting: [{ ...motion, totals: [], payees: [], unusual: [] }] });
+  const text = homeText({
+    waiting: { motions: [{ ...motion, totals: [], payees: [], unusual: [] }] },
+  });
   assert.match(text, /Open votes.*Committee decisions.*Rent.*reports them\. \(unverified\)/);
   assert.doesNotMatch(text, /proof|3% of the/);
 });

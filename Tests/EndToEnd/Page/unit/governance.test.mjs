@@ -62,6 +62,22 @@ test('version 4 gives a second call only to polls, lower spends and upgrades', (
   assert.ok(!may('param', 'setParameter'));
 });
 
+test('version 7 gives a second call only to Yes/No votes that pay nothing', () => {
+  const may = (track, types, options) =>
+    mayGetSecondCall(
+      { protocolVersion: 7, parameter: () => '1' },
+      { track, actions: types.map((type) => ({ type })), options },
+    );
+  assert.ok(may('text', []));
+  assert.ok(may('spend-S', ['recallStream']));
+  assert.ok(may('spend-S', ['suspendCommittee']));
+  assert.ok(may('protocol', ['upgrade']));
+  assert.ok(!may('text', [], [{}, {}]));
+  assert.ok(!may('spend-S', ['spend']));
+  assert.ok(!may('spend-M', ['recallStream', 'budget']));
+  assert.ok(!may('constitution', ['amendCharter']));
+});
+
 test('a ballot without power can still override a representative, once', () => {
   const lent = [{ power: '5' }];
   assert.ok(canCastBallot({ power: '0', lent }));

@@ -163,6 +163,9 @@ export const bigEndian = (count, mask = 0n) => both(
   (writer, value) => writer.raw(integer(BigInt(value) ^ mask, count).reverse()),
   (reader) => u64.read(new Reader(integer(BigInt(`0x${toHex(reader.raw(count))}`) ^ mask, 8))));
 export const descending = bigEndian(8, 2n ** 64n - 1n);
+/** A choice that takes eight bytes in a key. */
+export const wide = (type) => both((writer, value) => type(writer.raw(new Uint8Array(7)), value),
+  (reader) => type.names[bigEndian(8).read(reader)]);
 
 /** @typedef {{hex: string, type: any}} StateKey a key, and the codec of its record */
 

@@ -58,6 +58,7 @@ export { RULES, SignerSet as signers } from './Generated/actions.js';
 export {
   allocationProblem,
   answers,
+  answersWait,
   byAnswer,
   countElection,
   countVote,
@@ -136,6 +137,7 @@ export {
   usesDecimalComma,
 } from './text/numbers.js';
 export {
+  UNLISTED_MOTION,
   argumentBytes,
   argumentsIn,
   candidatesHash,
@@ -145,6 +147,8 @@ export {
   documentTree,
   documents,
   optionList,
+  outflowsIn,
+  outlineOf,
   parameterUnit,
   rootOf,
   topicNames,
@@ -166,6 +170,7 @@ export {
 } from './wire.js';
 export * as check from './light/answers.js';
 export {
+  ofStatus,
   proposal as checkProposal,
   proposals as checkProposals,
   votes as checkVotes,

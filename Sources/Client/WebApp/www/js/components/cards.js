@@ -1,24 +1,45 @@
-// Proposals in lists: a card with the state, the deadline and, for an open vote, its tally.
+// Decisions in lists: proposals with their state, deadline and tally, and waiting motions.
 
 import { countElection, hasPart } from '../client/index.js';
 import { canCastBallot, expectsSecondCall } from '../model/governance/governance.js';
 import { verdict } from '../model/governance/tally.js';
-import { left, part } from '../model/text/format.js';
+import { chain, electedNames } from '../model/session.js';
+import { date, left, part } from '../model/text/format.js';
 import { html } from './dom.js';
-import { badge, bar, listed, metaLine, small, soft, time, who } from './parts.js';
 import {
+  badge,
+  bar,
+  bold,
+  folded,
+  listed,
+  metaLine,
+  numbered,
+  paragraph,
+  section,
+  small,
+  soft,
+  time,
+  who,
+  whoAt,
+} from './parts.js';
+import {
+  hiddenMotionsNotice,
   leaderText,
   mine,
+  motionOutline,
+  outflowText,
   phaseBadge,
   phaseOf,
   proposerText,
   remark,
+  reportedMotionsNotice,
   titled,
   voteBar,
   voterCount,
 } from './proposals.js';
 import { effects } from './say.js';
 import { sure } from './verification.js';
+import { objectionLink } from './waiting.js';
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -127,3 +148,71 @@ export const briefList = (proposals) =>
     (/** @type {Fields} */ each) =>
       html`<h3>${titled(each, '')}</h3>${metaLine([phaseOf(each).name, remark(each)])}`,
   );
+
+// MARK: Waiting motions
+
+/** @import {Waiting} from '../model/governance/proposals.js' */
+
+/** @param {Fields} motion */
+const deadlineText = ({ wait: { ended, heldBy, endMs } }) => [
+  !ended && `Object by ${date(endMs)} (${left(endMs)})`,
+  heldBy != null && [!ended && ' · ', 'Held by ', numbered('proposal', heldBy)],
+];
+
+/** @param {Fields} motion */
+const committeeName = ({ committee }) => whoAt(committee, `committees/${committee}`);
+
+/** @type {(motion: Fields, isGrouped?: boolean) => unknown} */
+function motionRow(motion, isGrouped) {
+  return html`<div>${motionOutline(motion)}
+    ${!isGrouped && small(committeeName(motion))}${small(deadlineText(motion))}</div>
+    ${objectionLink(motion, motion.objection)}`;
+}
+
+/**
+ * A hold covers all of a committee's waiting motions, so one objection serves the group.
+ * @param {Fields[]} motions the routine ones of one committee
+ */
+function groupRow(motions) {
+  if (motions.length === 1) return motionRow(motions[0]);
+  const byUrgency = motions.toSorted(
+    ({ wait: one }, { wait: other }) =>
+      Number(one.ended) - Number(other.ended) || one.endMs - other.endMs,
+  );
+  const [first] = byUrgency;
+  const target = byUrgency.find(({ objection }) => !objection) ?? first;
+  const rows = listed('tasks', motions, (/** @type {Fields} */ each) => motionRow(each, true));
+  return html`<div>${paragraph(bold(`${motions.length} routine motions`))}
+    ${paragraph(outflowText(motions), 'small')}
+    ${small(committeeName(first))}${small(deadlineText(first))}
+    ${folded('Show each motion', rows)}</div> ${objectionLink(target, target.objection)}`;
+}
+
+/** @param {Waiting | 'pending' | null} waiting from `withObjections`; null if that failed */
+export function waitingSection(waiting) {
+  if (!waiting) return hiddenMotionsNotice();
+  if (waiting === 'pending') return soft('Checking for committee decisions…');
+  const { motions, isComplete } = waiting;
+  if (!motions.length) {
+    if (!Number(chain.parameter('gov.committeeDelay')) || !electedNames.size) return false;
+    // Without a proof, a node could hide them all, so silence must not look like one.
+    return small(
+      isComplete
+        ? 'No committee decisions are pending.'
+        : sure(null, 'This node reports no pending committee decisions.'),
+    );
+  }
+  const routine = motions.filter(({ unusual }) => !unusual.length);
+  const groups = [
+    ...motions.filter(({ unusual }) => unusual.length).map((each) => [each]),
+    ...[...new Set(routine.map(({ committee }) => committee))].map((address) =>
+      routine.filter(({ committee }) => committee === address),
+    ),
+  ];
+  return section(
+    'waiting',
+    'Committee decisions',
+    [listed('tasks waiting', groups, groupRow), !isComplete && reportedMotionsNotice()],
+    soft('These go ahead unless enough members object.'),
+  );
+}

@@ -192,7 +192,8 @@ export function optionEditor(form, data) {
   const count = countOf(options);
   const list = {
     noun: 'action',
-    types: actionTypes(data),
+    // A charter amendment cannot be an option of a ranked vote.
+    types: actionTypes(data).filter(({ kind }) => kind !== 'charter' || count === 1),
     isFull: countOf(options.flat()) >= data.kinds.draft.actionsMax,
   };
   const groups = options.map((entries, index) => {

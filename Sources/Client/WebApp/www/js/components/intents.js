@@ -267,22 +267,3 @@ export function openingRows(motions) {
 /** A link that carries a transaction file to its other signers. */
 export const linkTo = (bytes, signatures) => `${location.href.split('#')[0]}#sign=${
   toBase64(utf8(fileText(chain.genesisHash, bytes, signatures)))}`;
-
-/** Actions whose `amount` leaves the committee, or is issued in its name. */
-const OUTFLOWS = new Set(
-  `transfer payFromStream mintToken burnToken createInvitation addDeposit delegate
-  delegateFromStream`.split(/\s+/),
-);
-
-/**
- * Every amount that the actions name, as in the node's `totals`.
- * @type {(actions: any[]) => any[]}
- */
-export const outflowsIn = (actions) =>
-  actions
-    .flatMap((action) => {
-      const deposit = action.deposit ?? action.depositMax ?? 0;
-      const own = OUTFLOWS.has(action.type) ? [action] : (action.payments ?? []);
-      return BigInt(deposit) > 0n ? [...own, { amount: deposit }] : own;
-    })
-    .map(({ asset = 0, amount }) => ({ asset, amount }));

@@ -1,6 +1,6 @@
 // The review of a motion's actions, wherever a member approves or executes them.
 
-import { Problem, motionContent, motionHash } from '../client/index.js';
+import { Problem, motionContent, motionHash, outflowsIn } from '../client/index.js';
 import { afterWait } from '../model/governance/roles.js';
 import { committeeOf, isProven, learnCode, learnUnit, motionOf } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
@@ -11,14 +11,7 @@ import { chain } from '../model/session.js';
 import { splitStorageCosts, withStreamKind } from './costs.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { allFields } from './details.js';
-import {
-  intents,
-  labelledRanking,
-  likenesses,
-  lookalikeProblem,
-  outflowsIn,
-  paymentsIn,
-} from './intents.js';
+import { intents, labelledRanking, likenesses, lookalikeProblem, paymentsIn } from './intents.js';
 import { largestPayments, rowView } from './list-review.js';
 import {
   bold,

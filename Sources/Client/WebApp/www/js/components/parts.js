@@ -246,7 +246,9 @@ export const replacedKeyWarning = () => caution('care',
  * @param {{warnings?: string[]}} response
  */
 export function nodeWarnings({ warnings = [] }) {
-  const named = [...new Set(warnings.join().match(/\b(motion|proposal) \d+/g))];
+  const lists = [...warnings.join().matchAll(/\b(motion|proposal)(?: (\d+)|s (\d+(?:, \d+)+))/g)];
+  const named = [...new Set(lists.flatMap(([, noun, one, ids = one]) =>
+    ids.split(', ').map((id) => `${noun} ${id}`)))];
   const links = named.map((name) => link(name.replace(' ', 's/'), `See ${name}`));
   return warnings.length > 0
     && note('care', 'alert', [paragraphs(warnings), links.length > 0 && paragraph(links, 'row')]);

@@ -10,6 +10,7 @@ import { chain } from '../model/session.js';
 const GROUPS = {
   Community: {
     text: ['Poll', 'Ask a Yes/No question. Nothing is executed.'],
+    charter: ['Charter amendment', 'Amend the community’s charter. Nothing is executed.'],
     choice: ['Ranked proposal', 'Offer 2 to 8 options. Only the winner executes.'],
     describe: ['Community profile', 'Replace the community’s name, statement and link.'],
   },
@@ -48,8 +49,10 @@ const GROUPS = {
   Emergency: {
     pause: ['Pause a module', 'Suspend a feature, such as transfers, for up to 7 days.'],
     resume: ['Resume a module', 'End a module’s pause early.'],
-    'pause-contract': ['Pause a contract', 'Suspend one contract for up to 7 days.'],
-    'resume-contract': ['Resume a contract', 'End a contract’s pause early.'],
+    'resume-contract': [
+      'Resume a contract',
+      'End a contract’s pause from before protocol version 7.',
+    ],
     cancel: ['Cancel a queued proposal', 'Stop a passed proposal before it executes.'],
   },
 };

@@ -5,9 +5,9 @@ import { hasOversight, hasPart, hasRule, isRanked, rankedResult, winnerOf }
 import { chainNow } from '../model/clock.js';
 import { capital, date, duration, exact, grouped, left, part, ratioPercent }
   from '../model/text/format.js';
-import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isLive, isRatification, isSeating,
-  isSuspension, needsRatification, outflowWaitEnd, petitionNeeded, seatsOf }
-  from '../model/governance/governance.js';
+import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isCharterPoll, isLive,
+  isRatification, isSeating, isSuspension, needsRatification, outflowWaitEnd, petitionNeeded,
+  seatsOf } from '../model/governance/governance.js';
 import { units } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
@@ -17,7 +17,7 @@ import { html } from './dom.js';
 import { asked, badge, bar, bdi, bold, caution, folded, futureAccount, icon, link, nodeWarnings,
   numbered, paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
-import { amountOf, needsDryRun, series } from './say.js';
+import { amountOf, needsDryRun, payeeNames, series } from './say.js';
 import { markedOnce, sure, surePower } from './verification.js';
 
 /** What each phase is called, how it looks, and how its beginning stands in a time line. */
@@ -42,7 +42,8 @@ export const phases = {
  * @param {Record<string, any>} proposal
  */
 export const isPoll = (proposal) => (hasPart(proposal, 'text')
-  ? !(proposal.options?.[winnerOf(proposal)]?.actionCount ?? proposal.actions.length)
+  ? isCharterPoll(proposal)
+    || !(proposal.options?.[winnerOf(proposal)]?.actionCount ?? proposal.actions.length)
   : proposal.track === 'text');
 
 /**
@@ -57,7 +58,9 @@ export function phaseOf(proposal, status = proposal.status) {
   if (status === 'draft' && proposal.election) {
     return { ...phase, name: 'Nominations open', past: 'Nominations opened' };
   }
-  if (status === 'voting' && hasOversight(chain) && (isPoll(proposal) || isSuspension(proposal))) {
+  const skipsWarmUp = () => (isSuspension(proposal) ? !hasRule(chain, 'delaysEarlyMotions')
+    : isPoll(proposal) && !isCharterPoll(proposal));
+  if (status === 'voting' && hasOversight(chain) && skipsWarmUp()) {
     return { ...phase, remark: `${phase.remark} A new chain’s opening delay waives the warm-up.` };
   }
   const isFunded = status === 'deposit' && proposal.deposit.missing === '0';
@@ -396,4 +399,81 @@ export function changes(dryRun, actions = []) {
 export function foldedChanges(dryRun, actions) {
   const shown = changes(dryRun, actions);
   return needsDryRun(actions) ? shown : shown.some(Boolean) && folded('Simulated changes', shown);
+}
+
+// MARK: Waiting motions, which a suspension's voters judge
+
+/** @import {Waiting} from '../model/governance/proposals.js' */
+
+export const hiddenMotionsNotice = () =>
+  caution(
+    'bad',
+    'Cannot verify the committees’ waiting motions.',
+    'The node did not prove them, and may be hiding one. Reload, or use another node.',
+  );
+
+export const reportedMotionsNotice = () => small(sure(null, 'As this node reports them.'));
+
+/** @param {Fields[]} motions */
+export function outflowText(motions) {
+  const totals = motions.flatMap((each) => each.totals);
+  const payees = motions.flatMap((each) => each.payees);
+  const amounts = [...new Set(totals.map(({ asset }) => asset))].map((asset) => {
+    const own = totals.filter((each) => each.asset === asset);
+    const sum = own.reduce((all, { amount }) => all + BigInt(amount), 0n);
+    return amountOf(sum, asset);
+  });
+  const target = payees.length > 0 && [' to ', payeeNames(payees)];
+  return amounts.length > 0 && ['Pays ', bold(series(amounts)), target];
+}
+
+/** @param {Fields} motion */
+export function motionOutline(motion) {
+  const { id, title, unusual } = motion;
+  return [
+    paragraph(bold(link(`motions/${id}`, [`Motion ${id}: `, userText(title)]))),
+    paragraph(outflowText([motion]), 'small'),
+    unusual.length > 0 && paragraph([icon('alert'), ' ', unusual.join(' ')], 'small care'),
+  ];
+}
+
+/** More motions than this are folded, under their total. */
+const MOTIONS_SHOWN = 3;
+/** Matches a ballot's reason. */
+export const REASON_CHARACTERS_MAX = 280;
+
+/**
+ * A suspension's description without the sentence that `suspensionDraft` puts first.
+ * @param {Fields} proposal
+ */
+export function objectorReason({ body = '' }) {
+  const characters = [...body.replace(/^An objection to motion \d+\.\s*/, '')];
+  const isWhole = characters.length <= REASON_CHARACTERS_MAX;
+  const text = characters.slice(0, REASON_CHARACTERS_MAX).join('') + (isWhole ? '' : '…');
+  return { isWhole, text: text ? userText(text) : 'None given' };
+}
+
+/** @type {(proposal: Fields, waiting: Waiting | null) => unknown} */
+export function suspendedMotions({ opensAtMs }, waiting) {
+  if (!waiting) return hiddenMotionsNotice();
+  const { motions, isComplete } = waiting;
+  // The opening time is unverified, so it labels a motion but never hides one.
+  /** @param {Fields} motion */
+  const standing = ({ wait: { heldBy, endMs } }) => {
+    if (heldBy != null) return ['Held by ', numbered('proposal', heldBy)];
+    return endMs > opensAtMs
+      ? `Unless it is held, it can execute from ${date(endMs)}.`
+      : 'Its wait ended before this vote opened, so this vote cannot hold it.';
+  };
+  /** @param {Fields[]} some */
+  const rows = (some) =>
+    some.map((each) => html`<div>${motionOutline(each)}${small(standing(each))}</div>`);
+  const rest = motions.slice(MOTIONS_SHOWN);
+  return html`<div class="stack">${[
+    !motions.length && paragraph('No motion of this committee is waiting.'),
+    rest.length > 0 && paragraph([`${motions.length} motions. `, outflowText(motions)]),
+    rows(motions.slice(0, MOTIONS_SHOWN)),
+    rest.length > 0 && folded(`Show ${rest.length} more`, rows(rest)),
+    !isComplete && reportedMotionsNotice(),
+  ]}</div>`;
 }

@@ -62,7 +62,7 @@ const FULLY_STATED = new Set(`transfer payFromStream createInvitation setProfile
   redelegate cancelUnbonding submitProposal proposeWithDocuments propose reviseProposal addDeposit
   castBallot castRanking castAllocation signPetition setRepresentatives stand
   createCommittee setMembers openMotion approveMotion rejectMotion spend stream budget grant vesting
-  describe appointCommittee electCommittee suspendCommittee`.split(/\s+/));
+  describe amendCharter appointCommittee electCommittee suspendCommittee`.split(/\s+/));
 
 /**
  * Whether a dry run may show more than the actions' rows. Any other dry run is folded away.
@@ -199,15 +199,15 @@ function windowText({ firstEpoch, lastEpoch }) {
   return Number(firstEpoch) ? `from epoch ${firstEpoch}` : 'after the proposal executes';
 }
 
-/** @typedef {{recipient: string, asset?: number, amount: number | string}} Payment */
+/** @typedef {{recipient: string, asset?: number, amount: number | string | bigint}} Payment */
 
 /** Longer payment lists are summarized in the sentence and itemized below it. */
 const INLINE_PAYMENTS_MAX = 3;
 
-/** @param {Payment[]} payments */
+/** @param {Omit<Payment, 'recipient'>[]} payments */
 const total = (payments) => payments.reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 
-/** @param {Payment[]} payments */
+/** @param {Omit<Payment, 'recipient'>[]} payments */
 export const totals = (payments) => series([...new Set(payments.map(({ asset }) => asset))]
   .map((asset) => amountOf(total(payments.filter((each) => each.asset === asset)), asset)));
 
@@ -279,7 +279,7 @@ export function particulars(proposal) {
   return html`<div class="stack">${[
     paymentList(actions),
     actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
-    sideEffects(proposal.actions),
+    sideEffects(proposal),
     proposal.conditions?.map((each) =>
       paragraph(fill(conditionTexts[each.type] ?? 'Condition: {type}', each))),
     bytesGiven({ actions })]}</div>`;
@@ -287,13 +287,18 @@ export function particulars(proposal) {
 
 /**
  * Consequences that neither an action's sentence nor its dry run shows.
- * @param {{type: string}[]} actions
+ * @param {Record<string, any>} proposal
  */
-function sideEffects(actions) {
+function sideEffects({ actions, result }) {
+  // An ended proposal may have had the rules of an earlier version.
+  const pausesContracts = !result && hasRule(chain, 'pausesContractsWithPayments') && actions.some(
+    ({ type, module }) => type === 'pause' && ['transfers', 'assets'].includes(module));
   const stopsAll = hasRule(chain, 'stopsContractClock')
     && !hasRule(chain, 'isolatesContractPauses');
   const count = (wanted) => actions.filter(({ type }) => type === wanted).length;
   return [
+    pausesContracts
+      && paragraph('This also pauses all smart contracts, and stops their clock.', 'care'),
     count('pauseContract') > 0 && paragraph(stopsAll
       ? 'Deadlines and interest stop in all contracts during the pause.'
       : 'The contract’s deadlines and interest keep running while nobody can call it.', 'care'),
@@ -349,6 +354,7 @@ const decisions = {
   describe: (each) => (profileFields(each).length
     ? ['The community’s profile is replaced with ', profileFields(each), '.']
     : 'The community’s profile is removed.'),
+  amendCharter: 'The charter is amended as this proposal’s text says. Nothing is executed.',
   appointCommittee: (each, named) => [fill('The committee {name} is seated with ', each),
     each.members.length ? series(each.members.map(named)) : 'nobody',
     fill(`, for {term}. Its approval threshold is {threshold}. They replace any sitting

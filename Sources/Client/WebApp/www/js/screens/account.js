@@ -149,8 +149,8 @@ function representatives({ representation }, mine, frame) {
     table([
       ['Topic', ([, name]) => name],
       ['Representatives', ([topic]) => names(lentFor(representation, topic))],
-      ...(mine ? [['', ([topic, name]) => act(lentFor(representation, topic)[0] ? 'Change'
-        : 'Delegate', `represent?topic=${topic}`, `votes on ${name}`)]] : []),
+      ...(mine && !me.elected ? [['', ([topic, name]) => act(lentFor(representation, topic)[0]
+        ? 'Change' : 'Delegate', `represent?topic=${topic}`, `votes on ${name}`)]] : []),
     ], Object.entries(topics)),
     soft(`Representatives vote with this stake unless its owner votes. They cannot move the stake
       or delegate its votes further.${isVerified ? '' : ' This list is unverified.'}`));
@@ -159,7 +159,8 @@ function representatives({ representation }, mine, frame) {
 function membership(address, profile, mine, frame) {
   const card = profileCard(address, profile);
   return mine ? frame('community', 'Community', [card, paragraph(links({
-    profile: 'Edit your profile', delegates: 'Find a representative', invitations: 'Invite members',
+    profile: 'Edit your profile', ...(!me.elected && { delegates: 'Find a representative' }),
+    invitations: 'Invite members',
     ...(hasCommittees(chain) && { committees: 'Committees' }),
   }), 'row')]) : card;
 }

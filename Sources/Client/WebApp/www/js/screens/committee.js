@@ -1,7 +1,8 @@
 // A committee's motions, members and funds. `?members` is the form to change its members.
 
-import { checkStream, committees, hasOversight } from '../client/index.js';
+import { checkStream, committees, hasOversight, hasRule } from '../client/index.js';
 import { rightsOf } from '../model/accounts/authority.js';
+import { chainNow } from '../model/clock.js';
 import { afterWait, undecidedProposals } from '../model/governance/roles.js';
 import { markSeatSeen } from '../model/governance/seats.js';
 import { committeeOf, proven, provenList } from '../model/light/seal.js';
@@ -130,6 +131,7 @@ export function load({ id, query, recall }) {
       queue: loadQueue(id),
       history: loadHistory(id, query.get('cursor')),
       account: rightsOf(id),
+      opensAtMs: openingDelayEnd(),
       streams,
       proposed: streams.then((all) => proposedBudgets(id, all)),
       own: learnCommittees(0).then(() => markSeatSeen(membershipIn(id))),
@@ -194,21 +196,6 @@ function memberActions(committee, membership) {
         done: 'You have resigned',
       },
     );
-  const dissolve = () =>
-    review(
-      committee,
-      { type: 'dissolveCommittee' },
-      {
-        title: 'Dissolve the committee',
-        risk: [
-          'care',
-          'Claim its proposal deposits and hand over its tokens and contracts first.',
-          'The chain cannot check those, and they would be lost.',
-        ],
-        command: `committee dissolve ${address}`,
-        done: 'Committee dissolved',
-      },
-    );
   return paragraph(
     [
       elected && [
@@ -219,10 +206,8 @@ function memberActions(committee, membership) {
       ],
       membership &&
         !elected &&
-        !frozen && [
-          link(`committees/${address}?members`, 'Change members', 'button plain slim'),
-          button('Dissolve', dissolve, 'plain slim'),
-        ],
+        !frozen &&
+        link(`committees/${address}?members`, 'Change members', 'button plain slim'),
       membership && button('Resign', resign, 'plain slim'),
     ],
     'row',
@@ -237,18 +222,25 @@ const delayRow = (committee) =>
     'Approved motions wait this long, so that holders can object.',
   ];
 
-/** @param {Fields} committee */
-const noDelayNotice = ({ delay }) =>
-  delay === 0 &&
-  (chain.kind !== 'dev' || chain.rules === 'mainnet') &&
-  caution('care', 'Its motions execute at once, so holders cannot stop a payment.', [
-    link('propose/param?name=gov.committeeDelay&value=3d', 'Propose a delay of 3 days'),
-    ' for all elected committees.',
-  ]);
+/** Unverified: the end is a forecast. */
+async function openingDelayEnd() {
+  if (!hasRule(chain, 'delaysEarlyMotions') || !Number(chain.parameter('staking.warmUp'))) return;
+  return (await get('gov/opening-delay').catch(() => null))?.end?.atMs;
+}
+
+/** @param {Fields} data */
+const openingNotice = ({ committee, opensAtMs }) =>
+  committee.elected &&
+  opensAtMs > chainNow() &&
+  caution(
+    'care',
+    `This committee cannot act or be suspended before about ${date(opensAtMs)}.`,
+    'A new chain waits for its members’ stake to warm up.',
+  );
 
 /** @param {Fields} committee */
 function memberRows(committee) {
-  const { members, threshold, elected, seats, appointed, tracks, creator, deposit } = committee;
+  const { members, threshold, elected, seats, appointed, tracks, creator } = committee;
   const names = [...members].map(({ account, active }) => [
     who(account),
     !active && html` <span class="small soft">has not acted yet</span>`,
@@ -269,7 +261,7 @@ function memberRows(committee) {
         `To protect its funds, that vote is at least as strict as these kinds of proposal:
         ${[...tracks].map(trackName).join(', ')}.`,
     ],
-    creator && ['Created by', who(creator), `Dissolving refunds ${chain.exact(deposit)}.`],
+    creator && ['Created by', who(creator)],
   ]);
 }
 
@@ -428,7 +420,7 @@ export function view(page) {
       ],
       [
         paragraph([mono(address), copy(address)], 'row'),
-        inactivityNotice(committee) || noDelayNotice(committee),
+        inactivityNotice(committee) || openingNotice(page.data),
         unanimityNotice(committee),
       ],
     ),

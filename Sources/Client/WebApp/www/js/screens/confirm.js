@@ -44,7 +44,7 @@ export function view(page) {
     ${deed.warning}${dryRun && nodeWarnings(dryRun)}
     ${!motion && streamWarnings(paymentsIn(deed.actions ?? [deed.action].filter(Boolean)))}
     ${terms([...deed.terms, ...signingRows(page)])}
-    ${signingControls(page)}
+    ${signingControls(page)}${deed.advice?.(state.problem ?? state.result, state.texts)}
     ${state.notice && html`<div role="status">${state.notice}</div>`}
     ${signingDetails(page)}</div>`;
 }

@@ -9,8 +9,8 @@ import { learnKeys } from '../model/accounts/authority.js';
 import { asTyped, capital, date, inUnits, ratioPercent } from '../model/text/format.js';
 import { REFUNDS_MAX, candidateRefund, commentCharge, depositRefund, futureVotes, isSuspension,
   petitionNeeded, withdrawalCost } from '../model/governance/governance.js';
-import { provenWeight } from '../model/governance/proposals.js';
-import { learnCode, unitOf } from '../model/light/seal.js';
+import { loadSuspended, provenProposal, provenWeight } from '../model/governance/proposals.js';
+import { learnCode, unitOf, verified } from '../model/light/seal.js';
 import { get, list, pageProblem } from '../model/node.js';
 import { actorFor, canActAs, chain, getMine, lentFor, maturedStake, me, monikers, whoText }
   from '../model/session.js';
@@ -22,8 +22,9 @@ import { intents, paymentsIn } from '../components/intents.js';
 import { optionCards, rankingRows, slateWarning } from '../components/options.js';
 import { accountTag, bdi, bold, caution, inFull, mono, paragraph, paragraphs, plainText, quoted,
   time, userText, who } from '../components/parts.js';
-import { depositLoss, exclusionText, openingNotices, petitionTitle, proposalWarnings,
-  ratificationNotice, rosterChange, seatingNotices, titleOf } from '../components/proposals.js';
+import { depositLoss, exclusionText, objectorReason, openingNotices, petitionTitle,
+  proposalWarnings, ratificationNotice, rosterChange, seatingNotices, suspendedMotions, titleOf }
+  from '../components/proposals.js';
 import { contractWarning } from '../components/recipients.js';
 import { afterRebonding, amountOf, becomesFree, effects, fill, holder, particulars, refund, series,
   topics, whileUnbonding } from '../components/say.js';
@@ -59,7 +60,7 @@ export async function send({ to = '', amount: text, asset: id = '0', memo, as })
     back: [as ? `send?as=${as}` : 'send', 'Back to the form'], title: `Send ${inUnits(amount, unit)}`,
     terms: [['To', html`${inFull(to)}${exists ? ''
       : html`<p class="small care">This account has never been used. Check the address.</p>`}`],
-    authority.module === 'contract' && ['Smart contract',
+    authority.module === 'contract' && !hasRule(chain, 'refusesLostPayments') && ['Smart contract',
       caution('care', 'Tokens sent to a contract without a call may be lost permanently.')],
     memo && ['Public note', userText(memo)],
     // From version 3, the dry run reports the deposit and the review shows its amount.
@@ -276,9 +277,18 @@ function caveat(all) {
     lacking.map(({ name, text }) => paragraph([bdi(name), `: ${text}`])));
 }
 
+/** The committee comes from a proof, or a node could show another one's motions. */
+async function suspensionRows(proposal) {
+  if (!isSuspension(proposal)) return [];
+  const suspended = await loadSuspended(await verified(provenProposal(proposal.id)));
+  return suspended === undefined ? [] : [['Waiting motions', suspendedMotions(proposal, suspended)],
+    ['Objector’s reason', objectorReason(proposal).text]];
+}
+
 /** What the reviews of all ballots share. */
 async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, answer }) {
-  const weight = await provenWeight(id, await actorFor(as), { awaitsVerdict: true });
+  const [weight, disputed] = await Promise.all([
+    provenWeight(id, await actorFor(as), { awaitsVerdict: true }), suspensionRows(proposal)]);
   // The ballot names what was read: if the node shows another text than the chain has, it ends.
   const hash = await contentHash(proposal);
   if (hash !== proposal.contentHash) {
@@ -298,6 +308,7 @@ async function voting(proposal, { id, as }, { isInFavour, rows = [], fields, ans
       // A ranking's rows already list the options.
       fields.ranks ? ['If one wins', ['No other option executes.', particulars(proposal), rosters]]
         : [isRanked(proposal) ? 'Options' : 'If it passes', [sentences(proposal), rosters]],
+      ...disputed,
       unread && ['Before you sign', unread],
       isOpen && exclusionText(weight) && ['Not counted', exclusionText(weight)],
     ],

@@ -153,11 +153,12 @@ function entry(delegate) {
       paragraph(
         [
           address !== me?.address && [
-            button(
-              html`Delegate votes<span class="hear"> to ${bdi(whoText(address))}</span>`,
-              () => delegateVotes(address),
-              'plain slim',
-            ),
+            !me?.elected &&
+              button(
+                html`Delegate votes<span class="hear"> to ${bdi(whoText(address))}</span>`,
+                () => delegateVotes(address),
+                'plain slim',
+              ),
             link(`send?to=${address}`, 'Send'),
           ],
           link(`accounts/${address}`, 'Account'),

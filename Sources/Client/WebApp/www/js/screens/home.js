@@ -1,20 +1,19 @@
 // The visitor's tasks and the open votes, then the state of the DAO and the network.
 
-import { check, hasCommunity } from '../client/index.js';
+import { check, hasCommunity, isObjectionable, sleep } from '../client/index.js';
 import { percent } from '../model/text/format.js';
-import { profileOf, proven } from '../model/light/seal.js';
+import { isProven, profileOf, proven, verdictOf } from '../model/light/seal.js';
 import { gather } from '../model/node.js';
-import { listProposals, withObjections } from '../model/governance/proposals.js';
+import { listProposals, loadWaiting, withObjections } from '../model/governance/proposals.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
   from '../model/session.js';
-import { briefList, voteCards } from '../components/cards.js';
+import { briefList, voteCards, waitingSection } from '../components/cards.js';
 import { html } from '../components/dom.js';
-import { bdi, chainBadge, emblem, emptyState, figures, foldedSection, link, more, paragraph,
-  profileStatement, quiet, section, small } from '../components/parts.js';
+import { bdi, caution, chainBadge, emblem, emptyState, figures, foldedSection, link, more,
+  paragraph, profileStatement, quiet, section, small } from '../components/parts.js';
 import { hasNothing, loadTasks, taskList, unlistedMotionNotice, votingStartNotice }
   from '../components/tasks.js';
 import { sure } from '../components/verification.js';
-import { loadWaiting, waitingSection } from '../components/waiting.js';
 import { findAccounts } from './discover.js';
 
 /** An empty wallet may belong to someone who is joining, or who has recovered an account. */
@@ -24,7 +23,25 @@ async function unfinishedSetup(recall) {
   return addresses.length > 0 && 'discover';
 }
 
-export function load({ recall }) {
+/** A new visitor must first follow every epoch, which should not delay the rest of Home. */
+const PATIENCE_MS = 800;
+
+export async function load(page) {
+  const request = page.recall('waiting',
+    () => loadWaiting(isObjectionable).then(withObjections), 'gov').catch(() => null);
+  const patience = page.data ? request : sleep(PATIENCE_MS).then(() => 'pending');
+  const data = await loadOverview(page);
+  data.waiting = await Promise.race([request, patience]);
+  if (data.waiting === 'pending') {
+    request.then((waiting) => {
+      data.waiting = waiting;
+      page.redraw();
+    });
+  }
+  return data;
+}
+
+function loadOverview({ recall }) {
   const proposals = (status, limit) =>
     recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
   const voting = proposals('voting', 100);
@@ -35,8 +52,6 @@ export function load({ recall }) {
     profile: hasCommunity(chain) && recall('profile', async () =>
       Object.assign(community, await profileOf(chain.treasury)), 'gov'),
     validators: recall('validators', learnValidators),
-    waiting: recall('waiting', () =>
-      loadWaiting().then((motions) => motions && withObjections(motions)), 'gov'),
     voting, queued: proposals('queued', 20), newest,
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
     staking: recall('staking', () => proven('staking', {}, check.staking)),
@@ -104,6 +119,12 @@ export const recentOf = (proposals) => proposals
   .filter(({ status }) => !['draft', 'voting', 'queued'].includes(status))
   .sort((one, other) => lastChangeMs(other) - lastChangeMs(one)).slice(0, 5);
 
+/** @param {object[]} lists a failed list may look like an empty one */
+const omissionNotice = (lists) =>
+  lists.some((each) => verdictOf(each) === 'failed' && !isProven(each)) && caution('bad',
+    'Cannot verify the open votes and queued proposals.',
+    'Some may be missing. Reload, or use another node.');
+
 export function view(page) {
   const { voting, queued, drafts, newest, tasks, setup, waiting } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
@@ -112,6 +133,7 @@ export function view(page) {
   return html`<div class="home">${banner()}<div class="two"><div>${[
     taskList(tasks, drafts.items, setup),
     unlistedMotionNotice(tasks),
+    omissionNotice([voting, queued]),
     section('open', 'Open votes', [open.length ? voteCards(open) : noVotes(!newest.items.length),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       small(link('proposals?subscribe', 'Follow votes by calendar or feed'))],

@@ -11,7 +11,7 @@ import {
   toHex,
   traitsOf,
 } from '../client/index.js';
-import { hasObjected, loadUnusual } from '../model/governance/proposals.js';
+import { loadUnusual, objectionTo } from '../model/governance/proposals.js';
 import { needsWait, nextDueMotion } from '../model/governance/roles.js';
 import { isProven, motionOf } from '../model/light/seal.js';
 import { get } from '../model/node.js';
@@ -176,13 +176,12 @@ export async function load(page) {
     delay,
     wait,
   ]);
-  const [fresh, isObjected] = await Promise.all([
+  const [fresh, objection] = await Promise.all([
     !state.step && recall(version, () => inspect(record, query)),
-    isObjectionable(record) &&
-      recall(`objection ${version}`, () => hasObjected(wait.suspension), 'gov'),
+    isObjectionable(record) && recall(`objection ${version}`, () => objectionTo(wait), 'gov'),
   ]);
   // The user may have signed while this was loading.
-  if (!state.step) return Object.assign(fresh, { isObjected });
+  if (!state.step) return Object.assign(fresh, { objection });
   const hasRun = status === 'executed' && record.elected && hasOversight(chain);
   const next =
     hasRun && (await recall('next', () => nextDueMotion(record), 'gov').catch(() => null));
@@ -196,14 +195,15 @@ function statusText(motion) {
     const count = bold(`${approvals.length} of ${threshold} approvals.`);
     return [count, !wait && ` Expires ${date(expiresMs)}.`, ' ', waitText(motion)];
   }
-  const suspension = elected && hasOversight(chain) ? ', or holders suspended it' : '';
+  const suspension = elected && hasOversight(chain) ? ' holders suspended it,' : '';
   const place = endedHeight != null && [
     ` on ${date(endedAtMs)}, in `,
     numbered('block', endedHeight),
   ];
   return [
     [bold(capital(status)), place, '. '],
-    status === 'voided' && `The committee’s members or threshold changed${suspension}. `,
+    status === 'voided' &&
+      `The committee’s members or threshold changed,${suspension} or the chain restarted. `,
     status !== 'executed' && 'None of its actions took effect.',
   ];
 }
@@ -259,9 +259,9 @@ function otherSteps({ data: { record, steps, deed, next }, state, query }) {
 }
 
 /** @param {Fields} data */
-const objection = ({ record, isObjected }) =>
+const objectionOffer = ({ record, objection }) =>
   isObjectionable(record) && [
-    paragraph(objectionLink(record, isObjected)),
+    paragraph(objectionLink(record, objection)),
     small(`Objecting is a Yes vote on suspending the committee. 3% of the voting power holds its
       waiting motions until that vote has ended.`),
   ];
@@ -281,7 +281,7 @@ export function view(page) {
     review && terms(review.rows),
     !review && soft('This node’s archive lacks the actions of this motion.'),
     review?.largest,
-    !page.state.step && !page.query.has('do') && objection(page.data),
+    !page.state.step && !page.query.has('do') && objectionOffer(page.data),
     paragraph([inFull(committee), ' ', link(`committees/${committee}`, 'All motions')], 'small'),
     deed && [review?.list, terms(signingRows(page)), signingControls(page)],
     otherSteps(page),

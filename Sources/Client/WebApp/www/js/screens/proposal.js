@@ -5,12 +5,13 @@ import { held } from '../model/governance/attachments.js';
 import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { date, duration, grouped, left, percent, ratioPercent } from '../model/text/format.js';
-import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isLive,
+import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isCharterPoll, isLive,
   isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
   petitionNeeded, votingStart, votingStartText, warmUpEnd, warmUpText, withdrawalCost }
   from '../model/governance/governance.js';
 import { gather, get } from '../model/node.js';
-import { listBallots, provenProposal, provenWeight } from '../model/governance/proposals.js';
+import { listBallots, loadSuspended, provenProposal, provenWeight }
+  from '../model/governance/proposals.js';
 import { pendingActions } from '../model/governance/roles.js';
 import { ballotCacheMs } from '../model/refresh.js';
 import { actorFor, chain, me, membershipIn } from '../model/session.js';
@@ -26,10 +27,10 @@ import { optionCards, slateWarning } from '../components/options.js';
 import { answered, asked, bold, button, caution, folded, foldedSection, heading, icon, instant,
   link, listed, note, numbered, paragraph, prose, section, small, soft, terminal, times,
   userText, who } from '../components/parts.js';
-import { changes, depositLoss, exclusionText, isPoll, leaderText, openingNotices, outflowWarning,
-  petitionSizes, petitionTitle, phaseBadge, phaseOf, proposalWarnings, ratificationNotice,
-  reducedTestText, seatingNotices, seatingWait, secondCallNotice, titleOf, voteLinks, voterCount }
-  from '../components/proposals.js';
+import { changes, depositLoss, exclusionText, isPoll, leaderText, objectorReason, openingNotices,
+  outflowWarning, petitionSizes, petitionTitle, phaseBadge, phaseOf, proposalWarnings,
+  ratificationNotice, reducedTestText, seatingNotices, seatingWait, secondCallNotice,
+  suspendedMotions, titleOf, voteLinks, voterCount } from '../components/proposals.js';
 import { rankingForm } from '../components/ranking-form.js';
 import { contractWarning } from '../components/recipients.js';
 import { headsOf, holdProgress, rankedResults, results, unverifiedPart }
@@ -98,7 +99,7 @@ export function load({ id, query, recall, state }) {
       votes: Promise.all([proposal, weight])
         .then((loaded) => cachedBallots(state, ballotsMax, ...loaded)),
       motions: proposal.then((each) => ballotMotions(each, voter)),
-      opening: proposal.then(openingNotices),
+      opening: proposal.then(openingNotices), suspended: proposal.then(loadSuspended),
       seating: proposal.then(seatingNotices), related: proposal.then(proposalWarnings),
       upgrades: proposal.then((each) => loadUpgradePreviews(isLive(each) ? each.actions : [])),
     });
@@ -193,6 +194,14 @@ export function effect(data) {
     effects(proposal).map((line) => paragraph(line, cards ? 'lead' : 'fact')), 'asks');
 }
 
+/** What a suspension's voters judge. */
+const disputed = ({ proposal, suspended }) => suspended !== undefined
+  && section('disputed', 'Waiting motions', [suspendedMotions(proposal, suspended),
+    paragraph([bold('Objector’s reason: '), objectorReason(proposal).text])]);
+
+const description = ({ proposal, suspended }) => proposal.body
+  && (suspended === undefined || !objectorReason(proposal).isWhole) && proposalText(proposal.body);
+
 function objectionText(proposal, canReopen) {
   const { status, tally } = proposal;
   if (expectsSecondCall(tally)) return 'Until then, holders can petition against it.';
@@ -243,7 +252,8 @@ function next(proposal, canReopen) {
         : rules.confirm > 0 && `A change of outcome${proposal.election ? ' or winners' : ''} within
           ${duration(rules.confirm)} of the end extends the vote.`),
       (outflowWaitEnd(proposal) ? reported : later)(executesAtMs, needsRatification(proposal)
-        ? 'Timelock ends; a ratification opens if passed' : actions.length
+        ? 'Timelock ends; a ratification opens if passed'
+        : actions.length && !isCharterPoll(proposal)
         ? `Timelock ends; ${tally.ranked ? 'any winner executes' : 'executes if passed'}`
         : 'The result is final', rules.delay ? objection : '')];
     case 'queued': return failure
@@ -529,11 +539,11 @@ export function view(page) {
       ${secondCallNotice(proposal)}${outflowWarning(proposal)}
       ${data.opening?.early && caution('care', sure(null, 'Early vote'), data.opening.early)}
       ${!electsNow && data.seating?.restructuring}
-      ${effect(data)}${holdProgress(proposal)}
+      ${effect(data)}${disputed(data)}${holdProgress(proposal)}
       ${data.upgrades?.map(upgradePreview)}</div>${!isVoting && result}
     ${actions && html`<aside id="ballot" aria-label="Actions" class="panel side">
       ${electsNow && data.seating?.restructuring}${actions}</aside>`}
-    <div class="main">${proposal.body && proposalText(proposal.body)}${documentList(page)}
+    <div class="main">${description(data)}${documentList(page)}
       ${!electsNow && electionViews?.candidateList(proposal, data.votes)}</div>${isVoting && result}
     <div class="main">${!proposal.election && revisionHistory(page)}
       ${discussion(page)}${ballots(page)}${details(data)}</div></div>`;

@@ -113,8 +113,7 @@ async function initialForm({ id, query }, data) {
   if (id === 'choice') return emptyChoice();
   const typed = id === 'describe' ? await currentProfile()
     : { '0.name': query.get('name'), '0.manager': query.get('manager'),
-      ...(id === 'budget' && GRADUAL_BUDGET),
-      ...(id === 'param' && { '0.value': query.get('value') }) };
+      ...(id === 'budget' && GRADUAL_BUDGET) };
   return { typed, counts: {} };
 }
 
@@ -141,7 +140,9 @@ export async function load(page) {
   return data;
 }
 
-function choose({ all }) {
+function choose(data) {
+  // The poll's form offers the charter amendment.
+  const all = data.all.filter(({ kind }) => kind !== 'charter');
   const groups = [...new Set(all.map(({ group }) => group))].map((name, index) =>
     section(`group${index}`, name, listed('list types', all.filter(({ group }) => group === name),
       ({ kind, title, help }) => html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`)));
@@ -178,8 +179,15 @@ function checkSeating({ name, members = [], seats = members.length, threshold })
   }
 }
 
+const pollRules = ({ id, state: { typed } }) => id === 'text' && hasAction(chain, 'amendCharter')
+  && [select('rules', 'Kind of poll',
+    [['', 'Ordinary poll'], ['charter', 'Charter amendment']], typed.rules),
+  typed.rules === 'charter' && small(`A charter amendment follows the stricter rules of the
+    “constitution” track. Put the new wording in the description.`)];
+
 const simpleContent = ({ data, state }, kind, typed) => ({
   actions: state.imported ? spendActions(state.imported.payments)
+    : typed.get('rules') === 'charter' ? [{ type: 'amendCharter' }]
     : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
   conditions: conditionsFrom(typed, data),
 });
@@ -240,7 +248,8 @@ function seatingTracks(data, { kind }, typed) {
 function depositCost({ data, data: { kinds, draft }, state: { typed, documents } }, kind) {
   if (draft) return { payer: draft.proposer, text: 'any top-up that the revised deposit needs' };
   const parameter = chain.entry(typed['0.name']) ?? chain.parameters[0];
-  const track = { text: 'text', param: parameter.track }[kind.kind] ?? kind.track;
+  const poll = typed.rules === 'charter' ? 'constitution' : 'text';
+  const track = { text: poll, param: parameter.track }[kind.kind] ?? kind.track;
   const tracks = seatsCommittee(kind.kind) ? seatingTracks(data, kind, typed) : track && [track];
   const full = kinds.tracks.filter((each) => !tracks || tracks.includes(each.track))
     .map(({ deposit }) => BigInt(deposit)).sort((one, other) => Number(one - other))
@@ -321,7 +330,7 @@ export function view(page) {
       : link('propose', 'All proposal types'))}
     <form class="stack" @submit="${submit}" @change="${change}"
       @input="${({ target }) => saveDraft(page, target.form)}">
-      ${costNotice(page, depositCost(page, kind))}
+      ${costNotice(page, depositCost(page, kind))}${pollRules(page)}
       ${state.outline ? optionEditor(form, data)
     : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
       ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}

@@ -2,6 +2,7 @@
 
 import { about, inputText, parseBasisPoints, representativeTable } from '../client/index.js';
 import { proven, verified } from '../model/light/seal.js';
+import { pageProblem } from '../model/node.js';
 import { lentFor, me } from '../model/session.js';
 import { costNotice, recordCost } from '../components/costs.js';
 import { html } from '../components/dom.js';
@@ -9,8 +10,14 @@ import { parseField, readScalar, reading } from '../components/forms.js';
 import { asking, field, goTo, small, whoAt } from '../components/parts.js';
 import { topics } from '../components/say.js';
 
-export const load = () => me && verified(
-  proven(`accounts/${me.address}/representatives`, {}, about(me.address, representativeTable)));
+export function load() {
+  if (me?.elected) {
+    throw pageProblem('elected', 'An elected committee cannot name representatives.',
+      'Cast its ballots by motion, or switch to your own account.');
+  }
+  return me && verified(
+    proven(`accounts/${me.address}/representatives`, {}, about(me.address, representativeTable)));
+}
 
 /** An account may name so many. */
 const places = [0, 1, 2, 3];

@@ -33,11 +33,11 @@ const TITLE_BYTES_MAX = 256;
 /** @typedef {{reason: string, title?: string}} Texts what the user types in the review itself */
 
 /**
- * A deed with several ballots gives each the reason.
+ * A deed with several ballots gives each the reason. One with `withReason` places it itself.
  * @type {(deed: any, reason: string) => any[]}
  */
-const actionsOf = (deed, reason) => (deed.actions && !deed.reason ? deed.actions
-  : (deed.actions ?? [deed.action]).map((action) => ({ ...action, reason })));
+const actionsOf = (deed, reason) => deed.withReason?.(reason) ?? (deed.actions && !deed.reason
+  ? deed.actions : (deed.actions ?? [deed.action]).map((action) => ({ ...action, reason })));
 
 /** @type {(deed: any, texts: Texts, options?: object) => [string, any[], object]} */
 function requestOf(deed, { reason, title }, options) {
@@ -55,7 +55,7 @@ const intentOf = ({ sender = me.address, action, typedAction = action, actions, 
 
 /** @param {Record<string, any>} page */
 function shownActions({ data: { deed, motion }, state }) {
-  const actions = actionsOf(deed, state.reason ?? '');
+  const actions = actionsOf(deed, state.reason ?? deed.draftReason ?? '');
   return motion ? [{ ...motion, actions, title: state.title ?? suggestedTitle(deed) }] : actions;
 }
 
@@ -263,9 +263,11 @@ function form(page) {
     value: state.texts?.title ?? suggestedTitle(deed), required: true, isProse: true,
     disabled: isBusy,
     hint: 'Anyone can read it. It becomes the public note when the motion executes.' })}
-    ${deed.reason && html`<details class="terminal" ?open="${state.reason != null}">
+    ${deed.reason && html`<details class="terminal"
+      ?open="${state.reason != null || deed.draftReason != null}">
       <summary>Add a reason</summary>${field({ name: 'reason', label: 'Reason', max: deed.reason,
-    isProse: true, value: state.texts?.reason, disabled: isBusy, hint: 'Anyone can read it.' })}
+    isProse: true, value: state.texts?.reason ?? deed.draftReason, disabled: isBusy,
+    hint: 'Anyone can read it.' })}
     </details>`}
     ${state.problem && html`<div id="result" tabindex="-1">${state.signed
     ? submissionTrouble(state.problem) : trouble(state.problem, 'Nothing was sent.')}</div>`}

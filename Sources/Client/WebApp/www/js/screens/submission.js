@@ -7,6 +7,7 @@ import {
   mainSuspension,
   needsSuspension,
   optionsOf,
+  outflowsIn,
   sleep,
   suspensionDraft,
   suspensionsToSupport,
@@ -16,11 +17,17 @@ import { proposalFile } from '../model/governance/draft.js';
 import {
   REVISIONS_MAX,
   depositTopUp,
+  isCharterPoll,
   isSeating,
   isSuspension,
   mayGetSecondCall,
 } from '../model/governance/governance.js';
-import { loadUnusual, provenProposal, provenWeight } from '../model/governance/proposals.js';
+import {
+  hasVotedYes,
+  loadUnusual,
+  provenProposal,
+  provenWeight,
+} from '../model/governance/proposals.js';
 import { ballot } from '../model/governance/tally.js';
 import { learnCode, motionOf, unitOf, verified } from '../model/light/seal.js';
 import { get, pageProblem } from '../model/node.js';
@@ -35,22 +42,26 @@ import {
 } from '../model/text/format.js';
 import { plan, submitFollowUp } from '../model/transactions/transaction.js';
 import { draftOf } from '../components/forms.js';
-import { outflowsIn, paymentsIn } from '../components/intents.js';
+import { paymentsIn } from '../components/intents.js';
 import { proposalText } from '../components/markdown.js';
 import { optionCards } from '../components/options.js';
 import {
   bold,
+  button,
   caution,
+  goTo,
   link,
   nodeWarnings,
   note,
   numbered,
+  paragraph,
   paragraphs,
   quoted,
   userText,
   who,
 } from '../components/parts.js';
 import {
+  REASON_CHARACTERS_MAX,
   foldedChanges,
   openingNotices,
   outflowWarning,
@@ -108,6 +119,7 @@ const thresholdText = ({ quorum, approve, minYes }) =>
 /** @type {(track: string, actions: Fields[], election?: Fields) => string} */
 function trackReason(track, actions, election) {
   if (election?.restructures) return ', tightened by “constitution” for a restructuring';
+  if (isCharterPoll({ actions })) return ', which a charter amendment needs';
   if (isSuspension({ actions })) return ', which also decides the recall of a budget';
   if (track === 'constitution' && actions.some(({ name }) => name === 'gov.committeeDelay')) {
     return ': a shorter delay leaves holders less time to object';
@@ -141,7 +153,7 @@ function votingRows(proposal) {
     [sure(null, 'Voting rules'), thresholdText(rules), `${source}.`],
     [
       'Low turnout',
-      mayGetSecondCall(chain, { track, actions })
+      mayGetSecondCall(chain, { track, actions, options: proposal.options })
         ? `A vote with clear support may get a second call: one more period, with a reduced
           quorum${doubled}.`
         : 'This proposal fails without its full quorum.',
@@ -234,7 +246,8 @@ async function proposalReview(draft) {
     return { problem: error };
   });
   if (problem) {
-    const rule = 'Submitting needs at least a fifth of the full deposit, in unstaked tokens.';
+    const share = isSuspension(draft) ? 'the' : 'at least a fifth of the';
+    const rule = `Submitting needs ${share} full deposit, in unstaked tokens.`;
     return { ...outline, problem, terms: [['Deposit', rule, refund]], actions: [], command: [] };
   }
   await Promise.all(proposal.actions.map(learnCode));
@@ -304,37 +317,44 @@ async function proposalReview(draft) {
 
 // MARK: Objections
 //
-// An objection is a Yes vote on a committee's open suspensions. The objector proposes one if needed.
+// An objection is a Yes vote on a committee's open suspensions. An objector who cannot join the
+// motion's then opens one, in a separate transaction, so that its refusal cannot undo the ballots.
 
-/** A funded suspension opens in the next block. */
+/** Under protocol version 6, a suspension opens in the block after its submission. */
 const OPENING_POLL = { intervalMs: 500, countMax: 60 };
 
-/** @type {(motion: any, voter: string) => Promise<Fields[]>} */
-const openSuspensions = (motion, voter) =>
+/** @type {(motion: any, voter: string, ids?: number[]) => Promise<Fields[]>} */
+const openSuspensions = (motion, voter, ids) =>
   suspensionsToSupport(
     motion,
     (id) => /** @type {Promise<any>} */ (verified(provenProposal(id))),
     (id) => provenWeight(id, voter, { awaitsVerdict: true }),
+    ids,
   );
 
-/** @param {Fields} proposal */
-const yesBallot = ({ id, contentHash }) => ({
+/** @type {(proposal: Fields, reason: string) => Fields} */
+const yesBallot = ({ id, contentHash }, reason) => ({
   type: 'castBallot',
   proposal: id,
   contentHash,
   weights: ballot('yes'),
-  reason: '',
+  reason,
 });
 
 /** @param {Fields[]} proposals */
 const proposalLinks = (proposals) => series(proposals.map(({ id }) => numbered('proposal', id)));
 
-/** @param {Fields} motion */
-const notVoting = ({ wait }) =>
+/** @param {Fields[]} proposals */
+async function withoutYes(proposals) {
+  const backed = await Promise.all(proposals.map(({ id }) => hasVotedYes(id)));
+  return proposals.filter((_, index) => !backed[index]);
+}
+
+const noPower = () =>
   pageProblem(
-    'not_voting',
-    `The vote on the suspension, proposal ${mainSuspension(wait)}, has ended.`,
-    'Open that proposal to see its result.',
+    'no_power',
+    'No suspension in which you have voting power is open for votes.',
+    'The motion’s page shows what holds it.',
   );
 
 /** @type {(proposed: number, motion: number) => unknown} */
@@ -347,13 +367,12 @@ const lateNotice = (proposed, motion) =>
   );
 
 /**
- * Whether a motion is held now, and how many Yes votes its own suspension lacks for a hold.
- * @param {number} id
+ * Whether a motion is held now, and how many Yes votes the objector's suspension lacks for a hold.
+ * @type {(id: number, main: number) => Promise<unknown>}
  */
-async function holdText(id) {
+async function holdText(id, main) {
   const { wait } = await verified(motionOf(id));
-  const main = wait && mainSuspension(wait);
-  if (main == null) return null;
+  if (!wait) return null;
   const { suspension, tally } = await verified(provenProposal(main));
   const missing = suspension.holding ? 0n : BigInt(suspension.needed) - BigInt(tally.yes);
   const isHeld = wait.heldBy != null;
@@ -370,19 +389,19 @@ async function holdText(id) {
 
 /**
  * Never throws, because the vote is already recorded.
- * @type {(id: number, headline?: unknown) => Promise<unknown>}
+ * @type {(id: number, main: number, headline?: unknown) => Promise<unknown>}
  */
-async function holdNotice(id, headline) {
-  const text = await holdText(id).catch(() => null);
+async function holdNotice(id, main, headline) {
+  const text = await holdText(id, main).catch(() => null);
   return (headline || text) && note('', 'check', paragraphs([headline, text].filter(Boolean)));
 }
 
 /**
  * Reads the motion again once the suspension is open, because another objector may have been first.
- * @type {(proposed: number, id: number, reviewed: Fields) => Promise<unknown>}
+ * @type {(proposed: number, id: number, reviewed: Fields, reason: string) => Promise<unknown>}
  * @returns the notice to show; false if the vote failed in its block
  */
-async function voteOnceOpen(proposed, id, reviewed) {
+async function voteOnceOpen(proposed, id, reviewed, reason) {
   for (let count = 0; count < OPENING_POLL.countMax; count += 1) {
     if ((await verified(provenProposal(proposed))).status !== 'deposit') break;
     await sleep(OPENING_POLL.intervalMs);
@@ -390,12 +409,14 @@ async function voteOnceOpen(proposed, id, reviewed) {
   const motion = await verified(motionOf(id));
   if (motion.wait?.suspension == null) return lateNotice(proposed, id);
   const { sender, feePayer } = reviewed.deed;
-  const open = await openSuspensions(motion, sender);
-  if (!open.length) throw notVoting(motion);
-  const result = await submitFollowUp(reviewed, sender, open.map(yesBallot), { feePayer });
+  const ids = [...motion.wait.suspensions, proposed];
+  const open = await withoutYes(await openSuspensions(motion, sender, ids));
+  if (!open.length) throw noPower();
+  const ballots = open.map((each) => yesBallot(each, reason));
+  const result = await submitFollowUp(reviewed, sender, ballots, { feePayer });
   return (
     result?.status === 'ok' &&
-    holdNotice(id, bold(['Your Yes vote is recorded in ', proposalLinks(open), '.']))
+    holdNotice(id, open[0].id, bold(['Your Yes vote is recorded in ', proposalLinks(open), '.']))
   );
 }
 
@@ -403,7 +424,7 @@ async function voteOnceOpen(proposed, id, reviewed) {
  * Never throws: the suspension exists, so a failure must not lead back to proposing it.
  * @type {(motion: number, page: Fields, result: Fields) => Promise<void>}
  */
-async function support(motion, { set, data }, { receipt }) {
+async function support(motion, { set, data, state }, { receipt }) {
   set({ notice: note('care', 'clock', 'Casting your Yes vote. Keep this tab open.') });
   /** @param {Error} [problem] */
   const unconfirmed = (problem) =>
@@ -414,29 +435,28 @@ async function support(motion, { set, data }, { receipt }) {
       '.',
     ]);
   const id = receipt.proposal;
-  const notice = id && (await voteOnceOpen(id, motion, data).catch(unconfirmed));
+  const notice =
+    id && (await voteOnceOpen(id, motion, data, state.texts.reason).catch(unconfirmed));
   set({ notice: notice || unconfirmed() });
 }
 
 /**
  * Only a browser that can sign alone sends the second transaction.
- * @type {(others: Fields[], plan: Fields) => unknown[]}
+ * @param {Fields} plan
  */
-function followUpRow(others, { isWhole, transaction }) {
-  const targets = ['the new suspension', others.length > 0 && [', and on ', proposalLinks(others)]];
-  return isWhole
+const followUpRow = ({ isWhole, transaction }) =>
+  isWhole
     ? [
         'Your vote',
-        ['A second transaction votes Yes on ', targets, '.'],
+        'A second transaction votes Yes on the new suspension.',
         `If its fee exceeds ${chain.exact(followUpCeiling(transaction))}, you review it first. If
         you close this tab before it is sent, choose “Object” again.`,
       ]
     : [
         'Your vote',
         'This transaction does not vote, and others must sign it too.',
-        ['Once the suspension is open, choose “Object” again to vote Yes on ', targets, '.'],
+        'Once the suspension is open, choose “Object” again to vote Yes on it.',
       ];
-}
 
 /** @param {Fields} motion */
 function motionRow({ id, title, committee, actions }) {
@@ -459,41 +479,65 @@ const HOLD_ROW = [
   'Yes votes of 3% hold the committee’s waiting motions until the suspension has been decided.',
 ];
 
-/** @type {(motion: Fields, others: Fields[]) => unknown} */
-function newVoteRow({ wait: { heldBy } }, others) {
-  const older = heldBy ?? others[0]?.id;
-  return (
-    older != null && [
-      'Why a new vote',
-      [
-        heldBy == null ? 'A suspension is already open in ' : 'This motion is already held by ',
-        numbered('proposal', older),
-        ', but that older vote may end before the motion’s wait does.',
-      ],
-    ]
-  );
+/** @type {(motion: Fields, backed: Fields[]) => unknown} */
+function newVoteRow({ wait: { heldBy, suspension } }, backed) {
+  const older = heldBy ?? backed[0]?.id;
+  const text =
+    suspension != null
+      ? ['You have no voting power in ', numbered('proposal', suspension), '.']
+      : older != null && [
+          heldBy == null ? 'A suspension is already open in ' : 'This motion is already held by ',
+          numbered('proposal', older),
+          ', but that older vote may end before the motion’s wait does.',
+        ];
+  return text && ['Why a new vote', text];
 }
 
-/** @type {(motion: Fields) => Promise<Fields>} */
-async function joining(motion) {
-  const open = await openSuspensions(motion, me.address);
-  if (!open.length) throw notVoting(motion);
+/** By motion, from one review of an objection to the next. A link must not set a reason. */
+const reasons = new Map();
+
+/** @type {(motion: Fields, texts?: {reason: string}) => void} */
+function reviewAgain({ id }, texts) {
+  reasons.set(id, texts?.reason);
+  // Only a different address loads a new review.
+  goTo('do/object', { id, at: Date.now() });
+}
+
+/** @type {(motion: Fields, open: Fields[], isFirstStep: boolean) => Promise<Fields>} */
+async function joining(motion, open, isFirstStep) {
   const [main, ...others] = open;
   const { vote } = await import('./deeds.js');
   const { action, ...review } = await vote({ id: `${main.id}`, answer: 'yes', as: undefined });
   const noun = others.length ? 'open suspensions' : 'suspension';
+  /** @param {Fields} page */
+  async function run({ set, state, isOpen }) {
+    if (!isFirstStep) set({ notice: await holdNotice(motion.id, main.id) });
+    else if (isOpen()) reviewAgain(motion, state.texts);
+  }
+  /** @param {Fields} plan */
+  const row = ({ isWhole }) =>
+    isFirstStep && [
+      'Next step',
+      isWhole
+        ? 'You then review a new suspension, which needs a deposit.'
+        : 'Once this vote is recorded, choose “Object” again to propose a new suspension.',
+      'The votes that you can join now may end before the motion’s wait does.',
+    ];
   return {
     ...review,
     lead: ['You vote Yes on ', proposalLinks(open), `, the committee’s ${noun}.`],
-    actions: [{ ...action, reason: '' }, ...others.map(yesBallot)],
-    followUp: {
-      run: async (/** @type {Fields} */ { set }) => set({ notice: await holdNotice(motion.id) }),
-    },
+    actions: [{ ...action, reason: '' }, ...others.map((each) => yesBallot(each, ''))],
+    followUp: { row, run },
   };
 }
 
-/** @type {(motion: any) => Promise<Fields>} */
-async function proposing(motion) {
+/** @type {(motion: Fields, outcome?: Fields, texts?: {reason: string}) => unknown} */
+const raceAdvice = (motion, outcome, texts) =>
+  outcome?.code === 'suspension.too_soon' &&
+  paragraph(button('Join the other suspension', () => reviewAgain(motion, texts), ''));
+
+/** @type {(motion: any, backed: Fields[]) => Promise<Fields>} */
+async function proposing(motion, backed) {
   // The vote would otherwise fail after the deposit has been paid.
   const { topics } = await get(`accounts/${me.address}/representatives`);
   if ([...topics].every(({ own, received }) => own === '0' && received === '0')) {
@@ -503,19 +547,37 @@ async function proposing(motion) {
       'To open the vote for others, choose “Propose a suspension” on the committee’s page.',
     );
   }
-  const others = await openSuspensions(motion, me.address);
   /** @type {Fields} */
   const review = await proposalReview({ ...suspensionDraft(motion), sender: me.address });
   return {
     ...review,
-    lead: 'You propose to suspend its committee.',
-    terms: [newVoteRow(motion, others), ...review.terms].filter(
+    lead: [
+      backed.length > 0 && ['Your Yes vote is recorded in ', proposalLinks(backed), '. '],
+      'You propose to suspend its committee.',
+    ],
+    terms: [motionRow(motion), newVoteRow(motion, backed), ...review.terms].filter(
       (row) => row?.[0] !== 'Description',
     ),
+    reason: REASON_CHARACTERS_MAX,
+    withReason: (/** @type {string} */ reason) =>
+      review.action ? [{ ...review.action, ...suspensionDraft(motion, reason) }] : [],
+    advice: raceAdvice.bind(null, motion),
     files: undefined,
     done: 'Suspension proposed',
-    followUp: { row: followUpRow.bind(null, others), run: support.bind(null, motion.id) },
+    followUp: { row: followUpRow, run: support.bind(null, motion.id) },
   };
+}
+
+/** @type {(motion: any) => Promise<Fields>} */
+async function objectionStep(motion) {
+  const open = await openSuspensions(motion, me.address);
+  const ids = open.map(({ id }) => id);
+  if (!needsSuspension(motion.wait, ids)) {
+    if (!open.length) throw noPower();
+    return joining(motion, open, false);
+  }
+  const pending = await withoutYes(open);
+  return pending.length ? joining(motion, pending, true) : proposing(motion, open);
 }
 
 /** @param {{id?: string}} query */
@@ -529,7 +591,7 @@ export async function object({ id = '' }) {
     );
   }
   if (me.member) {
-    const steps = needsSuspension(motion.wait)
+    const steps = needsSuspension(motion.wait, motion.wait.suspensions)
       ? 'propose a suspension from the page of the motion’s committee, then vote Yes on it'
       : `open a motion to vote Yes on proposal ${mainSuspension(motion.wait)}`;
     throw pageProblem(
@@ -538,16 +600,14 @@ export async function object({ id = '' }) {
       `Switch to your own account. To object as this committee, ${steps}.`,
     );
   }
-  const [review, unusual] = await Promise.all([
-    needsSuspension(motion.wait) ? proposing(motion) : joining(motion),
-    loadUnusual(motion),
-  ]);
+  const [review, unusual] = await Promise.all([objectionStep(motion), loadUnusual(motion)]);
   return {
     ...review,
     title: `Object to motion ${motion.id}`,
     back: [`motions/${motion.id}`, 'Back to the motion'],
     warning: [nodeWarnings({ warnings: unusual }), review.warning],
-    terms: [motionRow(motion), HOLD_ROW, ...review.terms],
+    terms: [...review.terms, HOLD_ROW],
+    draftReason: reasons.get(motion.id) ?? '',
     label: 'Sign and object',
     command: `committee object ${motion.id}`,
   };

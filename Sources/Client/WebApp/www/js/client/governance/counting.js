@@ -135,11 +135,17 @@ export const isReady = ({ executable, due }) => Boolean(due ?? executable);
 export const isObjectionable = ({ wait }) => Boolean(wait && (!wait.ended || wait.heldBy != null));
 
 /**
- * Whether an objector must first propose a suspension. An older one would leave objectors less than
- * a full vote.
- * @param {Wait} wait
+ * Whether a suspension leaves a motion's objectors a full vote: the motion's own, or a later one.
+ * @type {(wait: Pick<Wait, 'suspension'>, id: number) => boolean}
  */
-export const needsSuspension = ({ ended, suspension }) => !ended && suspension == null;
+export const answersWait = ({ suspension }, id) => suspension != null && id >= suspension;
+
+/**
+ * Whether an objector must also open a suspension, because they could not join the motion's.
+ * @type {(wait: Wait, supported: number[]) => boolean}
+ */
+export const needsSuspension = (wait, supported) =>
+  !wait.ended && !supported.some((id) => answersWait(wait, id));
 
 /**
  * The suspension that decides this motion.
@@ -148,24 +154,26 @@ export const needsSuspension = ({ ended, suspension }) => !ended && suspension =
 export const mainSuspension = ({ suspension, heldBy }) => suspension ?? heldBy;
 
 /**
- * The proposals on which an objection votes Yes, the main one first. They include the suspensions
- * of the committee's other motions, so that replacing a motion does not divide its objectors.
+ * The proposals on which an objection votes Yes, the motion's own first. They include those of the
+ * committee's other motions, so that replacing a motion does not divide its objectors.
  * @template {{id: number, status: string, suspension?: {committee: string}}} Proposal
  * @param {{committee: string, wait: Wait}} motion
  * @param {(id: number) => Promise<Proposal>} readProposal must verify the proposal
  * @param {(id: number) => Promise<{power: Integer}>} readWeight of the voter
+ * @param {number[]} [ids] by default, the wait's suspensions
  */
-export async function suspensionsToSupport({ committee, wait }, readProposal, readWeight) {
-  /** @type {Proposal[]} */
-  const open = [];
-  for (const id of wait.suspensions) {
+export async function suspensionsToSupport(motion, readProposal, readWeight, ids) {
+  const { committee, wait } = motion;
+  /** @param {number} id */
+  async function supported(id) {
     const proposal = await readProposal(id);
-    if (proposal.status !== 'voting' || proposal.suspension?.committee !== committee) continue;
-    if (id === mainSuspension(wait)) open.unshift(proposal);
+    if (proposal.status !== 'voting' || proposal.suspension?.committee !== committee) return [];
     // An older snapshot may lack the voter's stake, and that ballot would fail the transaction.
-    else if (BigInt((await readWeight(id)).power) > 0n) open.push(proposal);
+    return BigInt((await readWeight(id)).power) > 0n ? [proposal] : [];
   }
-  return open;
+  const open = (await Promise.all([...new Set(ids ?? wait.suspensions)].map(supported))).flat();
+  const main = open.find(({ id }) => id >= (mainSuspension(wait) ?? Infinity));
+  return main ? [main, ...open.filter((each) => each !== main)] : open;
 }
 
 /**

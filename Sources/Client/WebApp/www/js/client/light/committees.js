@@ -7,10 +7,21 @@ import { Motion, keys } from '../Generated/state.js';
 import { hasWaited } from '../governance/counting.js';
 import { motionContent } from '../wire.js';
 import { refuseUnless } from './blocks.js';
-import { UNVERIFIED, dated, digits, pageOf, recordsTenures, same, stalledMs } from './result.js';
-import { committeeOversight } from './oversight.js';
+import {
+  UNVERIFIED,
+  completeness,
+  dated,
+  digits,
+  pageOf,
+  readAll,
+  recordsTenures,
+  resolve,
+  same,
+  stalledMs,
+} from './result.js';
+import { committeeOversight, isKeptOpen } from './oversight.js';
 
-/** @import {Fields, Read, State} from './result.js' */
+/** @import {Fields, PageQuery, Read, State} from './result.js' */
 
 const archivedMotion = struct({ motion: Motion, isFetched: bool, content: optional(blob) });
 
@@ -66,6 +77,31 @@ export async function checkCommittee(committee, state, { time }) {
 export const checkPage = pageOf(checkCommittee, 'address');
 
 /**
+ * One page of the elected committees. `waits` has each of their waiting motions, without content.
+ * @type {(query: PageQuery, ...input: Parameters<Read>) => ReturnType<Read>}
+ */
+export async function checkElected(query, response, state, header) {
+  const page = await checkPage(response, state, header);
+  const range = {
+    name: 'elected committees',
+    count: keys.electedCount(),
+    prefix: keys.elected.prefix(),
+    keyOf: keys.elected,
+    idOf: (/** @type {string} */ hex) => keys.elected.parts(hex, state.chain.prefix)[0],
+  };
+  const waits = await readAll(page.items, async (committee) =>
+    [...(await committeeOversight(committee, state, header.time)).waits].map(([id, wait]) => ({
+      id,
+      committee: committee.address,
+      wait: resolve(wait, wait),
+    })),
+  );
+  const addresses = [...page.items].map(({ address }) => address);
+  const complete = await completeness(range, query, addresses, state);
+  return { ...page, ...complete, waits: () => waits.flat() };
+}
+
+/**
  * A vote is void once its member's rights have changed, as after a recovery.
  * @type {(votes: Fields[], state: State) => Promise<Fields[]>}
  */
@@ -96,9 +132,10 @@ async function readMotion(id, state, time, archive) {
   const { contentBytes: _, expiry, votes: cast, end, ...stored } = record;
   const committee = await readCommittee(record.committee, state, time);
   const expiresMs = expiry + (await stalledMs(state));
-  const queuedStatus = time < expiresMs ? 'open' : 'expired';
-  const status = end?.status ?? (committee?.queue.includes(record.id) ? queuedStatus : 'voided');
-  const isOpen = status === 'open';
+  const isQueued = !end && Boolean(committee?.queue.includes(record.id));
+  const isOpen =
+    isQueued && (time < expiresMs || (committee.elected && (await isKeptOpen(record, state))));
+  const status = isOpen ? 'open' : (end?.status ?? (isQueued ? 'expired' : 'voided'));
   /** @type {Fields[]} */
   const votes = isOpen ? await validVotes(cast, state) : cast;
   const [approvals, rejections] = [true, false].map((side) =>

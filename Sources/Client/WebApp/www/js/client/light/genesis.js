@@ -100,7 +100,9 @@ function read(reader) {
   const entries = reader.list(readEntry);
   const delegations = readDelegations(reader);
   // Version 1 has no name.
-  if (reader.rest) reader.text();
+  const version = reader.rest ? Number.parseInt(reader.text(), 10) : 1;
+  // The self-bond multiple.
+  if (version >= 7) reader.u64();
   // Optional sections, such as authorities and committees, may follow; the state proves them.
   if (accounts.count) reader.raw(reader.rest);
   const continuation = reader.rest ? readContinuation(reader) : null;

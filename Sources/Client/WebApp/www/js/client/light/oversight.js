@@ -1,8 +1,9 @@
 // Derives waiting motions, suspensions and ratifications from their proven records.
 
+import { RULES } from '../Generated/actions.js';
 import { keys } from '../Generated/state.js';
 import { countElection, objectionPower } from '../governance/counting.js';
-import { dated, recordsOversight, resolve, stalledMs } from './result.js';
+import { dated, hasReached, recordsOversight, resolve, stalledMs } from './result.js';
 
 /** @import {Fields, State} from './result.js' */
 
@@ -13,12 +14,25 @@ const RALLY_PERIOD_MS = 86_400_000;
 
 // MARK: Committees and motions
 
+/** @type {(suspension: Fields | null | undefined, waitEnd: number) => boolean} */
+const covers = (suspension, waitEnd) => Boolean(suspension && suspension.openedAt < waitEnd);
+
+/**
+ * Whether a hold keeps an elected committee's motion open beyond its expiry.
+ * @type {(motion: Fields, state: State) => Promise<boolean>}
+ */
+export async function isKeptOpen({ id, committee }, state) {
+  if (!(await hasReached(state, RULES.expiresUnusedApprovals))) return false;
+  const { hold, waits = [] } = (await state.get(keys.oversight(committee))) ?? {};
+  return [...waits].some(({ motion, end }) => motion === id && covers(hold, end));
+}
+
 /**
  * An elected committee's delay, waits and suspension, in the API's form.
  * @param {Fields} committee
  * @param {State} state
  * @param {number} time of the block
- * @returns {Promise<{fields: Fields, waits: Map<number, Fields>}>} only waits that have not lapsed
+ * @returns {Promise<{fields: Fields, waits: Map<number, Fields>}>} only waits that have not expired
  */
 export async function committeeOversight({ address: account, elected }, state, time) {
   if (!elected || !(await recordsOversight(state))) {
@@ -35,7 +49,7 @@ export async function committeeOversight({ address: account, elected }, state, t
   const suspensions = [...supported].sort((one, other) => one - other);
   const waits = new Map();
   for (const { motion, start, end, lapse } of stored?.waits ?? []) {
-    const isHeld = Boolean(hold) && hold.openedAt < end;
+    const isHeld = covers(hold, end);
     if (now >= lapse && !isHeld) continue;
     const rally = [...rallies].find(
       ({ openedAt }) => openedAt + RALLY_PERIOD_MS > start && openedAt < end,

@@ -11,6 +11,7 @@ import { checkProfile } from './answers.js';
 import { decode, refuseUnless } from './blocks.js';
 import {
   UNVERIFIED,
+  completeness,
   dated,
   digits,
   displayed,
@@ -25,7 +26,7 @@ import {
 } from './result.js';
 import { hasSlateChanged } from './account.js';
 
-/** @import {Fields, Read, State} from './result.js' */
+/** @import {Fields, PageQuery, Read, State} from './result.js' */
 
 // MARK: Records
 
@@ -39,7 +40,9 @@ export async function provenProposal(id, state) {
   const stored = await state.get(keys.proposal(id));
   same(`proposal ${id} exists:`, true, Boolean(stored));
   const { phase, vote } = stored;
-  refuseUnless(!vote || vote.flags < 48, 'This vote uses unsupported rules.');
+  // A ranked vote is no election, and never counts a Veto as No.
+  const isKnown = !vote || (vote.flags < 128 && !(vote.flags & 16 && vote.flags & (32 | 64)));
+  refuseUnless(isKnown, 'This vote uses unsupported rules.');
   return {
     ...stored,
     status: phase.status ?? (DEPOSIT_PHASES.includes(phase.type) ? 'deposit' : phase.type),
@@ -49,6 +52,7 @@ export async function provenProposal(id, state) {
       allowsSecondCall: Boolean(vote.flags & 2),
       isSecondCall: Boolean(vote.flags & 4),
       isEmergency: Boolean(vote.flags & 8),
+      countsVetoAsNo: Boolean(vote.flags & 64),
     },
   };
 }
@@ -313,7 +317,8 @@ async function derive(response, state, bodies) {
       : undefined,
     ratifies: role.ratifies,
     suspension: role.suspension,
-    vetoCountsAsNo: role.vetoCountsAsNo,
+    // A node's archive may know this, but a receipt does not prove it.
+    vetoCountsAsNo: outcome ? () => undefined : vote?.countsVetoAsNo || role.vetoCountsAsNo,
     ...(status === 'voting' ? await deadline('endsAt', vote.end) : unverified('endsAtMs')),
     ...(outcome ? receiptFields(stored) : await unprunedFields(stored, content, state)),
     ...unverified(`track group mine failure snapshot submittedAtMs depositUntilMs opensAtMs
@@ -332,6 +337,25 @@ export function proposals(page, state, header) {
   const bodies = new Map(archived.map(({ id, body }) => [id, body]));
   return pageOf((item) => derive(item, state, bodies))(page, state, header);
 }
+
+/**
+ * Also verifies that a list of voting or queued proposals is complete. Others are not counted.
+ * @type {(query: PageQuery & {status?: string | null}, read: Read) => Read}
+ */
+export const ofStatus = (query, read) => async (response, state, header) => {
+  const { status } = query;
+  const page = await read(response, state, header);
+  if (status !== 'voting' && status !== 'queued') return page;
+  const range = {
+    name: status === 'voting' ? 'open votes' : 'queued proposals',
+    count: status === 'voting' ? keys.votingCount() : keys.queuedCount(),
+    prefix: keys.proposalOfStatus.prefix(status),
+    keyOf: (/** @type {number} */ id) => keys.proposalOfStatus(status, id),
+    idOf: (/** @type {string} */ hex) => keys.proposalOfStatus.parts(hex)[1],
+  };
+  const ids = [...page.items].map(({ id }) => id);
+  return { ...page, ...(await completeness(range, query, ids, state)) };
+};
 
 /** @type {(id: number, account: string, state: State) => Promise<Fields | null>} */
 export async function ballotOf(id, account, state) {

@@ -6,6 +6,7 @@
 
 import { addressBytes } from '../address.js';
 import { digest, toHex, utf8 } from '../bytes.js';
+import { RULES } from '../Generated/actions.js';
 import { keys } from '../Generated/state.js';
 import { decimal } from '../text/numbers.js';
 import { parameterUnit } from '../transactions/actions.js';
@@ -114,7 +115,7 @@ export const distinct = (items, ...identity) => [
 ];
 
 /**
- * One page of a list. No proof shows that it is complete.
+ * One page of a list. Only `completeness` shows that it skips nothing.
  * @type {(read: Read, identity?: string) => Read}
  */
 export const pageOf =
@@ -171,14 +172,50 @@ export async function recordsTenures(state) {
 }
 
 /**
- * Whether a chain is past protocol version 5, whose proofs lack the records of the oversight of
- * committees. Before version 4, a proof has only the version in force, and not the history.
- * @param {State} state
+ * Whether the last block had at least a protocol version, and so its records. Before version 4, a
+ * proof has only the version in force, and not the history.
+ * @type {(state: State, first: number) => Promise<boolean>}
  */
-export async function recordsOversight(state) {
-  if (!state.keys(keys.revisions.prefix()).length) return !(await predates(state, 6));
+export async function hasReached(state, first) {
+  if (!state.keys(keys.revisions.prefix()).length) return !(await predates(state, first));
   const latest = (await state.get(keys.revisions()))?.changes.at(-1)?.version;
-  return Boolean(latest) && !(await readAll([1, 2, 3, 4, 5], versionHash)).includes(latest);
+  const earlier = await readAll(Array(first - 1), (_, index) => versionHash(index + 1));
+  return Boolean(latest) && !earlier.includes(latest);
+}
+
+/** @param {State} state */
+export const recordsOversight = (state) => hasReached(state, 6);
+
+// MARK: Complete lists
+
+/** @typedef {{limit: number, cursor?: string | null}} PageQuery */
+/**
+ * @typedef {object} CountedRange a range whose size the state records (“Counts” in the manual)
+ * @property {string} name
+ * @property {import('../codec.js').StateKey} count
+ * @property {string} prefix
+ * @property {(id: any) => import('../codec.js').StateKey} keyOf
+ * @property {(hex: string) => unknown} idOf
+ */
+
+/**
+ * Verifies that a page skips nothing, and that its cursor leads to the rest. Before protocol
+ * version 7 no proof shows that, and `isComplete` is false.
+ * @type {(range: CountedRange, query: PageQuery, ids: unknown[], state: State) => Promise<Fields>}
+ */
+export async function completeness(range, { limit, cursor }, ids, state) {
+  if (!(await hasReached(state, RULES.countsOpenBusiness))) return { isComplete: () => false };
+  const { name, count, prefix, keyOf, idOf } = range;
+  const listed = state.keys(prefix).sort();
+  // A proof of absence must not make up the number.
+  const records = await readAll(listed, (hex) => state.get(keyOf(idOf(hex))));
+  const all = listed.filter((_, index) => records[index] !== null);
+  same(`the number of ${name} is`, all.length, await state.amount(count));
+  const after = cursor ? keyOf(cursor).hex : '';
+  const rest = all.filter((hex) => hex > after).map(idOf);
+  const expected = rest.slice(0, limit);
+  same(`the ${name} are`, ids.join(', ') || 'none', expected.join(', ') || 'none');
+  return { isComplete: () => true, next: rest.length > limit ? `${expected.at(-1)}` : null };
 }
 
 // MARK: Display fields, as a node computes them

@@ -98,3 +98,39 @@ export async function documentTree(bytes) {
 }
 
 export const rootOf = async (bytes) => (await documentTree(bytes)).root;
+
+// MARK: Outflows
+
+/** Actions whose `amount` leaves the sender, or is issued in its name. */
+const OUTFLOWS = new Set(`transfer payFromStream mintToken burnToken createInvitation addDeposit
+  delegate delegateFromStream`.split(/\s+/));
+
+/**
+ * Every amount that a motion's actions name. A storage deposit counts with its limit.
+ * @type {(actions: any[]) => {asset: number, amount: bigint, payee?: string}[]}
+ */
+export const outflowsIn = (actions) => actions.flatMap((action) => {
+  const own = OUTFLOWS.has(action.type) ? [{ ...action, payee: action.to ?? action.recipient }]
+    : (action.payments ?? []).map((each) => ({ ...each, payee: action.contract }));
+  const deposit = action.deposit ?? action.depositMax ?? 0;
+  return BigInt(deposit) > 0n ? [...own, { amount: deposit }] : own;
+}).map(({ asset = 0, amount, payee }) => ({ asset: Number(asset), amount: BigInt(amount), payee }));
+
+/**
+ * A motion's total outflow of each asset, and its payees, largest payment first.
+ * @type {(actions: any[]) => {totals: {asset: number, amount: string}[], payees: string[]}}
+ */
+export function outlineOf(actions) {
+  const outflows = outflowsIn(actions).filter(({ amount }) => amount > 0n)
+    .sort((one, other) => Number(other.amount - one.amount));
+  const sums = new Map();
+  for (const { asset, amount } of outflows) sums.set(asset, (sums.get(asset) ?? 0n) + amount);
+  return {
+    totals: [...sums].sort(([one], [other]) => one - other)
+      .map(([asset, amount]) => ({ asset, amount: `${amount}` })),
+    payees: [...new Set(outflows.flatMap(({ payee }) => payee ?? []))],
+  };
+}
+
+/** The warning for a waiting motion that a proof shows, but the node's own list lacks. */
+export const UNLISTED_MOTION = 'The node left it out of its list.';

@@ -60,8 +60,8 @@ export function isSound({ status, offences, operator, uptime, lastUptime }) {
   return status === 'active' && isOnline && !offences.length && !lookalikes.has(operator);
 }
 
-/** A validator's stake counts up to this multiple of its self-bond (`GenesisEntry.backingMax`). */
-const BACKING_MAX = 20n;
+/** A validator's stake counts up to this multiple of its self-bond. */
+const selfBondMultiple = () => BigInt(chain.selfBondMultiple ?? 20);
 
 /**
  * The validators with capacity for an amount, best first: sound, with at most the median
@@ -72,7 +72,7 @@ export function validatorsWithCapacity(validators, amount) {
   const open = validators.filter(
     ({ status, bonded, selfBond }) =>
       ['active', 'candidate'].includes(status) &&
-      BigInt(bonded) + amount <= BACKING_MAX * BigInt(selfBond),
+      BigInt(bonded) + amount <= selfBondMultiple() * BigInt(selfBond),
   );
   /** @param {Validator} validator */
   const rate = ({ commission, rise }) => rise?.commission ?? commission;

@@ -186,6 +186,9 @@ export const isSeating = ({ type }) => type === 'electCommittee' || type === 'ap
  */
 export const isSuspension = ({ actions }) => actions?.[0]?.type === 'suspendCommittee';
 
+/** @param {Record<string, any>} proposal */
+export const isCharterPoll = ({ actions }) => actions?.[0]?.type === 'amendCharter';
+
 /**
  * Only a ratification has the treasury as its proposer. Its receipt lacks `ratifies`.
  * @param {Record<string, any>} proposal
@@ -262,6 +265,7 @@ export const REFUNDS_MAX = 16;
  */
 export const expectsSecondCall = ({ passing, secondCall }) => !passing && Boolean(secondCall?.met);
 
+const PAYS_NOTHING = ['recallStream', 'suspendCommittee', 'upgrade'];
 const SPENDS = ['spend', 'stream', 'budget', 'grant', 'vesting', 'recallStream'];
 /** Protocol version 3 lists exclusions instead. */
 const NEEDS_FULL_QUORUM = [
@@ -276,10 +280,13 @@ const NEEDS_FULL_QUORUM = [
  * Rules out a second call for a proposal that is not submitted yet. The ledger decides at the
  * opening.
  * @param {{parameter: (name: string) => unknown, protocolVersion: number}} chain
- * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[]}} proposal
+ * @param {{track: string, actions: {type: string, name?: string, value?: unknown}[],
+ *   options?: unknown[]}} proposal
  */
-export function mayGetSecondCall(chain, { track, actions }) {
+export function mayGetSecondCall(chain, { track, actions, options }) {
   if (!Number(chain.parameter('gov.secondCall')) || track === 'fast') return false;
+  if (hasRule(chain, 'needsQuorumToPay'))
+    return !options?.length && actions.every(({ type }) => PAYS_NOTHING.includes(type));
   if (hasRule(chain, 'restrictsSecondCalls')) {
     const isLow = track === 'spend-S' || track === 'spend-M';
     return actions.every(

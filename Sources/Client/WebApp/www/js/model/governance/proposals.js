@@ -1,15 +1,21 @@
 // Lists and searches proposals. The node filters by status, and the client by text.
 
 import {
+  UNLISTED_MOTION,
+  answersWait,
   checkProposal,
   checkProposals,
   checkVotes,
+  committees,
+  hasOversight,
   numbered,
+  ofStatus,
+  outlineOf,
   votingPower,
 } from '../../client/index.js';
-import { proven, verified } from '../light/seal.js';
-import { get, list } from '../node.js';
-import { me, nameOf } from '../session.js';
+import { isProven, motionOf, proven, verdictOf, verified } from '../light/seal.js';
+import { get, list, pageProblem } from '../node.js';
+import { canVerify, chain, me, nameOf } from '../session.js';
 import { labelOf, loadLabels } from '../text/labels.js';
 import { ballot } from './tally.js';
 
@@ -28,7 +34,8 @@ export function listProposals(query) {
   const voter = me?.address;
   /** @type {Read} */
   const read = voter ? (...input) => votingPower.proposals(voter, ...input) : checkProposals;
-  return proven('gov/proposals', { limit: PAGE_SIZE, voter, ...query }, read);
+  const page = { limit: PAGE_SIZE, ...query };
+  return proven('gov/proposals', { ...page, voter }, ofStatus(page, read));
 }
 
 /**
@@ -98,30 +105,112 @@ export async function searchProposals(text, { status, cursor }) {
   };
 }
 
-// MARK: Objections to waiting motions
+// MARK: Waiting motions
+
+/** @typedef {Record<string, any>} Fields */
+/** @typedef {{motions: Fields[], isComplete: boolean}} Waiting oldest first */
+
+/** Far more than elected committees can queue, so that decoys cannot hide a motion. */
+const MOTIONS_MAX = 100_000;
+
+/** @type {Map<number, Fields>} verified. A motion's content never changes, so it loads once. */
+const outlines = new Map();
+
+const unverifiedMotions = () =>
+  pageProblem('unverified', 'Cannot verify the waiting motions.', 'Reload, or use another node.');
+
+/** @param {number} id */
+async function provenOutline(id) {
+  if (!outlines.has(id)) {
+    const motion = await motionOf(id);
+    if (!isProven(motion) || !motion.actions) throw unverifiedMotions();
+    outlines.set(id, { title: motion.title, ...outlineOf(motion.actions) });
+  }
+  return outlines.get(id);
+}
+
+/** Each elected committee's record names all of its waiting motions. */
+async function provenWaits() {
+  /** @type {Fields[]} */
+  const pages = [];
+  await list('committees', { elected: 1 }, MOTIONS_MAX, async (path, query) => {
+    /** @type {Read} */
+    const read = (...input) => committees.checkElected(query, ...input);
+    const page = await proven(path, query, read, { awaitsVerdict: true });
+    if (!isProven(page)) throw unverifiedMotions();
+    pages.push(page);
+    return page;
+  });
+  return {
+    waits: pages.flatMap(({ waits }) => waits).sort((one, other) => one.id - other.id),
+    isComplete: pages.every((page) => page.isComplete && verdictOf(page) === 'passed'),
+  };
+}
 
 /**
- * Whether the account has voted Yes on a motion's own suspension. A ballot on an older one does not
- * count, because a motion that was approved again needs a new objection.
- * @param {number | null} suspension of the motion's wait
+ * Waiting motions, with their totals and payees. Only `unusual` is the node's advice.
+ * @type {(isWanted: (motion: any) => boolean) => Promise<Waiting>} it sees `committee` and `wait`
+ * @throws if the node withholds one
  */
-export async function hasObjected(suspension) {
-  if (!me || suspension == null) return false;
-  const weight = await provenWeight(suspension, me.address).catch(() => null);
+export async function loadWaiting(isWanted) {
+  if (!hasOversight(chain)) return { motions: [], isComplete: false };
+  const listReported = () => list('motions', {}, MOTIONS_MAX);
+  if (!canVerify())
+    return { motions: (await listReported()).filter(isWanted).reverse(), isComplete: false };
+  const { waits, isComplete } = await provenWaits();
+  const wanted = waits.filter(isWanted);
+  if (!wanted.length) return { motions: [], isComplete };
+  const [reported, ...contents] = await Promise.all([
+    // A node must not be able to hide motions by failing its advice.
+    listReported().catch(() => []),
+    ...wanted.map(({ id }) => provenOutline(id)),
+  ]);
+  const advice = new Map(reported.map(({ id, unusual }) => [id, unusual]));
+  const motions = wanted.map((each, index) => ({
+    ...each,
+    ...contents[index],
+    unusual: advice.get(each.id) ?? [UNLISTED_MOTION],
+  }));
+  return { motions, isComplete };
+}
+
+/**
+ * The motions that an unfinished suspension holds, or would void.
+ * @type {(proposal: Fields) => Promise<Waiting | null | undefined>} null if they cannot be verified
+ */
+export async function loadSuspended({ status, suspension }) {
+  if (!suspension || !['voting', 'queued'].includes(status)) return undefined;
+  return loadWaiting(({ committee }) => committee === suspension.committee).catch(() => null);
+}
+
+/** @param {number} id a proposal */
+export async function hasVotedYes(id) {
+  const weight = me && (await provenWeight(id, me.address).catch(() => null));
   return weight?.ballot?.weights.yes === ballot('yes').yes;
 }
 
 /**
- * Adds `isObjected` to waiting motions, with one request for each suspension.
- * @param {Record<string, any>[]} motions
+ * The suspension in which the account has objected to a motion. A ballot on an older one does not
+ * count, because a motion that was approved again needs a new objection.
+ * @type {(wait: any, isBacked?: typeof hasVotedYes) => Promise<number | undefined>}
  */
-export async function withObjections(motions) {
-  const suspensions = [...new Set(motions.map(({ wait }) => wait.suspension))];
-  const objections = await Promise.all(suspensions.map(hasObjected));
-  return motions.map((each) => ({
-    ...each,
-    isObjected: objections[suspensions.indexOf(each.wait.suspension)],
-  }));
+export async function objectionTo(wait, isBacked = hasVotedYes) {
+  const ids = [...wait.suspensions].filter((id) => answersWait(wait, id));
+  const backed = await Promise.all(ids.map(isBacked));
+  return ids.find((_, index) => backed[index]);
+}
+
+/**
+ * Adds `objection` to waiting motions, with one request for each suspension.
+ * @type {(waiting: Waiting) => Promise<Waiting>}
+ */
+export async function withObjections({ motions, isComplete }) {
+  const ballots = new Map();
+  /** @param {number} id */
+  const isBacked = (id) => ballots.get(id) ?? ballots.set(id, hasVotedYes(id)).get(id);
+  /** @param {Fields} each */
+  const marked = async (each) => ({ ...each, objection: await objectionTo(each.wait, isBacked) });
+  return { motions: await Promise.all(motions.map(marked)), isComplete };
 }
 
 /**
