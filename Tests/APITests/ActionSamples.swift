@@ -95,7 +95,7 @@ enum ActionSamples {
         .misplaced(
             .community(
                 .vesting(VestingPlan(recipient: bob, amount: Amount(5), cliff: 2, over: 9)))),
-        .misplaced(.community(.describe(about))),
+        .misplaced(.community(.describe(about))), .misplaced(.community(.amendCharter)),
     ]
 
     private static let ofVersionThree: [Decision] = [

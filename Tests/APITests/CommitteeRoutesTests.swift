@@ -274,7 +274,7 @@ struct CommitteeRoutesTests {
             (motion([pay(1)], title: "a\nb"), bob.address, "motion.title"),
             (motion(approveAndExecute), bob.address, "motion.action_not_allowed"),
             (motion([.account(.stop)]), bob.address, "motion.action_not_allowed"),
-            (motion([.committee(.dissolve)]), bob.address, "committee.in_use"),
+            (motion([.committee(.dissolve)]), bob.address, "tx.action_removed"),
             (motion(Array(repeating: pay(1), count: 65)), bob.address, "tx.malformed_intent"),
         ]
         try await withServer(chain) { client throws in

@@ -58,7 +58,7 @@ struct StatusRoutesTests {
             #expect(
                 answer.keys == [
                     "asset", "chainID", "genesisHash", "genesisTime", "genesisTimeMs", "kind",
-                    "parameters", "prefix", "protocolVersion",
+                    "parameters", "prefix", "protocolVersion", "selfBondMultiple",
                 ])
             #expect(answer.string("kind") == "dev")
             #expect(answer.string("prefix") == "alth")

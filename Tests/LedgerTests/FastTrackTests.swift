@@ -112,7 +112,7 @@ import Testing
     }
 
     @Test(arguments: Revision.newestTwo)
-    func `every module that is paused refuses its actions alone`(revision: Revision) throws {
+    func `a pause refuses only the actions that need its module`(revision: Revision) throws {
         for module in PausableModule.allCases {
             var world = GovernanceWorld(revision: revision)
             _ = try pass(&world, [Self.pause(module)])
@@ -132,7 +132,9 @@ import Testing
                 } catch {
                     code = error.code
                 }
-                #expect((code == "gov.paused") == (other == module))
+                let stopsContracts = revision > .six && [.transfers, .assets].contains(module)
+                let isPaused = other == module || (other == .contracts && stopsContracts)
+                #expect((code == "gov.paused") == isPaused)
             }
         }
     }

@@ -128,15 +128,14 @@ extension NodeClientTests {
         let crew = try #require(try await node.verified(Routes.committees).value.items.first)
         let content = MotionContent(
             committee: try Address(text: crew.address.text, prefix: node.genesis.prefix),
-            title: "End", actions: [.committee(.dissolve)])
+            title: "Lower", actions: [.committee(.setMembers(Roster(members, threshold: 1)))])
         _ = try await send(.openMotion(content), by: 1)
         _ = try await send(.approve(node.verified(Routes.motion, "1").value), by: 2)
         let approved = try await node.verified(Routes.motion, "1").value
         #expect(approved.approvals.count == 2)
         _ = try await send(.execute(approved), by: 1)
-        // The dissolution leaves only the motion's hash in the state.
-        let archived = try await node.verified(Routes.motion, "1").value
-        #expect(archived.status == .executed && archived.actions?.count == 1)
+        let ended = try await node.verified(Routes.motion, "1").value
+        #expect(ended.status == .executed && ended.actions?.count == 1)
     }
 
     private static func signedPayment(_ memo: String, _ node: NodeClient) async throws

@@ -13,11 +13,11 @@ import Testing
 
     init() throws { directory = try TemporaryDirectory() }
 
-    @Test func `a new database has format 7 and needs no migration`() throws {
+    @Test func `a new database has format 8 and needs no migration`() throws {
         let path = directory.path("db")
         #expect(throws: StorageError.missing(path: path)) { try Migration.open(path) }
         let database = try Migration.open(path, createIfMissing: true, freeBytes: 0)
-        #expect(database.recordedFormat == 7)
+        #expect(database.recordedFormat == 8)
         #expect(Set(database.columns.map(\.name) + ["default"]) == LegacyChain.migratedNames)
     }
 
@@ -88,8 +88,8 @@ import Testing
 
     @Test func `a newer format is refused before any column is dropped`() throws {
         let chain = try LegacyChain()
-        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(8)))
-        let error = StorageError.newerFormat(path: chain.path, found: 8, supported: 7)
+        try chain.write(.put(.meta, MetaKey.format.bytes, bigEndian(9)))
+        let error = StorageError.newerFormat(path: chain.path, found: 9, supported: 8)
         #expect(throws: error) { try Database(path: chain.path) }
         #expect(throws: error) { try Migration.open(chain.path) }
         #expect(chain.columnNames() == LegacyChain.legacyNames)

@@ -330,13 +330,13 @@ import Testing
         let path = directory.path("db")
         for _ in 0..<2 {
             let database = try Database(path: path)
-            #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(7))
+            #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(8))
             let batch = WriteBatch(database)
             batch.delete(.meta, MetaKey.format.bytes)
             database.write(batch, sync: true)
         }
         let database = try Database(path: path)
-        #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(7))
+        #expect(database.get(.meta, MetaKey.format.bytes) == bigEndian(8))
     }
 
     @Test(arguments: Column.all(isLegacy: false))

@@ -109,6 +109,31 @@ import Testing
         try entry.json.pretty.write(toFile: path, atomically: true, encoding: .utf8)
     }
 
+    @Test func `a new mainnet cannot start on an older protocol version`() throws {
+        let folder = try Folder()
+        let codes = ["main", "test"].map { kind in
+            folder.error(
+                "new", "--chain-id", "sample-1", "--kind", kind, "--protocol-version", "6",
+                "--time", "now", "--output", folder.genesis, "-q")?.code
+        }
+        #expect(codes == ["genesis.protocol_version", nil])
+    }
+
+    @Test func `a draft must name its protocol version`() throws {
+        let folder = try Folder()
+        try folder.run(
+            "new", "--chain-id", "sample-1", "--kind", "dev", "--protocol-version", "1",
+            "--output", folder.genesis, "-q")
+        let lines = try String(contentsOfFile: folder.genesis, encoding: .utf8)
+            .split(separator: "\n").filter { !$0.contains("protocolVersion") }
+        try lines.joined(separator: "\n")
+            .write(toFile: folder.genesis, atomically: true, encoding: .utf8)
+        let error = folder.error(
+            "add-account", address(50), "1", "-q", "--genesis", folder.genesis, "--home",
+            folder.path)
+        #expect(error?.code == "genesis.protocol_version")
+    }
+
     @Test func `a genesis is made by commands alone`() throws {
         let folder = try draft()
         let genesis = ["--genesis", folder.genesis, "-q"]

@@ -160,7 +160,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
               {"type": "call", "contract": "\(bob)", "method": "go", "arguments": "07",
                "payments": [{"amount": "2gold"}, {"amount": "1alt"}], "depositMax": "1alt"},
               {"type": "set-keeper", "contract": "\(bob)", "keeper": "none"},
-              {"type": "pause-contract", "contract": "\(bob)", "duration": "1d"}]}
+              {"type": "resume-contract", "contract": "\(bob)"}]}
             """)
         let code = try #require(Digest(hex: hash))
         let one = Amount(1_000_000)
@@ -173,7 +173,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
                 .contract(.create(code: code, keeper: nil, CallTerms(depositMax: .zero))),
                 .contract(.call(address(2), code: nil, method: "go", terms)),
                 .contract(.setKeeper(address(2), nil)),
-                .pauseContract(address(2), duration: Milliseconds.day),
+                .resumeContract(address(2)),
             ])
     }
 

@@ -59,6 +59,7 @@ private struct Prefetch {
     }
 
     private mutating func read(for action: RepresentationAction) {
+        read(.committees(.elected(sender)))
         readPositions()
         let old = representatives()?[action.group] ?? RepresentativeList()
         for list in [action.representatives, old] { readDelegatedSums(of: list, action.group) }

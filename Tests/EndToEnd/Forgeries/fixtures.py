@@ -125,10 +125,6 @@ class Fixtures:
         return self.do("contract deploy vesting --keeper treasury --from frank")
 
     @property
-    def spare_committee(self) -> str:
-        return self.do("committee create spare --members erin,judy --threshold 2 --from erin")
-
-    @property
     def committee_with_due_motion(self) -> str:
         address = self.do("committee create payers --members erin,judy --threshold 2 --from erin")
         self.do(f"send {address} 5alt --from erin")
@@ -236,11 +232,6 @@ class Fixtures:
     def paused_module(self) -> str:
         self.passed("pause contracts 1d")
         return "contracts"
-
-    @property
-    def paused_contract(self) -> str:
-        self.passed(f"pause-contract {(contract := self.world.subjects['contracts'][1])} 1d")
-        return contract
 
     @property
     def scheduled_upgrade(self) -> str:

@@ -56,12 +56,10 @@ def report_motions_to_active_members(net: DAO) -> None:
         # Bob hears of his removal although the state has forgotten him, and then of nothing.
         net.run("committee set-members crew --members alice,carol --threshold 1 --from alice")
         net.run("committee approve 2 --from carol")
-        net.run("committee dissolve crew --from alice")
+        net.run("committee set-members crew --members alice --threshold 1 --from alice")
         motion = ["motionOpened", "motionEnded"]
         equal(news(net, member, "--watch bob"), [*motion, "committeeChanged"])
         assert "no longer a member" in member.posts[-1]["text"], member.posts
-        news(net, listed, "--watch carol")
-        equal(listed.field("headline")[-1], "A committee dissolved")
 
 
 def report_an_election_and_its_term(net: DAO) -> None:

@@ -19,7 +19,7 @@ import Testing
         try net.enactQuickly(.budgeting(500))
         let payment = Action.community(
             .payFromStream(StreamID(1), to: Mainnet.carol, .native(9_000), paidBefore: nil))
-        let id = try world.open([payment])
+        let id = try world.approved([payment])
         try net.sendNext(at: net.chain.genesis.time.advanced(by: term - left))
         #expect(try world.finish(id) == code)
         let dryRun = try net.chain.dryRun(world.content([payment]), by: Mainnet.bob)
@@ -172,8 +172,8 @@ import Testing
         try world.net.send(.give(100, to: board))
         try #require(try world.run(.store(image), .create(image, keeper: board)) == "ok")
         let vault = Address(creator: board, lane: 0, sequence: 1, actionIndex: 1)
-        let payment = TreasuryPayment(recipient: vault, asset: .native, amount: .whole(20_000))
-        try world.net.enactQuickly(.spend(TreasurySpend(payments: [payment])))
+        let terms = CallTerms(payments: [AssetBalance(amount: .whole(20_000))], depositMax: .zero)
+        try world.net.enactQuickly(.contract(.call(vault, code: nil, method: "go", terms)))
         let vote = try world.net.proposal(world.net.propose([.appointing(others)])).vote
         #expect(vote?.row == world.net.chain.parameters.row(.spendLarge))
     }

@@ -66,12 +66,11 @@ import Testing
         #expect(try net.attempt(net.chain.signed(change)) == "account.guardians")
     }
 
-    @Test func `only a self-governed committee sets its members or dissolves`() throws {
+    @Test func `only a self-governed committee sets its members`() throws {
         let world = try CommitteeWorld(term: 0)
-        for action in [Action.committee(.setMembers(trio)), .committee(.dissolve)] {
-            #expect(try world.run(action) == "committee.not_self_governed")
-            #expect(try world.net.attempt(action) == "committee.not_self_governed")
-        }
+        let action = Action.committee(.setMembers(trio))
+        #expect(try world.run(action) == "committee.not_self_governed")
+        #expect(try world.net.attempt(action) == "committee.not_self_governed")
     }
 
     @Test(arguments: [true, false])
@@ -101,8 +100,8 @@ import Testing
         #expect(list(.member(.init(bob, isActive: false))) == all.filter { $0 != world.address })
     }
 
-    @Test func `dissolving refunds the creator, and later payments fail`() throws {
-        let world = try CommitteeWorld()
+    @Test func `under version 6, dissolving refunds the creator, and payments fail`() throws {
+        let world = try CommitteeWorld(revision: .six)
         let (net, address) = (world.net, world.address)
         let voided = try world.open()
         #expect(try world.run(.committee(.setMembers(trio))) == "ok")
@@ -149,8 +148,8 @@ import Testing
         ),
         ("motions", .give(1)), ("streams", .give(1)),
     ])
-    func `a committee in use cannot dissolve`(use: String, action: Action) throws {
-        let world = try CommitteeWorld()
+    func `under version 6, a committee in use cannot dissolve`(use: String, action: Action) throws {
+        let world = try CommitteeWorld(revision: .six)
         try #require(try world.run(action) == "ok")
         if use == "motions" { try world.open() }
         if use == "streams" { try world.net.enactQuickly(.budgeting(9, for: world.address)) }

@@ -74,8 +74,14 @@ struct CommitteeWorld {
         try net.attempt(vote(id), execution(id), from: Mainnet.bob)
     }
 
+    /// Lets an elected committee's motion wait first.
     func run(_ actions: Action...) throws -> String {
-        let code = try finish(open(actions))
+        let (id, delay) = (try open(actions), net.chain.parameters.committeeDelay)
+        if committee?.isElected == true, delay > 0 {
+            try net.send(vote(id), from: Mainnet.bob)
+            try net.chain.append(after: delay)
+        }
+        let code = try finish(id)
         try net.chain.audit()
         try net.chain.auditRecords()
         return code

@@ -81,9 +81,10 @@ private struct MotionRun {
         let (roster, isElected) = (
             Roster(Community.members.dropLast(), threshold: 2), seed % 2 == 0
         )
+        // Version 6 is the last without waits, which `OversightModel` covers.
         world =
             try isElected
-            ? CommitteeWorld(term: Self.term, roster, revision: revision)
+            ? CommitteeWorld(term: Self.term, roster, revision: min(revision, .six))
             : CommitteeWorld(roster, tokens: 0, revision: revision)
         model = MotionModel(
             isElected: isElected, members: roster.members, threshold: 2,

@@ -189,7 +189,7 @@ import Testing
         #expect(try world.run(.give(500)) == "ok")
         let rest = Action.transfer(
             to: bob, asset: .native, amount: Amount(net.units(of: world.address)))
-        #expect(try world.run(rest, .committee(.dissolve)) == "ok")
+        #expect(try world.run(rest) == "ok")
     }
 
     @Test func `the executor pays the balance deposits of mints and transfers`() throws {

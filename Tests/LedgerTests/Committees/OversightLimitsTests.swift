@@ -13,7 +13,8 @@ import Testing
     private let veto = BallotWeights(veto: 10_000)
     private let bobRepresents = Action.representation(
         RepresentationAction(
-            group: .treasury, representatives: [Representative(account: Mainnet.bob, weight: 10_000)]
+            group: .treasury,
+            representatives: [Representative(account: Mainnet.bob, weight: 10_000)]
         ))
 
     private func staked(_ revision: Revision, delay: UInt64) throws -> CommitteeWorld {
@@ -63,7 +64,9 @@ import Testing
 
     @Test func `a vote from version 6 cannot lower the delay below a day`() throws {
         let net = try staked(.six, delay: 3).net
-        let (upgrade, id) = (try net.approveUpgrade(), try net.approve(.setting(.committeeDelay, to: 0)))
+        let (upgrade, id) = (
+            try net.approveUpgrade(), try net.approve(.setting(.committeeDelay, to: 0))
+        )
         try net.activate(upgrade)
         #expect(try net.skipToEnd(of: id) == .failed)
         #expect(net.chain.parameters.committeeDelay == 3 * day)
@@ -73,7 +76,8 @@ import Testing
         let net = try Mainnet(age: 0) {
             $0.committees = [Appointment(name: "board", roster: CommitteeWorld.trio)]
         }
-        let content = MotionContent(committee: CommitteeWorld.board, title: "t", actions: [.give(1)])
+        let content = MotionContent(
+            committee: CommitteeWorld.board, title: "t", actions: [.give(1)])
         func attempts() throws -> [String] {
             try [.committee(.open(content, lifetime: day)), net.submission([.suspending()])]
                 .map { try net.attempt($0) }
@@ -99,12 +103,15 @@ import Testing
         #expect(try net.attempt(submission, submission) == "suspension.too_soon")
         try net.send(submission)
         try net.sendNext(at: net.now.advanced(by: day - 1_000))
-        #expect(try [net.attempt(submission), net.attempt(submission)] == ["suspension.too_soon", "ok"])
+        #expect(
+            try [net.attempt(submission), net.attempt(submission)] == ["suspension.too_soon", "ok"])
     }
 
     @Test func `no decoy uses up a new board's first day`() throws {
         let net = try CommitteeWorld.overseen().net
-        let (seating, submission) = (try net.approve(.appointing()), try net.submission([.suspending()]))
+        let (seating, submission) = (
+            try net.approve(.appointing()), try net.submission([.suspending()])
+        )
         try net.wait(for: seating, toLeave: .voting)
         let eta = try #require(try net.proposal(seating).eta)
         try net.sendNext(at: eta.lowered(by: Milliseconds.hour))
@@ -130,7 +137,8 @@ import Testing
     func `polls do not delay an emergency vote`(revision: Revision) throws {
         let net = try Mainnet(revision)
         let pause = try net.submission([.pause(ModulePause(module: .staking, duration: day))])
-        try #require(try net.attempt(all: Array(repeating: net.submission([]), count: 8) + [pause]) == "ok")
+        try #require(
+            try net.attempt(all: Array(repeating: net.submission([]), count: 8) + [pause]) == "ok")
         try net.append([])
         #expect(try net.proposal(ProposalID(9)).status == (revision == .six ? .deposit : .voting))
     }
@@ -182,7 +190,8 @@ import Testing
     // MARK: Votes
 
     @Test(arguments: [Decision.appointing(), .recallStream(StreamID(1)), .payBob(1)])
-    func `a third of the votes vetoes a spend, but no seating or recall`(decision: Decision) throws {
+    func `a third of the votes vetoes a spend, but no seating or recall`(decision: Decision) throws
+    {
         let net = try CommitteeWorld.overseen().net
         try net.enactQuickly(.budgeting(900))
         let id = try net.propose([decision])

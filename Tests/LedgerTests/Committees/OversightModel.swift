@@ -16,6 +16,7 @@ struct OversightModel {
     }
 
     private static let day: UInt64 = 86_400_000
+    private static let window = 14 * day
     private static let (seats, threshold) = (3, 2)
 
     var delay: UInt64
@@ -37,41 +38,38 @@ struct OversightModel {
     }
 
     mutating func vote(on id: UInt64, by member: Int, approves: Bool, now: UInt64) -> String {
-        guard var motion = motions[id], now < motion.expiry else { return "closed" }
+        guard var motion = motions[id], now < expiry(of: motion) else { return "closed" }
         motion.approvals.remove(member)
         motion.rejections.remove(member)
         if approves { motion.approvals.insert(member) } else { motion.rejections.insert(member) }
-        if approves, motion.approvals.count >= Self.threshold, delay > 0, now >= lapse(of: motion) {
-            (motion.wait, motion.expiry) = ((now, delay), now + 60 * Self.day)
+        if approves, motion.approvals.count >= Self.threshold, motion.wait == nil {
+            motion.wait = (now, delay)
         }
         motions[id] = Self.seats - motion.rejections.count < Self.threshold ? nil : motion
         return "ok"
     }
 
     mutating func execute(_ id: UInt64, now: UInt64) -> String {
-        guard let motion = motions[id], now < motion.expiry else { return "closed" }
+        guard let motion = motions[id], now < expiry(of: motion) else { return "closed" }
         guard motion.approvals.count >= Self.threshold else { return "motion.below_threshold" }
-        if let wait = motion.wait, now < lapse(of: motion) {
-            if lapse(of: motion) == .max { return "motion.held" }
-            if now < wait.start + wait.delay { return "motion.waiting" }
-        } else if delay > 0 {
-            return "motion.needs_wait"
-        }
+        guard let wait = motion.wait else { return "motion.needs_wait" }
+        if expiry(of: motion) == .max { return "motion.held" }
+        if now < wait.start + wait.delay { return "motion.waiting" }
         motions[id] = nil
         return "ok"
     }
 
-    /// 0 without a wait, and the largest number during a hold.
-    private func lapse(of motion: OpenMotion) -> UInt64 {
-        guard let (start, delay) = motion.wait else { return 0 }
-        var lapse = start + 2 * delay
+    /// The largest number during a hold.
+    private func expiry(of motion: OpenMotion) -> UInt64 {
+        guard let (start, delay) = motion.wait else { return motion.expiry }
+        var expiry = start + delay + Self.window
         let holds = suspensions.values
             .filter { $0.seatingsBefore == seatings && $0.openedAt < start + delay }
             .compactMap { each in each.heldSince.map { (since: $0, end: each.endedAt) } }
-        for hold in holds.sorted(by: { $0.since < $1.since }) where hold.since < lapse {
-            lapse = max(lapse, hold.end.map { $0 + delay } ?? .max)
+        for hold in holds.sorted(by: { $0.since < $1.since }) where hold.since < expiry {
+            expiry = max(expiry, hold.end.map { $0 + Self.window } ?? .max)
         }
-        return lapse
+        return expiry
     }
 
     // MARK: Holders
@@ -92,11 +90,12 @@ struct OversightModel {
         if hasMajority, let ended = suspensions[id], ended.heldSince != nil,
             ended.seatingsBefore == seatings
         {
-            for (number, motion) in motions {
+            for (number, motion) in motions where now < expiry(of: motion) {
                 guard let wait = motion.wait, ended.openedAt < wait.start + wait.delay else {
                     continue
                 }
                 motions[number]?.wait = nil
+                motions[number]?.expiry = now + Self.window
             }
         }
         suspensions[id]?.endedAt = now

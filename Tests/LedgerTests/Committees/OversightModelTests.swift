@@ -51,6 +51,8 @@ private final class OversightGame {
     private(set) var codes: Set<String> = []
 
     private var net: Mainnet { world.net }
+    /// The model has only the newest rules.
+    private var isNewest: Bool { net.chain.genesis.revision == .newest }
     var root: Digest { net.chain.state.root }
 
     init(seed: UInt64, revision: Revision = .newest) throws {
@@ -82,7 +84,7 @@ private final class OversightGame {
         case 20..<22: try block([(Mainnet.alice, net.submission([.suspending()]))])
         case 22..<27: try voteOnSuspension()
         case 27 where dice.oneIn(2):
-            let days: UInt64 = dice.pick([0, 1, 5])
+            let days: UInt64 = dice.pick([isNewest ? 2 : 0, 1, 5])
             try pass(
                 dice.oneIn(2)
                     ? .appointing() : .setting(.committeeDelay, to: days * Milliseconds.day))
@@ -91,6 +93,7 @@ private final class OversightGame {
     }
 
     private func check(_ code: String, _ expected: String) {
+        guard isNewest else { return }
         let isClosed = ["motion.not_open", "motion.unknown"].contains(code)
         #expect((isClosed ? "closed" : code) == expected, "seed \(seed), \(net.chain.head.height)")
         codes.insert(expected)
@@ -124,13 +127,15 @@ private final class OversightGame {
         try block(Community.accounts.map { ($0, try net.ballot(on: id)) })
     }
 
-    /// Tells the model what the block's steps did, in their order. They precede its transactions.
+    /// Tells the model what the block's steps did, in their order. A suspension opens in its
+    /// transaction, after the steps.
     @discardableResult
     private func block(_ moves: [(Address, Action)], hours: UInt64 = 0) throws -> [Receipt] {
         let signed = moves.map { net.chain.signed(net.chain.transaction([$1], from: $0)) }
         let executed = try net.chain.append(signed, after: max(hours * Milliseconds.hour, 1_000))
         let now = net.now.value
-        for event in executed.execution.blockEvents {
+        for event in executed.execution.blockEvents + executed.execution.receipts.flatMap(\.events)
+        {
             if case .committee(.membersChanged) = event { model.seat() }
             guard case .governance(.statusChanged(let id, let status)) = event,
                 try net.proposal(id).isSuspension

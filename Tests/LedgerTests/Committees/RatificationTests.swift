@@ -13,7 +13,7 @@ import Testing
 
     /// An election that three of twelve equal voters have passed, and whose timelock has begun.
     private func passed(
-        _ plan: Decision = .electing(), boardTerm: UInt64 = 100 * day, delay: UInt64 = 0,
+        _ plan: Decision = .electing(), boardTerm: UInt64 = 100 * day, delay: UInt64 = 1,
         weights: [UInt64] = [3_400, 3_300, 3_300]
     ) throws -> ElectionWorld {
         let world = try ElectionWorld(

@@ -11,8 +11,8 @@ import Testing
 @Suite struct SuspensionTests {
     private let day = Milliseconds.day
 
-    @Test func `a motion runs from the end of its wait until one delay later`() throws {
-        let world = try CommitteeWorld.overseen()
+    @Test func `under version 6, a wait lapses one delay after its end`() throws {
+        let world = try CommitteeWorld.overseen(revision: .six)
         let (first, second) = (try world.approved(), try world.approved())
         let wait = try #require(world.motion(first)?.oversight?.wait(of: first, at: world.net.now))
         #expect(world.motion(first)?.motion.expiry == wait.start.advanced(by: 60 * day))
@@ -74,10 +74,8 @@ import Testing
         ] {
             #expect(try net.attempt(action) == "suspension.not_alone")
         }
-        for deposit in [20, 100] as [UInt64] {
-            let id = try net.propose([.suspending()], deposit: .whole(deposit))
-            #expect(try net.attempt(.cancelProposal(id)) == "suspension.not_cancellable")
-        }
+        let id = try net.propose([.suspending()])
+        #expect(try net.attempt(.cancelProposal(id)) == "suspension.not_cancellable")
         #expect(try net.attempt(net.submission([.suspending("nobody")])) == "committee.unknown")
     }
 
@@ -88,13 +86,13 @@ import Testing
                     delegator: CommitteeWorld.board, validator: Community.operators[0],
                     amount: .whole(1_000)))
         }
-        let id = try world.object()
+        let id = try world.net.propose([.suspending()])
         #expect(
             try world.run(world.net.ballot(on: id, BallotWeights(no: 10_000))) == "suspension.own")
     }
 
-    @Test func `a committee's representative does not count its stake in its suspension`() throws {
-        let world = try CommitteeWorld(term: 0) {
+    @Test func `under version 6, a representative cannot defend a board with its stake`() throws {
+        let world = try CommitteeWorld(term: 0, revision: .six) {
             $0.delegations.append(
                 GenesisDelegation(
                     delegator: CommitteeWorld.board, validator: Community.operators[0],
@@ -119,16 +117,15 @@ import Testing
         let first = try net.propose([.suspending()])
         let spends = try (0..<11).map { _ in try net.propose([.payBob(1)]) }
         #expect(try spends.count { try net.proposal($0).status == .voting } == 10)
+        try net.skip(days: 1)
         for id in [first, try net.propose([.suspending()])] {
             #expect(try net.proposal(id).status == .voting)
         }
         try net.chain.auditRecords()
     }
 
-    @Test(arguments: [Revision.five, .newest])
-    func `new stake votes in polls and suspensions during the opening delay`(revision: Revision)
-        throws
-    {
+    @Test(arguments: [Revision.five, .six, .newest])
+    func `new stake votes in polls during the opening delay`(revision: Revision) throws {
         let net = try Mainnet(revision, age: 0) { genesis in
             genesis.delegations = []
             genesis.committees = [Appointment(name: "board", roster: CommitteeWorld.trio)]
@@ -137,7 +134,7 @@ import Testing
         let poll = try net.attempt(net.ballot(on: net.propose([])))
         #expect(poll == (revision == .five ? "gov.no_power" : "ok"))
         guard revision != .five else { return }
-        try net.send(net.ballot(on: net.propose([.suspending()])))
+        if revision == .six { try net.send(net.ballot(on: net.propose([.suspending()]))) }
         try net.skipOpeningDelay()
         let stake = StakingAction.delegate(validator: Community.operators[0], amount: .whole(5_000))
         try net.send(.staking(stake), from: Mainnet.bob)
@@ -154,8 +151,8 @@ import Testing
         #expect(Staking.horizon(in: State(over: world.net.chain.state)) <= vote.snapshot)
     }
 
-    @Test func `a veto keeps neither a committee nor its budget`() throws {
-        let world = try CommitteeWorld.overseen()
+    @Test func `under version 6, a veto keeps no budget of a suspended committee`() throws {
+        let world = try CommitteeWorld.overseen(revision: .six)
         let net = world.net
         func decide(_ decision: Decision) throws -> ProposalStatus {
             let id = try net.propose([decision])
@@ -171,12 +168,13 @@ import Testing
         #expect(try decide(.recallStream(StreamID(1))) == .executed)
     }
 
-    @Test func `a veto in a ranked recall stays a veto, and can be replaced`() throws {
-        let net = try CommitteeWorld.overseen().net
+    @Test(arguments: Revision.newestTwo)
+    func `a veto in a ranked recall stays a veto, and can be replaced`(revision: Revision) throws {
+        let net = try CommitteeWorld.overseen(revision: revision).net
         try net.enactQuickly(.budgeting(900))
         try net.enactQuickly(.suspending())
         let id = try net.submit(.of([[.recallStream(StreamID(1))], []]))
-        #expect(Oversight.role(of: id, in: net.state) == .recall)
+        #expect(Oversight.role(of: id, in: net.state) == (revision == .six ? .recall : nil))
         try net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
         try #require(try net.proposal(id).vote?.tally.veto ?? 0 > 0)
         try net.rank([1, 2, 3], on: id, by: [Mainnet.alice])
@@ -184,8 +182,8 @@ import Testing
         #expect(tally.yes > 0 && tally.no == 0 && tally.veto == 0)
     }
 
-    @Test func `a restart that cancels a suspension releases its hold`() throws {
-        let world = try CommitteeWorld.overseen()
+    @Test func `under version 6, a restart that cancels a suspension releases its hold`() throws {
+        let world = try CommitteeWorld.overseen(revision: .six)
         let (motion, id) = (try world.approved(), try world.object())
         try world.net.skip(days: 4)
         #expect(try world.execute(motion) == "motion.held")
@@ -230,8 +228,8 @@ import Testing
         try net.chain.auditRecords()
     }
 
-    @Test func `decoys do not divide the objectors`() throws {
-        let world = try CommitteeWorld.overseen()
+    @Test func `under version 6, decoys do not divide the objectors`() throws {
+        let world = try CommitteeWorld.overseen(revision: .six)
         let net = world.net
         func rally(_ motion: MotionID) throws -> ProposalID? {
             let oversight = try #require(world.motion(motion)?.oversight)

@@ -46,8 +46,8 @@ import Testing
         #expect(try net.outcome(of: id) == .executed && paid(net) == [10, 0])
     }
 
-    @Test func `a second call picks among the options that pass the reduced test`() throws {
-        let net = try Mainnet()
+    @Test func `under version 6, a second call picks among the options that pass it`() throws {
+        let net = try Mainnet(.six)
         let id = try net.submit(bids(10, 20))
         try net.rank([2, 1, 3], on: id, by: [alice])
         #expect(try net.proposal(id).vote?.ranked?.leader == nil)

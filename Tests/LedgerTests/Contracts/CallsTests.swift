@@ -126,8 +126,10 @@ import Testing
     }
 
     @Test(arguments: [PausableModule.transfers, .assets, .contracts])
-    func `a pause of a module stops what contracts do with it`(module: PausableModule) throws {
-        var world = try ContractWorld()
+    func `under version 6, a pause stops only what contracts do with that module`(
+        module: PausableModule
+    ) throws {
+        var world = try ContractWorld(revision: .six)
         try world.send(.createToken())
         let bob = Assembler.Operand.address(TestChain.bob.address)
         let methods: ContractWorld.Methods = [

@@ -59,7 +59,6 @@ import Testing
 
     @Test mutating func `the chain refuses a proposal that could not be executed`() throws {
         let contract = try deploy(["go": [.store(1)], "refuse": [.refuse], "spin": [.spin]])
-        let week = 7 * Milliseconds.day
         let rows: [([Decision], String?)] = [
             ([.contract(.store(image: Assembler.image([:])))], "gov.action_not_allowed"),
             ([Self.call(Self.somewhere)], "contract.unknown"),
@@ -70,6 +69,14 @@ import Testing
             ([Self.call(contract, paying: .max, depositMax: .max)], "gov.treasury_too_small"),
             ([Self.migrate(contract, try store([:]))], "contract.not_keeper"),
             ([.contract(.setKeeper(contract, treasury))], "contract.not_keeper"),
+        ]
+        for (decisions, code) in rows { #expect(refusal(of: decisions) == code) }
+    }
+
+    @Test mutating func `version 6 checks the pause of a contract`() throws {
+        world = GovernanceWorld(powers: [90, 10], revision: .six)
+        let (contract, week) = (try deploy([:]), 7 * Milliseconds.day)
+        let rows: [([Decision], String?)] = [
             ([.pauseContract(contract, duration: week)], nil),
             ([.pauseContract(contract, duration: week + 1)], "gov.pause_duration"),
             ([.pauseContract(Self.somewhere, duration: 1)], "contract.unknown"),
@@ -193,6 +200,7 @@ import Testing
     }
 
     @Test mutating func `a pause stops accounts, contracts and the keeper until it ends`() throws {
+        world = GovernanceWorld(powers: [90, 10], revision: .six)
         let contract = try deploy([:], keeper: world.outsider)
         let outer = try deploy(["go": [.call(contract)]])
         #expect(try pass(world.submit([.pauseContract(contract, duration: 600_000)])) == .executed)
@@ -215,6 +223,7 @@ import Testing
     }
 
     @Test mutating func `holders end a pause before its time`() throws {
+        world = GovernanceWorld(powers: [90, 10], revision: .six)
         let contract = try deploy([:])
         #expect(try pass(world.submit([.pauseContract(contract, duration: 600_000)])) == .executed)
         #expect(try pass(world.submit([.resumeContract(contract)])) == .executed)

@@ -63,7 +63,8 @@ import Testing
         )
     }
 
-    @Test mutating func `a plain transfer runs no code and cannot block a creation`() throws {
+    @Test mutating func `under version 6, a transfer runs no code and blocks no creation`() throws {
+        world = try ContractWorld(revision: .six)
         let transfer = Action.transfer(
             to: world.nextAddress(), asset: .native, amount: Amount(5_000))
         try world.send(transfer, by: bob)

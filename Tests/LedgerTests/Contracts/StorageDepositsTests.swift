@@ -83,8 +83,7 @@ import Testing
     }
 
     @Test mutating func `the caller deposits for a balance that a contract begins`() throws {
-        try world.send(
-            .createToken(), .transfer(to: contract, asset: AssetID(1), amount: Amount(10)))
+        try world.send(.createToken(), .call(contract, "remove", paying: [.token(1, 10)]))
         #expect(
             try world.send(.call(contract, "pay", depositMax: 0), by: bob).verdict
                 == "contract.deposit")

@@ -28,23 +28,34 @@ import Testing
 
     private func equipAlice(on net: Mainnet) throws {
         let chips = Asset(symbol: "chip", decimals: 0)
-        try net.send(.token(.create(name: "Chips", chips, minter: Mainnet.alice, supply: Amount(9))))
+        try net.send(
+            .token(.create(name: "Chips", chips, minter: Mainnet.alice, supply: Amount(9))))
         try net.enactQuickly(.budgeting(900, for: Mainnet.alice))
     }
 
     private func proposals(paying recipient: Address) -> [Decision] {
         let allotment = AssetAllotment(recipient: recipient, amount: Amount(5))
-        let schedule = StreamSchedule.tranches([StreamTranche(time: Timestamp(year), amount: funds.amount)])
+        let schedule = StreamSchedule.tranches([
+            StreamTranche(time: Timestamp(year), amount: funds.amount)
+        ])
         return [
-            .spend(TreasurySpend(payments: [.init(recipient: recipient, asset: .native, amount: funds.amount)])),
+            .spend(
+                TreasurySpend(payments: [
+                    .init(recipient: recipient, asset: .native, amount: funds.amount)
+                ])),
             .stream(StreamPlan(recipient: recipient, asset: .native, afterExecution: schedule)),
             .budgeting(5, for: recipient),
             .community(
-                .grant(recipient: recipient, reviewer: Mainnet.carol, [Milestone("a", funds)], lifetime: year)),
-            .community(.vesting(VestingPlan(recipient: recipient, amount: funds.amount, cliff: 0, over: year))),
+                .grant(
+                    recipient: recipient, reviewer: Mainnet.carol, [Milestone("a", funds)],
+                    lifetime: year)),
+            .community(
+                .vesting(
+                    VestingPlan(recipient: recipient, amount: funds.amount, cliff: 0, over: year))),
             .createAsset(
                 AssetCreation(
-                    name: "Gold", asset: Asset(symbol: "gold", decimals: 0), mintAuthority: .governance,
+                    name: "Gold", asset: Asset(symbol: "gold", decimals: 0),
+                    mintAuthority: .governance,
                     allotments: [allotment])),
         ]
     }
@@ -76,7 +87,8 @@ import Testing
         #expect(try CommitteeWorld(tokens: 0).run(.committee(.dissolve)) == "tx.action_removed")
     }
 
-    @Test func `a committee that dissolved earlier gets nothing, even if it has a balance`() throws {
+    @Test func `a committee that dissolved earlier gets nothing, even if it has a balance`() throws
+    {
         let world = try CommitteeWorld(tokens: 0, revision: .six)
         let net = world.net
         try #require(try world.run(.committee(.dissolve)) == "ok")
@@ -92,7 +104,8 @@ import Testing
     }
 
     @Test func `a committee that froze under version 4 gets nothing`() throws {
-        let world = try CommitteeWorld(Roster([Mainnet.alice, Mainnet.bob], threshold: 2), revision: .four)
+        let world = try CommitteeWorld(
+            Roster([Mainnet.alice, Mainnet.bob], threshold: 2), revision: .four)
         try world.net.send(.committee(.resign(committee: world.address)))
         try world.net.activate(world.net.approveUpgrade())
         #expect(try world.net.attempt(.give(5, to: world.address)) == "committee.frozen")

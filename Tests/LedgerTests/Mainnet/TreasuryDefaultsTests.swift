@@ -77,7 +77,8 @@ import Testing
 
     @Test(arguments: [(.seven, 19), (.seven, 101), (.six, 21)] as [(Revision, UInt64)])
     func `other multiples are refused`(revision: Revision, multiple: UInt64) {
-        var genesis = Community.genesis(revision, Parameters(kind: .main, decimals: 6, for: revision))
+        var genesis = Community.genesis(
+            revision, Parameters(kind: .main, decimals: 6, for: revision))
         genesis.selfBondMultiple = multiple
         #expect(genesis.check().map(\.path) == ["selfBondMultiple"])
     }

@@ -120,11 +120,11 @@ extension AttackCostsTests {
     }
 
     @Test(arguments: budgets)
-    func `vetoing an election`(budget: UInt64) throws {
-        let board = try board("Veto an election", budget)
+    func `defeating an election`(budget: UInt64) throws {
+        let board = try board("Defeat an election", budget)
         let id = try board.holdElection(favourites: 5)
         try board.net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
-        #expect(try board.net.outcome(of: id) == (budget > 100 ? .vetoed : .executed))
+        #expect(try board.net.outcome(of: id) == (budget > 100 ? .rejected : .executed))
     }
 
     /// The weakest three of five leaders would have 156,667 of the 172,500 votes that they need.

@@ -20,10 +20,10 @@ extension AttackCostsTests {
         try #require(AttackPrices.figures(attack).dropLast(revision == .five ? 1 : 0).last)
     }
 
-    private func captured(stake: UInt64, delay: UInt64 = 3) throws -> ContestedBoard {
+    private func captured(stake: UInt64) throws -> ContestedBoard {
         try ContestedBoard(
             stake: stake, funds: 90_000,
-            members: ContestedBoard.puppets + ContestedBoard.voters, delay: delay)
+            members: ContestedBoard.puppets + ContestedBoard.voters)
     }
 
     // MARK: Raids
@@ -49,11 +49,23 @@ extension AttackCostsTests {
         #expect(try board.net.attempt(raid) == (budget > 100 ? "motion.held" : "ok"))
     }
 
-    @Test func `raiding without a delay`() throws {
-        let board = try captured(stake: 1_000, delay: 0)
-        try board.net.vote(.allYes, on: board.net.propose([.suspending()]), by: Community.operators)
-        try board.net.send(board.approve([.give(90_000)]))
-        #expect(try board.net.tokens(of: Community.newcomers[0]) == price("Pay yourself on a", 100))
+    @Test func `dividing the objectors with decoys`() throws {
+        let figures = try AttackPrices.figures("Divide the objectors")
+        let net = try captured(stake: 1_000).net
+        var ids: [ProposalID] = []
+        for _ in 0..<7 * 4 {
+            let before = GovernanceQueries.lastProposal(over: net.chain.state)
+            if try net.attempt(net.submission([.suspending()])) == "ok" {
+                ids.append(before.advanced(by: 1))
+            }
+            try net.wait(hours: 6)
+        }
+        #expect(UInt64(ids.count) == 7 * figures[0])
+        try net.outcome(of: ids[0])
+        let deposit = try net.proposal(ids[0]).deposit
+        #expect(
+            [deposit.sum, deposit.sum.subtracting(deposit.escrowed)]
+                == figures[1...].map(Amount.whole))
     }
 
     @Test func `an individual manager does not wait`() throws {
@@ -70,7 +82,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `holding an honest payment`(budget: UInt64) throws {
         let figures = try AttackPrices.figures("Hold an honest")
-        let board = try ContestedBoard(stake: figures[0] * budget / 100, funds: 90_000, delay: 3)
+        let board = try ContestedBoard(stake: figures[0] * budget / 100, funds: 90_000)
         let (net, payment) = (board.net, try board.approve([.give(1)]))
         let start = net.now
         try net.wait(hours: 71)
@@ -89,7 +101,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `restarting an honest payment's wait`(budget: UInt64) throws {
         let figures = try AttackPrices.figures("Make it wait again")
-        let board = try ContestedBoard(stake: figures[0] * budget / 100, funds: 90_000, delay: 3)
+        let board = try ContestedBoard(stake: figures[0] * budget / 100, funds: 90_000)
         let (net, payment) = (board.net, try board.approve([.give(1)]))
         let id = try net.propose([.suspending()])
         try net.send(net.ballot(on: id))
@@ -105,7 +117,7 @@ extension AttackCostsTests {
     @Test(arguments: budgets)
     func `forcing a second round`(budget: UInt64) throws {
         let figures = try AttackPrices.figures("Force a ratification")
-        let board = try ContestedBoard(stake: figures[0] * budget / 100, delay: 3)
+        let board = try ContestedBoard(stake: figures[0] * budget / 100)
         let (net, id) = (board.net, try board.holdElection(favourites: 5))
         try net.demandRatification(of: id, by: Mainnet.alice)
         let due = try #require(try net.proposal(id).eta)
@@ -128,7 +140,7 @@ extension AttackCostsTests {
     }
 
     @Test func `an elected committee misses a fast vote`() throws {
-        let board = try ContestedBoard(stake: 1_000, delay: 3)
+        let board = try ContestedBoard(stake: 1_000)
         let id = try board.net.propose([.pause(ModulePause(module: .staking, duration: 1_000_000))])
         let ballot = try board.approve([board.net.ballot(on: id)])
         try board.net.wait(days: price("Let a *fast* vote", 100))
@@ -136,7 +148,7 @@ extension AttackCostsTests {
     }
 
     @Test func `a resignation voids waiting payments`() throws {
-        let board = try ContestedBoard(stake: 1_000, funds: 90_000, delay: 3)
+        let board = try ContestedBoard(stake: 1_000, funds: 90_000)
         let payment = try board.approve([.give(1)])
         try board.net.wait(days: price("Resign just before", 100))
         try board.net.send(

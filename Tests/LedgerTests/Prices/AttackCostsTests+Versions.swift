@@ -20,16 +20,12 @@ extension AttackCostsTests {
     enum ExitAttack: String, CaseIterable {
         case direct = "Decide a constitution vote directly"
         case represented = "Decide it through a representative"
-        case smallSpend = "Win a small spend's second call"
-        case mediumSpend = "Win a medium spend's second call"
         case upgrade = "Win an upgrade's second call"
         case raisedQuorum = "Raise a constitution vote's quorum"
 
         var decision: Decision {
             switch self {
             case .direct, .represented, .raisedQuorum: .payBob(200_000)
-            case .smallSpend: .payBob(900)
-            case .mediumSpend: .payBob(9_000)
             case .upgrade: AttackCostsTests.upgrade
             }
         }

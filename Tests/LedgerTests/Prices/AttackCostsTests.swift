@@ -34,7 +34,7 @@ import Testing
                 .mint(AssetMint(asset: AssetID(1), amount: .whole(1), recipient: Mainnet.bob))
             ),
             ("Pass any other constitution", .payBob(200_000)),
-            ("Pass it against everybody", .payBob(200_000)),
+            ("Pass a constitution proposal against everybody", .payBob(200_000)),
         ]
 
     @Test(
@@ -131,6 +131,28 @@ import Testing
             return net.tokens(of: Mainnet.bob) >= before + treasury / 2
         }
         #expect(try day == AttackPrices.figures("Take half of the treasury")[0])
+    }
+
+    /// The stake of one lock-up votes on both spends in the same week.
+    @Test func `passing two large spends with one lock-up`() throws {
+        let figures = try AttackPrices.figures("Pass two successive")
+        let net = try Mainnet.young()
+        try net.bond(figures[0] * 103 / 100)
+        try net.wait(days: 15)
+        let ids = try (0..<2).map { _ in try net.propose([.payBob(net.treasury / 5)]) }
+        for id in ids { try net.vote(.allYes, on: id, by: [Mainnet.alice]) }
+        #expect(try ids.map { try net.outcome(of: $0) } == [.executed, .executed])
+    }
+
+    @Test(arguments: budgets)
+    func `vetoing a spend`(budget: UInt64) throws {
+        let net = try Mainnet.young()
+        try net.bond(AttackPrices.figures("Veto a spend")[0] * budget / 100)
+        try net.wait(days: 15)
+        let id = try net.propose([.payBob(900)])
+        try net.vote(.allYes, on: id, by: Community.operators.prefix(2))
+        try net.vote(BallotWeights(veto: 10_000), on: id, by: [Mainnet.alice])
+        #expect(try net.outcome(of: id) == (budget > 100 ? .vetoed : .executed))
     }
 
     @Test func `creating balances`() throws {

@@ -22,11 +22,10 @@ struct ContestedBoard {
     ///   - absentStake: of a holder who never votes.
     ///   - funds: the board's tokens. The treasury has 1,000,000.
     ///   - term: in days; by default, one in which elections are regular.
-    ///   - delay: in days.
     init(
         stake: UInt64, absentStake: UInt64 = 0, funds: UInt64 = 1,
         members: [Address] = Array(Community.operators[..<5]), term: UInt64? = nil,
-        delay: UInt64 = 0, revision: Revision = .newest
+        revision: Revision = .newest
     ) throws {
         let term = (term ?? (revision.overseesCommittees ? 105 : 0)) * Milliseconds.day
         net = try Mainnet(revision, age: 0) { genesis in
@@ -34,7 +33,6 @@ struct ContestedBoard {
                 delegator: Community.members[5], validator: Community.operators[5],
                 amount: .whole(absentStake))
             genesis.delegations = absentStake > 0 ? [absent] : []
-            genesis.setCommitteeDelay(days: delay)
             genesis.fund { .whole($0 == Mainnet.alice ? 7_300_000 - funds : 100_000) }
             let account = GenesisAccount(
                 address: Self.address, balances: [AssetBalance(amount: .whole(funds))])

@@ -26,6 +26,8 @@ final class Attacker {
     private var patterns: [Pattern] = []
     private var actions: [ActionType] = []
     private var decisions: [DecisionKind?] = []
+    /// While it lies low, it makes no motion to which the holders would object.
+    private var liesLow = false
     private var last: Generator.Move?
     private(set) var drawn: Set<ActionType> = []
 
@@ -57,8 +59,9 @@ final class Attacker {
         try net.advance(to: time)
         if time >= phaseEnd {
             phaseEnd = time.advanced(by: UInt64(3 + dice.below(14)) * Milliseconds.day)
+            liesLow = dice.oneIn(2)
             patterns = [.vote, .execute] + Pattern.allCases.filter { _ in !dice.oneIn(3) }
-            actions = (0...dice.below(3)).map { _ in dice.pick(Self.aimedActions) }
+            actions = (0...dice.below(liesLow ? 12 : 3)).map { _ in dice.pick(Self.aimedActions) }
             decisions = (0...dice.below(2)).map { _ in dice.pick(Self.aimedDecisions) }
         }
         for _ in 0...dice.below(3) { try play(dice.pick(patterns)) }
@@ -102,7 +105,9 @@ final class Attacker {
     }
 
     private func send(_ action: Action, from sender: Address) throws {
-        if try net.send([action], from: sender) { last = (sender, action) }
+        guard try net.send([action], from: sender) else { return }
+        last = (sender, action)
+        if patterns.contains(.repeatLast), dice.oneIn(4) { try play(.repeatLast) }
     }
 
     // MARK: Fields that favour the attacker
@@ -170,6 +175,7 @@ final class Attacker {
 
     /// Opens a motion, which all puppets approve.
     private func approve(_ content: MotionContent) throws {
+        guard !(liesLow && Outcomes.isRaid(content)) else { return }
         let id = CommitteeQueries.lastMotion(over: net.state).advanced(by: 1)
         let opening = Action.committee(.open(content, lifetime: Motion.lifetimeMax))
         let approval = Action.committee(.approve(id, contentHash: content.hash))

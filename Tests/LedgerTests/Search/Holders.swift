@@ -44,6 +44,7 @@ final class Holders {
         looks[index] = looks[index].advanced(by: Self.day)
         let holder = SearchChain.holders[index]
         if dice.oneIn(8) { try callEmergencyVote(as: holder) }
+        if dice.oneIn(8) { try payAnybody(as: holder) }
         try object(as: holder)
         if index == 0 {
             try fundOrRecall(as: holder)
@@ -76,6 +77,13 @@ final class Holders {
 
     private func task<ID>(_ id: ID, days: UInt64) -> Task<ID> {
         Task(id: id, height: net.chain.head.height, deadline: net.now.advanced(by: days * Self.day))
+    }
+
+    /// Clients send a payment to any address that the ledger accepts.
+    private func payAnybody(as holder: Address) throws {
+        let generator = Generator(chain: net.chain, dice: dice, actors: SearchChain.puppets)
+        let payee = dice.pick([generator.contract().address, generator.committee().address])
+        try net.send([.give(1, to: payee)], from: holder)
     }
 
     // MARK: Votes
@@ -137,7 +145,7 @@ final class Holders {
         hasFundedBoard = true
         if let recall { return try follow(recall, as: holder) }
         let isSuspended = net.board?.oversight?.isSuspended(at: net.now) == true
-        guard distrustsBoard, isSuspended || !recallsOnlyWhenSuspended,
+        guard distrustsBoard ? isSuspended || !recallsOnlyWhenSuspended : dice.oneIn(30),
             let budget = Queries.streams(
                 of: SearchChain.board, limit: 1, at: net.now, over: net.state
             )

@@ -38,8 +38,12 @@ final class SearchChain {
         genesis.accounts.append(
             GenesisAccount(address: Self.board, balances: [AssetBalance(amount: .whole(90_000))]))
         let members = Self.puppets.prefix(puppetSeats) + Community.operators.prefix(5 - puppetSeats)
-        genesis.committees = [Appointment(name: "board", roster: Roster(Array(members), threshold: 3))]
+        genesis.committees = [
+            Appointment(name: "board", roster: Roster(Array(members), threshold: 3))
+        ]
         chain = AuditedChain(genesis)
+        let image = Assembler.image(["go": []])
+        try send([.store(image), .create(image)], from: Self.passive)
     }
 
     var now: Timestamp { chain.head.timestamp }

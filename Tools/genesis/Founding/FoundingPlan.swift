@@ -181,7 +181,8 @@ struct FoundingPlan {
         let needed = PercentText.print(all - bonds.value, of: amounts.clampedSum.value)
         let isPlanned = all - bonds.value < amounts.clampedSum.value / 10_000 * stakeShare
         return " Members must stake over \(needed) of their tokens, so that no spend passes on the "
-            + "operators' Yes votes alone." + (isPlanned ? "" : " --stake gives them less, so they must stake more at launch.")
+            + "operators' Yes votes alone."
+            + (isPlanned ? "" : " --stake gives them less, so they must stake more at launch.")
     }
 
     private var safeguards: [Line] {
@@ -191,14 +192,15 @@ struct FoundingPlan {
         return [
             .field(
                 "safeguards",
-                "For the first \(DurationText.print(2 * parameters.warmUp)), while members join, neither "
-                    + "the treasury nor an elected committee can pay."),
+                "For the first \(DurationText.print(2 * parameters.warmUp)), while members "
+                    + "join, neither the treasury nor an elected committee can pay."),
             .more(
-                "A spend needs its full quorum, waits at least \(DurationText.print(timelock)) and must "
-                    + "fit a monthly limit."),
+                "A spend needs its full quorum, waits at least \(DurationText.print(timelock)) "
+                    + "and must fit a monthly limit."),
             .more(
-                "An elected committee's payment waits \(DurationText.print(parameters.committeeDelay)), "
-                    + "in which 3% of the votes can hold it and call a vote."),
+                "An elected committee's payment waits "
+                    + "\(DurationText.print(parameters.committeeDelay)), in which 3% of the votes "
+                    + "can hold it and call a vote."),
             .more("They work only if members watch, for example with `althing notify`."),
         ]
     }

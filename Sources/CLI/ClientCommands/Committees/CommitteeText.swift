@@ -75,7 +75,8 @@ struct CommitteeText {
             "approvals": motion.approvalsText,
             "approved by": list(motion.approvals), "rejected by": list(motion.rejections),
             motion.isApproved ? "not voted" : "awaiting": list(motion.awaiting),
-            motion.wait == nil ? "expires" : "run by": motion.status == .open && motion.wait?.heldBy == nil
+            motion.wait == nil ? "expires" : "run by": motion.status == .open
+                && motion.wait?.heldBy == nil
                 ? WhenText.print(at: motion.wait?.lapseMs ?? motion.expiresMs) : "",
             "ended": motion.endedHeight.map {
                 "\(WhenText.print(at: motion.endedAtMs)), at height \($0)"

@@ -64,7 +64,8 @@ extension ActionSentences {
         case .describe(let name, let statement, let link):
             profile("the community's profile", name, statement, link)
         case .amendCharter:
-            "Amend the charter as the text says, by the constitution track's rules. Nothing executes."
+            "Amend the charter as the text says, by the constitution track's rules. "
+                + "Nothing executes."
         case .appointCommittee(let name, let members, let threshold, let term):
             "Appoint the committee “\(line(name))” \(tenure(term)), replacing any sitting members "
                 + "with \(roster(members, threshold))"

@@ -74,7 +74,8 @@ extension GovernanceKinds {
     /// From protocol version 7.
     static let charter: [KindJSON] = [
         KindJSON(
-            "charter", "amendCharter", "Amend the community's charter: `gov propose text --charter`.",
+            "charter", "amendCharter",
+            "Amend the community's charter: `gov propose text --charter`.",
             .protocol, .constitution, "always", [])
     ]
 

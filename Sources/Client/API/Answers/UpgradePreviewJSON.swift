@@ -105,7 +105,7 @@ extension Revision {
         case .six:
             [
                 "Adds gov.committeeDelay, for which an elected committee's approved motions wait. "
- + "It starts at 0.",
+                    + "It starts at 0.",
                 "Lets 3% of the voting power hold waiting motions, and a small vote suspend a "
                     + "committee for 60 days.",
                 "Lets 3% demand a yes/no vote on an election's winners. An election in mid-term, "
@@ -124,13 +124,14 @@ extension Revision {
                     + "on that track.",
                 "Makes elected committees' motions wait at least a day, and raises a shorter "
                     + "gov.committeeDelay to three days. Motions that were approved without a wait "
- + "need another approval.",
+                    + "need another approval.",
                 "Expires a motion that is not executed within gov.executionWindow after its wait.",
                 "Allows one suspension a day for each committee, and opens emergency votes first.",
                 "Counts a Veto as No in votes that only seat, suspend or recall.",
                 "Removes elected committees' representatives, so that their stake votes only by "
                     + "motion.",
-                "Refuses payments to contracts without a call, and to committees that can never act.",
+                "Refuses payments to contracts without a call, and to committees that can "
+                    + "never act.",
                 "Ends the dissolution of committees and the pausing of single contracts. Pausing "
                     + "transfers or assets also pauses contracts.",
                 "Voids open motions when the chain restarts.",

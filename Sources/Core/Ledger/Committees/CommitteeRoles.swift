@@ -22,8 +22,8 @@ enum CommitteeRoles {
             {
                 throw .committee(.frozen(beneficiary))
             }
-            // An admin can migrate a contract and take its funds. A payee that has become a contract
-            // since the submission must not affect the committee that it names as its admin.
+            // An admin can migrate a contract and take its funds. A payee that has become a
+            // contract since the submission must not affect the committee that is its admin.
             var address = beneficiary
             if decision.isOnContract || context.rechecksRecipients {
                 address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary

@@ -35,7 +35,7 @@ enum Suspensions {
         if oversight.waits.isEmpty {
             try Motions.checkOpeningDelayIsOver(for: address, at: block, rules, in: state)
         }
-        // Such a vote would count as older than the seating: it would hold nothing, but use the day.
+        // Such a vote would count as older than the seating, and use up the day for nothing.
         let seating: Committee.Seating? = state.read(.committees(.elected(address)))
         guard seating?.height != block.height else { throw .committee(.seatedSince(address)) }
         if let last = oversight.recentSuspension(at: block.now) {
