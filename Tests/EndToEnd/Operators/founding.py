@@ -11,6 +11,7 @@ import subprocess
 import time
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from fractions import Fraction
 from http.client import HTTPSConnection
 from urllib.parse import urlsplit
 
@@ -93,6 +94,21 @@ def converse(cluster, *dialogue):
     process.wait(60)
     os.close(ours)
     os.close(theirs)
+
+
+@trial
+def founding_minimum_yes(cluster):
+    """At no accepted turnout can the operators' Yes votes alone pass a spend."""
+    write_members(cluster, guests=())
+    answers = ANSWERS.split(" --page")[0]
+    for turnout in ("6.25", "7.9", "10", "30", "100"):
+        summary = cluster.output(f"{CREATE} {answers.replace('30%', f'{turnout}%')}")
+        assert "safeguards" in summary and "must stake over" in " ".join(summary.split()), summary
+        bonds = 4 * Fraction(re.search(r"--self-bond ([\d.]+)", read(cluster, "operators.txt"))[1])
+        parameters = json.loads(read(cluster, "draft.json"))["parameters"]
+        for track in ("spendSmall", "spendMedium", "spendLarge", "constitution"):
+            percent = Fraction(parameters[f"gov.{track}MinYes"].removesuffix("%"))
+            assert 100 * bonds / (bonds + 8100) < percent, (turnout, track)
 
 
 @trial(gate=True)
