@@ -50,6 +50,10 @@ import Testing
             })
         // Only accounts may store code.
         unexecuted.remove(.storeCode)
+        if revision.removesUnsafeActions {
+            unsuccessful.remove(.dissolveCommittee)
+            unexecuted.subtract([.pauseContract, .resumeContract])
+        }
         var neverFailed = unsuccessful
         for seed in 1...100 as ClosedRange<UInt64> {
             var history = RandomHistory(revision, kind: seed % 4 == 0 ? .main : .development)

@@ -58,9 +58,9 @@ extension NodeClientError: CustomStringConvertible, LocalizedError {
             "The node did not prove its response. Use another node, or an archive node for old "
                 + "data. \(Self.resubmission)"
         case .unsettled(let earlier):
-            "Transaction \(earlier.id) has the same actions and memo, and may have been executed. "
-                + "Pass it to `submit` or `status(of:)` to learn its outcome. To pay again on "
-                + "purpose, use another memo."
+            "Transaction \(earlier.id) is identical or was refused, and may have been executed. "
+                + "Pass it to `submit` or `status(of:)` to learn its outcome. Equal payments that "
+                + "overlap need different memos."
         case .notExecuted(let status):
             "The transaction can no longer be executed. \(status.detail)"
         }

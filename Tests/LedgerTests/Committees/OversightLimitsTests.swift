@@ -158,6 +158,7 @@ import Testing
 
     @Test func `a hold keeps a motion open, even while the expiry step lags`() throws {
         let world = try CommitteeWorld(term: 0) {
+            $0.setCommitteeDelay(days: 1)
             try? $0.parameters.set(.general(.executionWindow), to: .integer(day))
         }
         let net = world.net

@@ -11,16 +11,16 @@ import Testing
 @Suite struct OversightModelTests {
     @Test func `the ledger agrees with the model on every motion`() throws {
         var seen: Set<String> = []
-        for seed in 0..<UInt64(scaled(4, all: 6, full: 60)) {
+        let expected: Set = [
+            "ok", "closed", "committee.suspended", "motion.held", "motion.waiting",
+            "motion.needs_wait", "motion.below_threshold",
+        ]
+        for seed in 0..<UInt64(60) where seed < scaled(4, all: 6, full: 60) || seen != expected {
             let game = try OversightGame(seed: seed)
             for _ in 0..<300 { try game.play() }
             try game.audit()
             seen.formUnion(game.codes)
         }
-        let expected: Set = [
-            "ok", "closed", "committee.suspended", "motion.held", "motion.waiting",
-            "motion.needs_wait", "motion.below_threshold",
-        ]
         #expect(seen == expected)
     }
 

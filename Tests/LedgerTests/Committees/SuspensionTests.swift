@@ -2,6 +2,7 @@ import Chain
 import Codec
 import Cryptography
 import StateTree
+import TestScale
 import Testing
 
 @testable import Ledger

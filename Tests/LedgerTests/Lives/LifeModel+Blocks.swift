@@ -348,12 +348,13 @@ extension LifeModel {
 
     /// Whether a spend would fit if there had been no others.
     func mayWait(_ spend: Int, _ row: ModelRow) -> Bool {
-        revision >= .three && row != .greatest && !exceeds(spend, row)
+        guard row == .greatest else { return revision >= .three && !exceeds(spend, row) }
+        return revision >= .seven && !exceedsAtTheTop(spend)
     }
 
     /// Whether a spend breaks the limit of 30 days, which no life lasts.
     func isLimited(_ spend: Int, _ row: ModelRow) -> Bool {
-        guard row != .greatest else { return isLimitedAtTheTop(spend) }
+        guard row != .greatest else { return exceedsAtTheTop(greatestOutflow + spend) }
         guard revision >= .three else { return exceeds(outflow + spend, row) }
         return exceeds(outflow + spend, .large)
             || row != .large && exceeds(smallOutflow + spend, row)
@@ -369,9 +370,8 @@ extension LifeModel {
     }
 
     /// A third, rounded up, of what the treasury had on average.
-    private func isLimitedAtTheTop(_ spend: Int) -> Bool {
+    private func exceedsAtTheTop(_ all: Int) -> Bool {
         guard revision >= .two else { return false }
-        let all = greatestOutflow + spend
         guard all > 1_000_000_000 else { return false }
         let age = now - start
         guard hasAverage, age > 0 else { return all > (treasury + 2) / 3 }

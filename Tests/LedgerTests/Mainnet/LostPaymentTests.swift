@@ -83,6 +83,21 @@ import Testing
         try net.chain.auditRecords()
     }
 
+    @Test func `a version 6 spend to a board's contract still raises the board's price`() throws {
+        let world = try CommitteeWorld(term: 0, revision: .six)
+        let (net, image) = (world.net, Assembler.image(["go": []]))
+        try net.send(.give(100, to: world.address))
+        try #require(try world.run(.store(image), .create(image, keeper: world.address)) == "ok")
+        let vault = Address(creator: world.address, lane: 0, sequence: 1, actionIndex: 1)
+        let upgrade = try net.approveUpgrade()
+        try net.wait(days: 15)
+        let id = try net.approve(.pay(20_000 * Community.token, to: vault))
+        try net.activate(upgrade)
+        try #require(try net.proposal(id).status == .voting)
+        #expect(try net.skipToEnd(of: id) == .executed)
+        #expect(world.committee?.tracks.contains(.spendLarge) == true)
+    }
+
     @Test func `no committee dissolves`() throws {
         #expect(try CommitteeWorld(tokens: 0).run(.committee(.dissolve)) == "tx.action_removed")
     }

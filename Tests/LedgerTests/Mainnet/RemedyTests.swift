@@ -15,13 +15,14 @@ import Testing
     /// Bob has a twelfth of the stake.
     /// Remedy for ALT-02.
     @Test(arguments: [false, true])
-    func `without the second call, an unopposed minority cannot spend`(isOff: Bool) throws {
+    func `without the second call, an unopposed minority recalls nothing`(isOff: Bool) throws {
         let net = try Mainnet()
+        try net.enactQuickly(.budgeting(900, for: alice))
         if isOff {
             try #require(
                 try net.outcome(of: net.approve(.setting(.secondCall, to: 0))) == .executed)
         }
-        let id = try net.propose([.payBob(900)])
+        let id = try net.propose([.recallStream(StreamID(1))])
         try net.vote(.allYes, on: id, by: [bob])
         #expect(try net.outcome(of: id) == (isOff ? .rejected : .executed))
     }

@@ -49,8 +49,10 @@ import Testing
         }
     }
 
-    @Test(arguments: [Revision.three, .newest])
-    func `polls, small and medium spends and upgrades pass`(revision: Revision) throws {
+    @Test(arguments: [Revision.three, .six])
+    func `until version 6, polls, small and medium spends and upgrades pass`(revision: Revision)
+        throws
+    {
         let net = try Mainnet(revision)
         try net.outcome(of: net.approve(.streamToBob(100, from: net.now, days: 300)))
         let (bob, year) = (Mainnet.bob, 365 * Milliseconds.day)

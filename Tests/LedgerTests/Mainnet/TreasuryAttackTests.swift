@@ -42,8 +42,10 @@ import Testing
         #expect(try net.outcome(of: raise) == .executed)
         #expect(
             try net.attempt(net.submission([floor(640_001)])) == "gov.parameter_raised_too_fast")
-        #expect(try spends.map(net.outcome) == [.executed, .failed])
-        #expect(try net.attempt(net.submission([.payBob(300_000)])) == "ok")
+        #expect(try net.outcome(of: spends[0]) == .executed)
+        try net.wait(days: 1)
+        #expect(try net.proposal(spends[1]).status == .queued)
+        #expect(try net.attempt(net.submission([.payBob(400_000)])) == "ok")
     }
 
     @Test(arguments: versions)

@@ -1,6 +1,5 @@
 import Chain
 import Cryptography
-import Foundation
 import TestScale
 import Testing
 
@@ -43,16 +42,7 @@ import Testing
         ]
         for seed in 0..<UInt64(400) where !missing.isEmpty {
             let findings = try Search(.six, seed: seed).outcomes.findings
-            if ProcessInfo.processInfo.environment["DBG"] != nil {
-                FileHandle.standardError.write(
-                    Data(
-                        "seed \(seed): \(findings.map { "\($0.outcome) d\($0.day) e\($0.isEarly) s\($0.suspensions) o\($0.opposition)" })\n"
-                            .utf8))
-            }
-            for (name, matches) in missing where findings.contains(where: matches) {
-                print("seed \(seed): \(name)")
-                missing[name] = nil
-            }
+            missing = missing.filter { !findings.contains(where: $0.value) }
         }
         #expect(missing.keys.sorted() == [])
     }

@@ -44,7 +44,7 @@ import Testing
         switch rejection {
         case .balanceTooSmall, .staking(.monikerTaken), .staking(.stakeAboveBacking): true
         case .needsRevision, .expiredAt, .account, .contract, .community, .committee: true
-        case .recipientIsContract, .actionRemoved, .governance(.charterNotAlone): true
+        case .recipientIsContract, .actionRemoved, .decision(.charterNotAlone): true
         case .treasury(.mintLimit), .treasury(.floorRaisedTooFast): true
         case .governance(.documentCount), .governance(.documentName), .governance(.documentEmpty),
             .governance(.duplicateDocument), .governance(.documentsTooLarge):

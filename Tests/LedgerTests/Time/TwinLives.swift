@@ -16,8 +16,9 @@ struct TwinLives {
     /// Names of what happened, to see that the lives are worth living.
     private(set) var seen: Set<String> = []
 
-    init(seed: UInt64) throws {
-        steady = try ClockWorld(kind: .development, epochLength: 12) { parameters in
+    init(seed: UInt64, revision: Revision) throws {
+        steady = try ClockWorld(kind: .development, revision: revision, epochLength: 12) {
+            parameters in
             try parameters.set("staking.warmUp", to: .integer(30 * Milliseconds.second))
             // New tokens are a rate per year of the calendar.
             for name in ["staking.inflationMin", "staking.inflationMax"] {
@@ -148,7 +149,8 @@ struct TwinLives {
             switch Int.random(in: 0..<6, using: &random) {
             case 0: [.pause(ModulePause(module: .transfers, duration: 7 * Milliseconds.minute))]
             case 1: [.pay(1_000_000)]
-            case 2: [.pay(2_000_000)]
+            // Two of them are more than may leave in 30 days. Under version 6, the second fails.
+            case 2: [.pay(200_000_000_000)]
             case 3: [.returnStake(escrow ?? EscrowID(1))]
             case 4: [.set("gov.textPlaces", UInt64.random(in: 5...20, using: &random))]
             default: []
@@ -157,11 +159,8 @@ struct TwinLives {
             actions, parameters: Queries.parameters(over: steady.state),
             in: State(over: steady.state))
         let full = kind?.requiredDeposit ?? Amount(10_000_000)
-        // A condition that turns false makes the execution fail.
-        let limit = ProposalCondition.heightAtMost(steady.height.advanced(by: 4))
         return ProposalDraft(
             title: "A proposal", body: "", decisions: actions,
-            conditions: actions == [.pay(2_000_000)] ? [limit] : [],
             deposit: chance(1, in: 6) ? kind?.minimumDeposit ?? full : full)
     }
 

@@ -1,4 +1,5 @@
 import Chain
+import TestScale
 import Testing
 
 @testable import Ledger
@@ -13,11 +14,12 @@ import Testing
         "jailed", "unjailed", "escrowReleased", "stakeReturned",
     ]
 
-    @Test func `a standstill changes nothing on the chain's own clock`() throws {
-        var missing = Self.wanted
+    @Test(arguments: Revision.newestTwo)
+    func `a standstill changes nothing on the chain's own clock`(revision: Revision) throws {
+        var missing = Self.wanted.subtracting(revision > .six ? ["executionFailed", "failed"] : [])
         // More lives than the first ones only until every period has ended somewhere.
         for seed in 0..<20 as Range<UInt64> where seed < 3 || !missing.isEmpty {
-            var lives = try TwinLives(seed: seed)
+            var lives = try TwinLives(seed: seed, revision: revision)
             for _ in 0..<250 {
                 if let problem = try lives.step() {
                     Issue.record("seed \(seed), height \(lives.steady.height): \(problem)")

@@ -77,12 +77,17 @@ package struct TransactionCommand: Decodable {
                 try await journal.signed(hash, on: client)
             }
             let executed = try await executedCopy(of: sent, client) ?? hash
-            let (result, chain) = try await waiter.confirmedResult(
-                of: executed, sent: executed == hash ? sent : nil)
-            TransactionView(chain: chain).showResult(result, options)
-            journal.remove(hash)
-            if let sent { journal.removeCopies(of: sent.transaction, on: chain) }
-            try TransactionView.checkSuccess(result.value)
+            do {
+                let (result, chain) = try await waiter.confirmedResult(
+                    of: executed, sent: executed == hash ? sent : nil)
+                TransactionView(chain: chain).showResult(result, options)
+                journal.remove(hash)
+                if let sent { journal.removeCopies(of: sent.transaction, on: chain) }
+                try TransactionView.checkSuccess(result.value)
+            } catch let error as CommandError where error.code == "tx.unconfirmed" {
+                journal.markRefused(hash, by: error)
+                throw error
+            }
         }
 
         /// The hash under which the transaction executed with other signatures, if it did.
@@ -139,6 +144,14 @@ package struct TransactionCommand: Decodable {
             let client = try options.client(needsFreshBlock: !isDefensive)
             let journal = TransactionJournal(home: options.home)
             let chain = isDefensive ? nil : try await ChainInfo(client)
+            if let chain, let other = all.first(where: { $0.transaction.chainID != chain.chainID })
+            {
+                throw CommandError(
+                    "tx.wrong_chain",
+                    "the transaction is for \(other.transaction.chainID), not \(chain.chainID)",
+                    hint: "nothing was sent. Use a node of that chain, or sign it again",
+                    exit: .refused)
+            }
             for signed in all {
                 let json = JSON.object(["hash": .string(signed.id.hex)])
                 let show = {

@@ -99,7 +99,6 @@ struct SentTransactions: Sendable {
     /// Call this before the signature leaves the client.
     mutating func record(_ signed: SignedTransaction) {
         let position = Position(signed.transaction)
-        refused.removeAll { $0.id == signed.id }
         entries[position, default: []].removeAll { $0.signed.id == signed.id }
         entries[position, default: []].append(Entry(signed: signed, holdsSequence: true))
         positions[signed.transaction.purpose, default: []].insert(position)

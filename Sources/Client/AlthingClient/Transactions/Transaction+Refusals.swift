@@ -7,11 +7,13 @@ extension Transaction {
     /// Only in lane 0 does a shared sequence exclude one of them, because other lanes restart.
     package func mustAwait(refused other: Transaction) -> Bool {
         sender == other.sender && (lane, other.lane, sequence) != (0, 0, other.sequence)
-            && ![self, other].contains { $0.isRepeatable }
+            && ![self, other].contains(where: \.isHarmless)
     }
 
-    /// Whether a duplicate costs no more than its fee.
-    private var isRepeatable: Bool {
-        actions.allSatisfy { $0.actionType.definition.traits.contains(.isRepeatable) }
+    /// A motion's execution can be repeated, but it pays, and another motion may correct it.
+    private var isHarmless: Bool {
+        actions.map(\.actionType).allSatisfy {
+            $0.definition.traits.contains(.isRepeatable) && $0 != .executeMotion
+        }
     }
 }

@@ -25,8 +25,11 @@ enum CommitteeRoles {
             // An admin can migrate a contract and take its funds. A payee that has become a
             // contract since the submission must not affect the committee that is its admin.
             var address = beneficiary
-            if decision.isOnContract || context.rechecksRecipients {
-                address = (try? Contracts.record(of: beneficiary, in: state))?.keeper ?? beneficiary
+            if let contract = try? Contracts.record(of: beneficiary, in: state),
+                decision.isOnContract || context.rechecksRecipients
+                    || contract.height < submissionHeight(of: context.proposal, in: state)
+            {
+                address = contract.keeper ?? beneficiary
             }
             guard let seating: Committee.Seating = state.read(.committees(.elected(address)))
             else { continue }
@@ -43,6 +46,10 @@ enum CommitteeRoles {
                 tracks, to: address, countsStreams: !context.block.revision.overseesCommittees,
                 in: &state)
         }
+    }
+
+    private static func submissionHeight(of id: ProposalID, in state: State) -> Height {
+        state.read(.proposal(id), as: Proposal.self)?.steps.first?.height ?? .genesis
     }
 
     /// - Parameters:

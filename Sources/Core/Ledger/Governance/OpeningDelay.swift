@@ -15,14 +15,16 @@ enum OpeningDelay {
     }
 
     /// The height whose stake counts in a vote that opens now. Until the delay ends, hardly any
-    /// member's stake is warm. A poll executes nothing. Only version 6 has early suspensions.
+    /// member's stake is warm. A poll executes nothing. Version 6 treats a suspension as one.
     static func snapshot(
         for decisions: [Decision], at block: BlockContext, _ rules: Rules, in state: State
     ) -> Height {
         let warmUp = rules.parameters.warmUp
         let skipsWarmUp =
             block.revision.countsNewStakeInPolls
-            && decisions.allSatisfy { $0.actionType == .suspendCommittee }
+            && decisions.allSatisfy {
+                $0.actionType == .suspendCommittee && !block.revision.delaysEarlyMotions
+            }
             && isInForce(at: block.now, warmUp: warmUp, in: state)
         return Staking.snapshot(at: block, warmUp: skipsWarmUp ? 0 : warmUp, in: state)
     }

@@ -40,6 +40,8 @@ package struct TransactionJournal {
     package func record(_ signed: SignedTransaction, on chain: ChainInfo) throws {
         do {
             try HomeEntry.unconfirmed.createDirectory(in: home)
+            // A retry does not undo a refusal; only the node's acceptance does.
+            if FileManager.default.fileExists(atPath: path(signed.id, .refused)) { return }
             try DurableFile.replace(
                 path(signed.id), with: chain.genesisHash.bytes + signed.encoded())
         } catch {
@@ -48,11 +50,13 @@ package struct TransactionJournal {
                 hint: "it was not sent. Free some disk space, or make the directory writable",
                 exit: .storage)
         }
-        for state in [State.accepted, .refused] { unlink(path(signed.id, state)) }
+        unlink(path(signed.id, .accepted))
     }
 
     /// If this fails, the entry stays in its stricter state.
-    package func accept(_ hash: Digest) { move(hash, from: .sent, to: .accepted) }
+    package func accept(_ hash: Digest) {
+        for state in [State.sent, .refused] { move(hash, from: state, to: .accepted) }
+    }
 
     /// Undoes `accept` before a wait, whose timeout would again invite a retry.
     package func reopen(_ hash: Digest) { move(hash, from: .accepted, to: .sent) }

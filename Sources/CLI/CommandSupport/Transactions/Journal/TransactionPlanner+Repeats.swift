@@ -42,7 +42,8 @@ extension TransactionPlanner {
                 "tx.unsettled",
                 "the \(isIdentical ? "identical" : "refused") transaction \(hash) \(state)",
                 hint: "nothing was sent. " + advice
-                    + (isIdentical ? "\nTo send another on purpose, pass a different --memo." : ""),
+                    + (entry.state == .refused
+                        ? "" : "\nTo send another on purpose, pass a different --memo."),
                 exit: .refused)
         }
         let wait = NextCommand.text(["tx", "wait", hash.hex])

@@ -23,8 +23,12 @@ import { claimedOutcome } from './outcome.js';
 export const securesAccount = (action) =>
   wire.hasTrait('isUrgent')(action) || wire.hasTrait('managesKeys')(action);
 
-/** @param {Transaction['actions']} actions */
-const areRepeatable = (actions) => actions.every(wire.hasTrait('isRepeatable'));
+/**
+ * A motion's execution can be repeated, but it pays, and another motion may correct it.
+ * @param {Transaction['actions']} actions
+ */
+const areHarmless = (actions) =>
+  actions.every((each) => wire.hasTrait('isRepeatable')(each) && each.type !== 'executeMotion');
 
 /** @param {Draft} draft a proposal's deposit comes from a dry run, so attempts may differ in it */
 const askedActions = ({ actions }) =>
@@ -81,7 +85,7 @@ export function record({ unsettled }, transaction, bytes) {
 /** @type {(client: Client, transaction: Transaction) => Promise<void>} */
 export async function markRefused(client, transaction) {
   const bytes = client.unsettled.get(keyOf(transaction))?.bytes;
-  if (!bytes || areRepeatable(transaction.actions)) return;
+  if (!bytes || areHarmless(transaction.actions)) return;
   const hash = toHex(await digest('alt.txid.v1', bytes));
   await client.storage.updateRecord(refusalsKey(client), (/** @type {Refusal[]} */ all = []) => [
     ...all.filter((each) => each.hash !== hash),
@@ -159,7 +163,7 @@ export const expiryOfRefused = (client, slot, head) =>
  * @throws like `refuseRepeat`, and with the refused transaction's `hash`
  */
 export async function refuseSuccessor(client, draft, head) {
-  if (areRepeatable(draft.actions) || draft.actions.every(securesAccount)) return;
+  if (areHarmless(draft.actions) || draft.actions.every(securesAccount)) return;
   for (const entry of refusals(client)) {
     const { transaction, hash } = entry;
     if (transaction.sender !== draft.sender || excludes(draft, transaction)) continue;
