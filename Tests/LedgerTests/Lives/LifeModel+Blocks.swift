@@ -75,7 +75,8 @@ extension LifeModel {
 
     private mutating func openLines() {
         var left = 4
-        for rank in 0..<ModelRow.rankCount {
+        let first = revision >= .seven ? [ModelRow.fast.rank] : []
+        for rank in first + (0..<ModelRow.rankCount).filter({ !first.contains($0) }) {
             let rows: [ModelRow] = [
                 .text, .fast, .small, .medium, .large, .parameter, .people, .greatest,
             ]

@@ -74,6 +74,7 @@ struct LifeModel {
     }
 
     func passesReduced(_ proposal: ModelProposal) -> Bool {
+        if case .spend = proposal.action, revision >= .seven { return false }
         guard revision >= .three, ![.fast, .pause, .greatest].contains(proposal.row),
             proposal.action != .giveBack, proposal.isSecondCall || proposal.reopenedFrom == nil
         else { return false }

@@ -11,15 +11,12 @@ import Testing
 /// Each account has a twelfth of the stake: above a third of most quorums, and below all of them.
 @Suite(.slow) struct SecondCallTests {
     private static let no = BallotWeights(no: 10_000)
-    private let small = Decision.recallStream(StreamID(1))
-    private let medium = Decision.recallStream(StreamID(2))
+    private let recall = Decision.recallStream(StreamID(1))
     private let net: Mainnet
 
     init() throws {
         net = try Mainnet()
-        for tokens in [900, 5_000] as [UInt64] {
-            try net.enactQuickly(.budgeting(tokens, for: Mainnet.carol))
-        }
+        try net.enactQuickly(.budgeting(900, for: Mainnet.carol))
     }
 
     private func propose(_ decisions: Decision..., voters: Int = 1) throws -> ProposalID {
@@ -33,7 +30,7 @@ import Testing
         reachesQuorum: Bool
     ) throws {
         let start = net.now
-        let id = try propose(small)
+        let id = try propose(recall)
         try net.wait(days: 8)
         #expect(try net.proposal(id).steps.last?.reason?.code == "gov.second_call")
         if reachesQuorum { try net.vote(.allYes, on: id, by: [Mainnet.bob]) }
@@ -44,7 +41,7 @@ import Testing
 
     @Test(arguments: [(2_000, .executed), (2_001, .rejected)] as [(UInt16, ProposalStatus)])
     func `it needs four fifths of the votes`(no: UInt16, outcome: ProposalStatus) throws {
-        let id = try propose(small)
+        let id = try propose(recall)
         try net.wait(days: 8)
         try net.vote(
             BallotWeights(yes: 10_000 - no, no: no), on: id, by: Community.members.suffix(1))
@@ -52,9 +49,9 @@ import Testing
     }
 
     /// Remedy for ALT-03.
-    @Test(arguments: [9, 19] as [UInt64])
+    @Test(arguments: [6, 13] as [UInt64])
     func `a last-minute No leaves time to respond in either period`(day: UInt64) throws {
-        let id = try propose(medium)
+        let id = try propose(recall)
         try net.wait(days: day, hours: 23)
         try net.vote(Self.no, on: id, by: [Mainnet.bob])
         try net.wait(hours: 12)
@@ -63,7 +60,8 @@ import Testing
     }
 
     @Test func `a petition that matches the Yes power cancels it`() throws {
-        let id = try propose(medium, voters: 2)
+        let plan = UpgradePlan(name: "next", version: ProtocolVersion.hash(of: "next"))
+        let id = try propose(.upgrade(plan), voters: 2)
         try net.wait(for: id, toLeave: .voting)
         let signature = Action.signPetition(PetitionSignature(proposal: id, kind: .cancel))
         try net.send(signature, from: Community.operators[0])
