@@ -173,7 +173,7 @@ struct KindRoutesTests {
         .contract(.create(code: .zero, keeper: to, terms)),
         .contract(.call(to, code: nil, method: "go", terms)), .contract(.setKeeper(to, to)),
         .contract(.migrate(to, code: .zero, arguments: [], depositMax: .zero)),
-        .resumeContract(to),
+        .resumeContract(to), .community(.amendCharter),
         .community(.budget(manager: to, AssetBalance(amount: Amount(1)), over: 1, lifetime: 2)),
         .community(
             .grant(

@@ -114,7 +114,7 @@ import Testing
         let codes = ["main", "test"].map { kind in
             folder.error(
                 "new", "--chain-id", "sample-1", "--kind", kind, "--protocol-version", "6",
-                "--time", "now", "--output", folder.genesis, "-q")?.code
+                "--output", folder.genesis, "-q")?.code
         }
         #expect(codes == ["genesis.protocol_version", nil])
     }

@@ -10,7 +10,7 @@ import Testing
     @Test(arguments: Revision.allCases)
     func `every vulnerable protocol gets upgrade advice that names no draft`(revision: Revision) {
         let advice = ChainCheck.upgradeAdvice(for: revision)
-        #expect((advice == nil) == (revision >= .six))
+        #expect((advice == nil) == (revision >= .seven))
         #expect(advice?.contains("draft") != true)
     }
 

@@ -130,7 +130,7 @@ private func book(_ chain: ChainInfo) -> AssetBook {
             _ = reader.draft(try JSON(parsing: text))
             #expect(!reader.problems.contains { $0.message.hasPrefix("unknown field") }, "\(name)")
         }
-        #expect(!names.isEmpty)
+        #expect(names.isEmpty == (kind.kind == "charter"))
     }
 
     @Test func `an election has a nomination period, and an appointment has members`() throws {

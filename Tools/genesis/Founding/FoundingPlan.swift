@@ -201,7 +201,7 @@ struct FoundingPlan {
                 "An elected committee's payment waits "
                     + "\(DurationText.print(parameters.committeeDelay)), in which 3% of the votes "
                     + "can hold it and call a vote."),
-            .more("They work only if members watch, for example with `althing notify`."),
+            .more("They work only if members watch, so set up notifications for them."),
         ]
     }
 }
