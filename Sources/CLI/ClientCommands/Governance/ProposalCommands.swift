@@ -27,12 +27,16 @@ extension GovernanceCommand {
                 chain, await options.names(in: list.map(\.value.proposer), client, chain))
             options.output.show(
                 list: list, id: { "\($0.id)" },
-                header: ["id", "title", "status"],
+                header: ["id", "title", "status", "yes", "turnout"],
                 verboseHeader: ["proposer", "track", "submitted"]
             ) { proposal in
-                [
+                let shares = view.shares(proposal.value)
+                // With options or candidates, one share of Yes would say nothing.
+                let hasYes = proposal.labels.isEmpty && proposal.election == nil
+                return [
                     "\(proposal.id)", printable(proposal.title),
-                    view.line(proposal.value, isFixed: true),
+                    view.line(proposal.value, isFixed: true), hasYes ? shares?.yes ?? "" : "",
+                    shares?.turnout ?? "",
                     view.names.brief(proposal.proposer.text), printable(proposal.track),
                     proposal.submittedAtMs.map { String($0.minuteText.prefix(10)) } ?? "",
                 ]

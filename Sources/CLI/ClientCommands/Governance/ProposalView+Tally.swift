@@ -73,6 +73,17 @@ extension ProposalView {
         }
     }
 
+    /// Yes among the non-abstaining votes, and the turnout. Nil before the vote opens.
+    func shares(_ proposal: ProposalJSON) -> (yes: String, turnout: String)? {
+        guard let total = proposal.totalPower else { return nil }
+        let tally = proposal.tally
+        let answers = [tally.yes, tally.no, tally.veto].clampedSum
+        return (
+            share(tally.yes, of: answers),
+            share(answers.advanced(by: tally.abstain.value), of: total)
+        )
+    }
+
     func share(_ power: Amount, of total: Amount) -> String {
         percentText(UInt128(power.value), of: UInt128(total.value))
     }

@@ -62,12 +62,10 @@ struct ProposalView {
     /// The state with the tally in one line; the same as long as nothing happens.
     func progress(_ proposal: ProposalJSON) -> String {
         let line = line(proposal, isFixed: true)
-        guard let total = proposal.totalPower, proposal.status == .voting else { return line }
+        guard let shares = shares(proposal), proposal.status == .voting else { return line }
         let tally = proposal.tally
-        let answers = [tally.yes, tally.no, tally.veto].clampedSum
-        let turnout = share(answers.advanced(by: tally.abstain.value), of: total)
         let prospect = tally.secondCall?.met == true ? ", heading for a second call" : ""
-        return "\(line) · \(share(tally.yes, of: answers)) yes, \(turnout) turnout · "
+        return "\(line) · \(shares.yes) yes, \(shares.turnout) turnout · "
             + (tally.passing ? "passing" : "not passing" + prospect)
             + (tally.ranked?.leader.map { ": " + proposal.label(of: $0) } ?? "")
     }

@@ -18,12 +18,13 @@ extension ProposeCommand {
 
                 Examples:
                   althing gov propose stream bob 100alt --over 365d --cliff 90d --from alice
+                  althing gov propose stream --csv members.csv --over 365d --from alice
                   althing gov propose stream bob --tranche +30d=10alt \\
                     --tranche 2027-12-24=20alt --from alice
                 """)
 
         @Argument(help: "The recipient.")
-        var to: String
+        var to: String?
 
         @Argument(help: "The amount that vests linearly, like 100alt; not with --tranche.")
         var amount: String?
@@ -40,11 +41,16 @@ extension ProposeCommand {
         @Option(help: "An instalment as TIME=AMOUNT; repeat up to 16 times.")
         var tranche: [String] = []
 
+        @OptionGroup var file: PaymentListOptions
         @OptionGroup var options: Options
 
         func validate() throws {
-            guard tranche.isEmpty == (amount != nil), tranche.isEmpty == (over != nil) else {
-                throw ValidationError("pass AMOUNT and --over, or --tranche")
+            let isLinear = amount != nil || file.csv != nil
+            guard (to == nil) == (file.csv != nil), tranche.isEmpty == isLinear,
+                isLinear == (over != nil)
+            else {
+                throw ValidationError(
+                    "pass TO AMOUNT and --over, TO and --tranche, or --csv FILE and --over")
             }
             guard tranche.count <= StreamSchedule.tranchesMax else {
                 throw ValidationError("at most \(StreamSchedule.tranchesMax) tranches")
@@ -53,40 +59,70 @@ extension ProposeCommand {
 
         func run() async throws {
             let proposer = try await Proposer(options)
-            let book = try await proposer.builder.assets(
-                in: amount.map { [$0] } ?? tranche.map(\.afterEqualSign))
-            let now = try await proposer.builder.chain.now(proposer.builder.client)
-            let recipient = try proposer.builder.address(named: to)
+            let builder = proposer.builder
+            let now = try await builder.chain.now(builder.client)
             let times = tranche.isEmpty ? [start] : tranche.map { String($0.prefix { $0 != "=" }) }
-            let clock = StreamClock(for: times, today: now, proposer.builder.chain)
+            let clock = StreamClock(for: times, today: now, builder.chain)
+            guard let to else {
+                let list = try await PaymentList(file: file.csv ?? "", file.list, builder)
+                return try await propose(list, clock, proposer)
+            }
+            let book = try await builder.assets(
+                in: amount.map { [$0] } ?? tranche.map(\.afterEqualSign))
+            let recipient = try builder.address(named: to)
             let (asset, schedule) = try schedule(book, clock.now)
             let total = schedule.total.map { book.text($0, of: asset) } ?? "an out-of-range amount"
-            var lines = ["the treasury puts \(total) aside for \(to)"]
-            if !clock.isRelative {
-                lines += [
-                    "claims start at \(WhenText.time(schedule.firstDue)); fully vested "
-                        + "at \(WhenText.time(schedule.end))",
-                    "these dates are fixed: whatever vests during the vote is claimable at once",
-                ]
-            }
             try await proposer.submit(
                 [clock.stream(schedule, of: asset, to: recipient)],
-                title: "Stream \(total) to \(to)", effects: lines)
+                title: "Stream \(total) to \(to)",
+                effects: ["the treasury puts \(total) aside for \(to)"] + dates(schedule, clock))
+        }
+
+        /// One stream for each row, all with the same times.
+        private func propose(_ list: PaymentList, _ clock: StreamClock, _ proposer: Proposer)
+            async throws
+        {
+            guard list.entries.count <= ProposalDraft.decisionsMax else {
+                throw CommandError(
+                    "list.too_long",
+                    "a proposal holds at most \(ProposalDraft.decisionsMax) streams",
+                    hint: "split the list into several proposals", exit: .usage)
+            }
+            let streams = try list.entries.map {
+                clock.stream(
+                    try linear($0.funds.amount, clock.now), of: $0.funds.asset, to: $0.account)
+            }
+            list.book.review(
+                Array(zip(list.labels, list.entries.map(\.funds))), summary: list.summary,
+                options.write)
+            try await proposer.submit(
+                streams, title: "Start \(streams.count) stream\(streams.count == 1 ? "" : "s")",
+                effects: dates(linear(.zero, clock.now), clock))
+        }
+
+        private func dates(_ schedule: StreamSchedule, _ clock: StreamClock) -> [String] {
+            guard !clock.isRelative else { return [] }
+            return [
+                "claims start at \(WhenText.time(schedule.firstDue)); fully vested "
+                    + "at \(WhenText.time(schedule.end))",
+                "these dates are fixed: whatever vests during the vote is claimable at once",
+            ]
+        }
+
+        private func linear(_ amount: Amount, _ now: Timestamp) throws -> StreamSchedule {
+            let start = try MomentText.parse(start, now: now, "--start")
+            let cliff = try cliff.map { try MomentText.duration($0, "--cliff") } ?? 0
+            return .linear(
+                amount: amount, start: start, cliff: start.advanced(by: cliff),
+                end: start.advanced(by: try MomentText.duration(over ?? "", "--over")))
         }
 
         private func schedule(
             _ book: AssetBook, _ now: Timestamp
         ) throws -> (AssetID, StreamSchedule) {
-            if let amount, let over {
+            if let amount {
                 let parsed = try book.parse(amount, "the amount")
-                let start = try MomentText.parse(start, now: now, "--start")
-                let cliff = try cliff.map { try MomentText.duration($0, "--cliff") } ?? 0
-                return (
-                    parsed.asset,
-                    .linear(
-                        amount: parsed.amount, start: start, cliff: start.advanced(by: cliff),
-                        end: start.advanced(by: try MomentText.duration(over, "--over")))
-                )
+                return (parsed.asset, try linear(parsed.amount, now))
             }
             var asset: AssetID?
             var tranches: [StreamTranche] = []

@@ -56,8 +56,8 @@ struct RepresentationText {
             let use = part.votes.map {
                 "voted \(part.allocation.map(shares) ?? Self.answer($0, part.ranks, labels))"
             }
-            return "\(names.short(part.representative.text)) has \(chain.text(part.power)) of it, "
-                + "and \(use ?? "has not voted") with it"
+            return "\(chain.text(part.power)) delegated to "
+                + "\(names.short(part.representative.text)), who \(use ?? "has not voted")"
         }
     }
 
