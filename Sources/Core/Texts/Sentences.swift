@@ -103,7 +103,7 @@ public enum Sentences {
             The account {account} is a module account and cannot receive transfers.
             - Check the recipient's address.
         bank.recipient_is_contract
-            The account {contract} is a contract, which would not record this payment.
+            The account {contract} is a contract, where a plain payment would be lost.
             - Pay it with a call. `contract inspect` lists its methods.
         tx.action_removed
             This chain's protocol version has removed the action {action}.
@@ -304,7 +304,7 @@ public enum Sentences {
             A payment is 0.
             - Correct the payments.
         gov.payment_to_module
-            The account {account} is a module account and cannot receive payments.
+            The account {account} is a module account or a contract, and cannot receive this.
             - Correct the payments.
         gov.treasury_too_small
             The treasury has {balance}; {needed} is needed.

@@ -44,6 +44,16 @@ import Testing
         #expect(try net.skipToEnd(of: second) == (revision == .six ? .failed : .executed))
     }
 
+    @Test func `a third large spend would wait too long, and fails as forecast`() throws {
+        let net = try Mainnet()
+        let ids = try (0..<3).map { _ in try net.approve(.payBob(60_000)) }
+        let views = GovernanceQueries.proposals(limit: 3, over: net.chain.state)
+        let forecast = SpendForecast(
+            of: views[0], among: views, at: net.chain.point, over: net.chain.state)
+        #expect(forecast?.earlier == [ids[0], ids[1]] && forecast?.waitsUntil == nil)
+        #expect(try ids.map(net.skipToEnd) == [.executed, .executed, .failed])
+    }
+
     @Test func `a charter poll has the constitution's rules, and no second call`() throws {
         let net = try Mainnet()
         let proposal = try net.proposal(net.approve(charter))

@@ -164,7 +164,7 @@ struct FoundingPlan {
                 "quorums",
                 "\(needed(.text)) of the stake must vote in a poll, \(needed(.spendLarge)) "
                     + "on a large spend and \(needed(.constitution)) to change the "
-                    + "voting rules. An emergency action needs \(needed(.fast))."),
+                    + "voting rules. An emergency action needs \(needed(.fast)) of the stake."),
             .field("risk", draft.treasuryRisk(stake: held, "if members stake everything")),
         ] + safeguards
     }
@@ -201,7 +201,7 @@ struct FoundingPlan {
                 "An elected committee's payment waits "
                     + "\(DurationText.print(parameters.committeeDelay)), in which 3% of the votes "
                     + "can hold it and call a vote."),
-            .more("They work only if members watch, so set up notifications for them."),
+            .more("All this works only if members watch, so set up notifications for them."),
         ]
     }
 }

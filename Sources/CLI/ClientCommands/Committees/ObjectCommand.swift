@@ -83,12 +83,28 @@ extension CommitteeCommand {
                 open.map { .vote(BallotWeights(yes: 10_000), on: $0, reason: reason) },
                 summary:
                     "vote yes on proposal\(open.count == 1 ? "" : "s") \(numbers): suspend the "
-                    + "committee \(printable(motion.committeeName)) for 60 days")
+                    + "committee \(printable(motion.committeeName)) for 60 days",
+                effects: try await judged(motion, builder))
             if !results.isEmpty, !options.client.quiet {
                 let now = try await builder.client.get(Routes.proposal, shown.id).value
                 now.holdText(builder.chain).map(Console.note)
             }
             return open.map(\.id)
+        }
+
+        /// The motion's payments and the reason, for the review.
+        private func judged(_ motion: MotionJSON, _ builder: TransactionBuilder) async throws
+            -> [Line]
+        {
+            var view = ProposalView(builder.chain, home: options.client.home)
+            view.heldMotions = try await WaitingMotions()
+                .read(of: motion.committee, builder.client, builder.chain)
+                .map(\.value).filter { $0.first.id == motion.id }
+            view.names = await view.names.adding(
+                in: view.heldMotions.flatMap { $0.second.payees.prefix(3) }, builder.client,
+                builder.chain)
+            return view.heldMotionLines
+                + (reason.isEmpty ? [] : [.field("reason", printable(reason))])
         }
 
         /// Under protocol version 6, a suspension opens in the block after its submission.
@@ -132,8 +148,7 @@ extension CommitteeCommand {
                 [.submitProposal(draft)],
                 summary: "propose to suspend \(printable(name)) for 60 days, deposit "
                     + chain.text(deposit),
-                effects: [
-                    .field("objects to", "motion \(id) “\(printable(motion.title))”"),
+                effects: try await judged(motion, builder) + [
                     .field(
                         "deposit",
                         "you cannot withdraw it; you lose a fifth without a quorum, and "
@@ -164,7 +179,7 @@ extension CommitteeCommand {
             let suspend = ["gov", "propose", "suspend", printable(committee)]
             throw CommandError(
                 "gov.no_power", "\(sender) has no voting power; nothing was sent",
-                hint: "you can still open the vote for others: "
+                hint: "unless one opened within a day, you can open the vote for others: "
                     + NextCommand.text(suspend, from: [sender]))
         }
     }

@@ -91,6 +91,12 @@ extension ProposalView {
 
     /// A consequence that the dry run's changes do not show.
     private func sideEffect(of action: ActionJSON) -> String? {
+        if case .decision(.pause(let module, _)) = action,
+            chain.revision.pausesContractsWithPayments,
+            [.transfers, .assets].contains(module.value)
+        {
+            return "all contracts pause too, and their deadlines and interest stop"
+        }
         if case .decision(.pauseContract) = action {
             return chain.revision.stopsContractClock && !chain.revision.isolatesContractPauses
                 ? "deadlines and interest stop in all contracts during the pause"

@@ -164,7 +164,9 @@ struct ProposalView {
     func heading(_ proposal: ProposalJSON) -> [Line] {
         var (state, style) = (line(proposal), Span.Style.plain)
         if proposal.status == .voting, proposal.tally.cast.value > 0 {
-            state += proposal.tally.passing ? " · passing" : " · not passing"
+            let miss =
+                proposal.tally.secondCall?.met == true ? "passing at a second call" : "not passing"
+            state += " · " + (proposal.tally.passing ? "passing" : miss)
             style = proposal.tally.passing ? .good : .caution
         } else if proposal.isOver {
             state += proposal.result.map { " in block \($0.height)" } ?? ""

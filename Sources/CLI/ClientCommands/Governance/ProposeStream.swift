@@ -3,6 +3,7 @@ import ArgumentParser
 import Chain
 import CommandSupport
 import Cryptography
+import ListReader
 import Terminal
 
 extension ProposeCommand {

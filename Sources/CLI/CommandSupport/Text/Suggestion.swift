@@ -87,6 +87,8 @@ package enum Suggestion {
         "node logs": "a node logs to standard error; for the service, run `journalctl -u althing`",
         "tx bank": unprefixed, "tx send": unprefixed,
         "gov propose pause-contract": "pause all contracts with `gov propose pause contracts`",
+        "committee dissolve":
+            "committees are permanent; empty it, or hand it over with `committee set-members`",
         "gov propose charter": "amend the charter with `gov propose text --charter`",
     ]
 

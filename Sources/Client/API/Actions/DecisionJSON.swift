@@ -40,7 +40,7 @@ extension ActionSentences {
         case .upgrade(let name, let version, let first, let last):
             "Upgrade to \(line(name)) (\(version)) at the first start of an epoch "
                 + (max(first, last) == .zero ? "after execution" : "from \(first) to \(last)")
-                + " at which four fifths of the power are ready."
+                + " at which four fifths of the power is ready."
         case .cancelUpgrade(let version): "Cancel the scheduled upgrade to \(version)."
         case .pause(let module, let duration):
             "Pause \(line(module.text)) for \(DurationText.print(duration.value))."

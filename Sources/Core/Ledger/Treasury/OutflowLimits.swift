@@ -16,7 +16,7 @@ struct OutflowLimits {
     }
 
     let track: Track
-    let block: BlockContext
+    var block: BlockContext
     /// When the proposal's vote opened; nil before that.
     var openedAt: Timestamp?
 

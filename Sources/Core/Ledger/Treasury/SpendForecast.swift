@@ -6,7 +6,7 @@ import StateTree
 public struct SpendForecast: Hashable, Sendable {
     /// The proposals that would spend the same asset first.
     public let earlier: [ProposalID]
-    /// In chain time. Nil if the spend would not fit even after a wait.
+    /// In chain time. Nil if the spend would fail, even after the longest wait.
     public let waitsUntil: Timestamp?
 
     /// Nil if nothing stands before the spend, or if it would fit. Of a ranked proposal's options,
@@ -23,7 +23,7 @@ public struct SpendForecast: Hashable, Sendable {
             return Spend.all(of: other, at: block, in: state).dropFirst(Int(leader)).first
         }
         let forecasts = Spend.all(of: view, at: block, in: state).lazy.compactMap { own in
-            own.forecast(after: pending.filter { $0.precedes(own) }, over: reader)
+            own.forecast(among: pending.filter(own.sharesAsset), over: reader)
         }
         guard let first = forecasts.first else { return nil }
         self = first
@@ -39,40 +39,54 @@ private struct Spend {
     let id: ProposalID
     let decisions: [Decision]
     let sums: [(asset: AssetID, sum: UInt128)]
-    let limits: OutflowLimits
+    var limits: OutflowLimits
+    /// The latest end of a wait.
+    let deadline: Timestamp
 
     static func all(of view: ProposalView, at present: BlockContext, in state: State) -> [Spend] {
         guard let content = view.content else { return [] }
         let (proposal, row) = (view.proposal, view.row)
         let end = proposal.vote?.end ?? present.now.advanced(by: row.period)
+        let timelockEnd = end.advanced(by: proposal.vote?.timelock ?? row.delay)
         var block = present
-        block.now = max(proposal.eta ?? end.advanced(by: row.delay), present.now)
+        block.now = max(proposal.eta ?? timelockEnd, present.now)
         let tracks = proposal.vote?.spendTracks ?? Tracks.spendTracks(of: content, in: state)
         return zip(content.alternatives, tracks).map { alternative, track in
             Spend(
                 id: proposal.id, decisions: alternative.decisions,
                 sums: Tracks.sums(of: Tracks.outflows(of: alternative.decisions)),
                 limits: OutflowLimits(
-                    track: track ?? .spendSmall, block: block, openedAt: proposal.vote?.openedAt))
+                    track: track ?? .spendSmall, block: block, openedAt: proposal.vote?.openedAt),
+                deadline: timelockEnd.advanced(by: OutflowLimits.waitMax))
         }
     }
 
-    func precedes(_ other: Spend) -> Bool {
-        (limits.block.now, id) < (other.limits.block.now, other.id)
-            && sums.contains { own in other.sums.contains { $0.asset == own.asset } }
+    private var turn: (Timestamp, ProposalID) { (limits.block.now, id) }
+
+    func sharesAsset(with other: Spend) -> Bool {
+        sums.contains { own in other.sums.contains { $0.asset == own.asset } }
     }
 
-    func forecast(after earlier: [Spend], over reader: some StateReader) -> SpendForecast? {
+    /// Executes the spends in the ledger's order, in which one that has to wait gets a later turn.
+    func forecast(among others: [Spend], over reader: some StateReader) -> SpendForecast? {
         var state = State(over: reader)
-        var paid: [ProposalID] = []
-        for spend in earlier.sorted(by: {
-            ($0.limits.block.now, $0.id) < ($1.limits.block.now, $1.id)
-        })
-        where spend.pay(in: &state) {
-            paid.append(spend.id)
+        var (queue, paid) = (others + [self], [ProposalID]())
+        while let index = queue.indices.min(by: { queue[$0].turn < queue[$1].turn }) {
+            var spend = queue.remove(at: index)
+            let isPaid = spend.pay(in: &state)
+            if !isPaid, let end = spend.limits.endOfWait(for: spend.decisions, in: state),
+                end <= spend.deadline
+            {
+                spend.limits.block.now = end
+                queue.append(spend)
+            } else if spend.id == id {
+                guard !paid.isEmpty, !isPaid || spend.turn > turn else { break }
+                return SpendForecast(earlier: paid, waitsUntil: isPaid ? spend.turn.0 : nil)
+            } else if isPaid {
+                paid.append(spend.id)
+            }
         }
-        guard !paid.isEmpty, !pay(in: &state) else { return nil }
-        return SpendForecast(earlier: paid, waitsUntil: limits.endOfWait(for: decisions, in: state))
+        return nil
     }
 
     /// Changes only the treasury's balance and its outflow, and nothing unless the spend fits.

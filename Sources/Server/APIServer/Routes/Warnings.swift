@@ -87,7 +87,7 @@ struct Warnings: NodeReader {
             forecast.earlier.count == 1
             ? "If proposal \(numbers) executes" : "If proposals \(numbers) execute"
         guard let end = forecast.waitsUntil else {
-            return ["\(cause) first, this spend will exceed the treasury or its outflow limit."]
+            return ["\(cause) first, this spend will fail, for lack of funds or the outflow limit."]
         }
         let date = DeadlineDates(after: head).date(of: end).minuteText
         return ["\(cause) first, this spend must wait for the outflow limit until about \(date)."]

@@ -46,20 +46,23 @@ extension ProposalView {
         ]
     }
 
-    /// How the vote relates to a suspension or a ratification.
-    func oversightLines(_ proposal: ProposalJSON) -> [Line] {
-        var lines = proposal.holdText(chain).map { [Line.field("hold", $0)] } ?? []
-        for motion in heldMotions {
+    var heldMotionLines: [Line] {
+        heldMotions.map { motion in
             let payees = motion.second.payees
             let shown = payees.prefix(3).map { names.short($0.text) }.joined(separator: ", ")
             let others = payees.count > 3 ? " and \(payees.count - 3) more" : ""
             let paid = [motion].paidText.map { "pays " + printable($0) } ?? "pays nothing"
-            lines.append(
-                .field(
-                    "motion \(motion.first.id)",
-                    "“\(printable(motion.first.title))” \(paid)"
-                        + (payees.isEmpty ? "" : " to " + shown + others)))
+            return .field(
+                "motion \(motion.first.id)",
+                "“\(printable(motion.first.title))” \(paid)"
+                    + (payees.isEmpty ? "" : " to " + shown + others))
         }
+    }
+
+    /// How the vote relates to a suspension or a ratification.
+    func oversightLines(_ proposal: ProposalJSON) -> [Line] {
+        var lines =
+            (proposal.holdText(chain).map { [Line.field("hold", $0)] } ?? []) + heldMotionLines
         if let election = proposal.ratifies {
             lines.append(.field("ratifies", "the winners of election \(election)"))
         }
