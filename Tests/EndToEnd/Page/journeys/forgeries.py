@@ -6,6 +6,7 @@ import threading
 from harness.expect import equal, wait_for
 from proxy import Proxy
 
+REFUSAL = "Cannot verify the node’s response"
 MARKED = "return [...document.querySelectorAll('.unsure')].map((each) => each.textContent).join()"
 
 
@@ -36,6 +37,10 @@ class Forger(Proxy):
     def caught(self, text):
         self.browser.wait("This node returned false data", "#notice")
         self.browser.wait(text, "#notice")
+
+    def refused(self, hidden):
+        self.browser.wait(REFUSAL)
+        assert hidden not in self.browser.text(), self.browser.text()
 
     def marked(self, *texts):
         wait_for(
@@ -93,9 +98,9 @@ def forge_power(node, net):
 
     node.show(alice, route, pose_as_older_chain)
     node.browser.wait("The proof is incomplete", "footer")
-    node.marked("77 ALT")
+    node.refused("77 ALT")
     node.show(alice, f"{alice}/representatives", pose_as_older_chain)
-    node.browser.wait("This list is unverified")
+    node.refused("Representatives")
 
 
 def forge_subjects(node, net):

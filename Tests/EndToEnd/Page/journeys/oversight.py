@@ -221,7 +221,7 @@ class Harbour(Story):
             browser.allowed.add(node.host)
             node.show("", "gov/proposals", empty)
             node.caught("the open votes are")
-            browser.wait("Cannot verify the open votes")
+            node.refused("No votes are open")
             for screen, edit in ("", empty), ("", drop_motion), (f"proposals/{SUSPENSION}", empty):
                 node.show(screen, "committees", edit)
                 node.caught("")

@@ -10,6 +10,7 @@ import pathlib
 import re
 
 from debate import Debate
+from forgeries import REFUSAL
 from harness import api
 from harness.expect import wait_for
 from harness.ports import is_listening, new_port
@@ -118,9 +119,9 @@ class Records(Debate):
         with Proxy(self.net.node, forge) as forger:
             self.browser.allowed.add(forger.host)
             for path in ("proposals", "proposals/1"):
-                self.browser.open(f"{forger.address}/#/{path}", "Pool")
+                self.browser.open(f"{forger.address}/#/{path}", REFUSAL)
                 self.browser.wait("the content of proposal 1 has the hash", "#notice")
-            self.browser.wait("are not verified")
+                assert "Pool" not in self.browser.text()
             self.browser.leave()
 
     def subscribe(self):

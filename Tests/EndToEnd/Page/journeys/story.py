@@ -417,7 +417,7 @@ def meet_liar(browser, net, address):
 
     with Proxy(net.node, change=lie) as liar:
         browser.allowed.add(liar.host)
-        browser.open(f"{liar.address}/#/accounts/{address}", "9,000 ALT")
+        browser.open(f"{liar.address}/#/accounts/{address}")
         browser.wait("This node returned false data", "#notice")
         browser.wait("has 9,000 ALT", "#notice")
         assert browser.run("return document.getElementById('notice').offsetHeight"), "It is not seen"

@@ -215,7 +215,11 @@ async function notice(account, cost) {
   return mainText(costNotice(page, cost));
 }
 
-test('a form states its cost, and what its payer lacks', async () => {
+test('a form states its cost, and what its payer lacks', async (context) => {
+  assert.equal(await notice(holding(21), { text: '1 ALT' }), 'Cost: 1 ALT, plus a fee.');
+  // These balances have no proof.
+  const { client } = await module('model/node');
+  context.mock.method(client.light, 'hasTrustedBlock', () => false);
   const cost = { amount: 20_000_000n, text: '20 ALT' };
   assert.match(await notice(holding(21), cost), /^Cost: 20 ALT, plus.*21 ALT available\.$/);
   assert.match(await notice(holding(20), cost), /about 0.0041 ALT more.*at least 21 days/);

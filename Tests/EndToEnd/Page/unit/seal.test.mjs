@@ -78,18 +78,25 @@ test('a validator cannot take an address as its name', () => {
   assert.deepEqual(['olga', alice].map(addressNamed), ['olga', alice]);
 });
 
-test('a number without a proof has a mark, and is no lie', async () => {
+test('a number without a proof is refused, and is no lie', async () => {
   assert.doesNotMatch(JSON.stringify(footer()), /Could not verify/);
-  const answer = await ask('silent');
+  await assert.rejects(ask('silent'), seal.isRefusal);
   assert.match(JSON.stringify(footer()), /Could not verify some data/);
-  assert.notEqual(sure(answer, 'number'), 'number');
   assert.equal(seal.lie, null);
 });
 
+test('a number without a proof is only marked after the trusting period', async (context) => {
+  const { known } = client.light;
+  context.after(() => client.light.startFrom(known));
+  const mainnet = { ...known, kind: 'main', isForgeable: false, unbonding: 21 * 86_400_000 };
+  client.light.startFrom({ ...mainnet, time: Date.now() });
+  await assert.rejects(ask('silent'), seal.isRefusal);
+  client.light.startFrom({ ...mainnet, time: 0 });
+  assert.notEqual(sure(await ask('silent'), 'number'), 'number');
+});
+
 test('a node that shows another number is caught, with both', { timeout: 60_000 }, async () => {
-  const answer = await ask('wrong');
-  await until(() => seal.lie);
-  assert.notEqual(sure(answer, 'number'), 'number');
+  await assert.rejects(ask('wrong'), seal.isRefusal);
   const { said, signed, signers, seats } = seal.lie;
   assert.deepEqual([said, signed], ['999,922.999322 ALT', '999,922.999321 ALT']);
   assert.deepEqual([signers, seats], [3, 4]);
@@ -115,8 +122,7 @@ test('a token passes only with its number and its decimals', async () => {
 test('another stream cannot pass for the requested one', { timeout: 60_000 }, async () => {
   const { provenStream } = await import('../../../../Sources/Client/WebApp/www/js/model/light/seal.js');
   node['v1/streams/1'] = { id: 2, proof: vectors.valid[0] };
-  const stream = await provenStream(1);
-  await until(() => seal.verdictOf(stream) !== 'pending');
+  await assert.rejects(provenStream(1), seal.isRefusal);
   assert.equal(seal.found.reason, 'stream 1 has the number 2');
 });
 

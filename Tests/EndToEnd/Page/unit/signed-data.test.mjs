@@ -12,6 +12,7 @@ const vectors = JSON.parse(
 );
 const { fromHex } = await module('client/bytes');
 const { keepKey } = await module('model/keys');
+const { client } = await module('model/node');
 const { ProvenState } = await module('client/light/blocks');
 const session = await module('model/session');
 
@@ -96,7 +97,11 @@ test('an expired batch is signed again only if its sequence is proven unused', a
     assert.equal(await stageOf(change), 'blocked');
 });
 
-test('no form uses keys or decimals that have no proof', async () => {
+/** Without a trusted block, responses that have no proof reach the screens. */
+const expireTrust = (context) => context.mock.method(client.light, 'hasTrustedBlock', () => false);
+
+test('no form uses keys or decimals that have no proof', async (context) => {
+  expireTrust(context);
   const balances = [{ asset: 1, symbol: 'gold-1', decimals: 9, amount: '1' }];
   Object.assign(responses, {
     [`accounts/${address}`]: { ...account, balances },
@@ -140,7 +145,8 @@ test('before version 3, a token transfer warns of its storage deposit', async ()
   }
 });
 
-test('a ballot shows a candidate in full if another has a similar name or address', async () => {
+test('a ballot shows a candidate in full if another has a similar name or address', async (t) => {
+  expireTrust(t);
   const [{ elect }, { addressText }] = await Promise.all(
     ['screens/deeds', 'client/address'].map(module),
   );

@@ -5,7 +5,7 @@ import { Problem, hasCommittees, hasCommunity, short, sleep } from './client/ind
 import { chainNow, syncClock } from './model/clock.js';
 import { date, duration, useReaderLocale } from './model/text/format.js';
 import { beginScreen, loadShown } from './model/text/labels.js';
-import { beginSeal, lie } from './model/light/seal.js';
+import { beginSeal, isRefusal, lie } from './model/light/seal.js';
 import { browserProblem, checkBrowser, client, contact, explained, follow, get, pageProblem }
   from './model/node.js';
 import { CACHE_MS, REFRESH_INTERVAL_MS, RefreshSchedule } from './model/refresh.js';
@@ -164,7 +164,7 @@ async function open() {
   const isFirst = !visit;
   const own = visitOf(parse(location.hash));
   visit = own;
-  beginSeal(() => show(visit));
+  beginSeal((mustReload) => (mustReload ? open() : show(visit)));
   beginScreen();
   useReaderLocale();
   places.switcher.open = false;
@@ -206,8 +206,8 @@ const siteName = () => (!showsRestart() && printable(community.name)) || 'Althin
 
 /** @param {Error} error */
 const mayBeTemporary = (error) => !(error instanceof Problem) || error.status === 429
-  || error.status >= 500 || ['node.unreachable', 'page.load_failed', 'client.load_failed']
-    .includes(error.code);
+  || error.status >= 500 || isRefusal(error)
+  || ['node.unreachable', 'page.load_failed', 'client.load_failed'].includes(error.code);
 
 /** @param {Record<string, any>} own */
 function drawScreen(own) {
@@ -252,8 +252,11 @@ async function refresh(own, topics = new Set()) {
     await updateParameters();
     own.data = await own.module.load(own);
     own.problem = null;
+    if (isRefusal(own.failure)) own.failure = null;
     show(own);
   } catch (error) {
+    // The last verified data stays, so that a form keeps what was typed.
+    if (isRefusal(error) && !own.problem) own.failure = error;
     // The frame already says if the node is unreachable or lags.
     if (!(error instanceof Problem)) reportError(error);
   }

@@ -3,6 +3,7 @@
 import { atPrice, hasRule } from '../client/index.js';
 import { REFUNDS_MAX, depositRefund, depositedIn } from '../model/governance/governance.js';
 import { get, list } from '../model/node.js';
+import { rightsOf } from '../model/accounts/authority.js';
 import { chain, maturedStake, me, membershipIn, nativeOf, whoText } from '../model/session.js';
 import { capital, duration } from '../model/text/format.js';
 import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
@@ -88,9 +89,7 @@ function balanceOf(page, address) {
   const key = `balance.${address}`;
   /** @param {bigint} balance */
   const show = (balance) => balance === page.state[key] || page.set({ [key]: balance });
-  page
-    .recall(key, async () => BigInt(nativeOf(await get(`accounts/${address}`))))
-    .then(show, () => {});
+  page.recall(key, async () => BigInt(nativeOf(await rightsOf(address)))).then(show, () => {});
   return page.state[key];
 }
 

@@ -3,7 +3,17 @@
 import { hasCrypto, hasPart } from '../client/index.js';
 import { found, isProven, lie, verdictOf } from '../model/light/seal.js';
 import { html } from './dom.js';
-import { bold, button, caution, icon, note, paragraph, paragraphs, small } from './parts.js';
+import {
+  bold,
+  button,
+  caution,
+  icon,
+  note,
+  paragraph,
+  paragraphs,
+  small,
+  trouble,
+} from './parts.js';
 import { client, pageProblem } from '../model/node.js';
 import { SMALL_GENESIS_BYTES, chain, genesisFacts } from '../model/session.js';
 
@@ -56,6 +66,19 @@ export function markedOnce(what, render) {
  * @type {(proposal: {isReceipt?: boolean}, value: unknown) => unknown}
  */
 export const archived = ({ isReceipt }, value) => (isReceipt ? sure(null, value) : value);
+
+/**
+ * Takes the place of a response that `orRefusal` has replaced.
+ * @param {{refusal?: Error}[]} responses
+ */
+export function refusalNotice(...responses) {
+  const refusal = responses.find((each) => each.refusal)?.refusal;
+  return (
+    refusal &&
+    html`<div class="stack">${trouble(refusal)}
+    ${paragraph(button('Reload', () => location.reload(), 'plain slim'))}</div>`
+  );
+}
 
 /** The footer's summary for the current screen. */
 export function seal() {

@@ -254,7 +254,7 @@ export async function collect({ as }) {
 /** A deed about the proposal `id`: what `make` gives, and the `fields` of the action. */
 const about = (type, make) => async (query) => {
   const path = `proposals/${query.id}`;
-  const proposal = await get(`gov/${path}`);
+  const proposal = await provenProposal(query.id);
   await Promise.all(proposal.actions.map(learnCode));
   const { fields, ...deed } = await make(proposal, query);
   return { back: [path, 'Back to the proposal'], next: [path, 'See the proposal'],

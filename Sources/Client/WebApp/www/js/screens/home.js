@@ -2,7 +2,7 @@
 
 import { check, hasCommunity, isObjectionable, sleep } from '../client/index.js';
 import { percent } from '../model/text/format.js';
-import { isProven, profileOf, proven, verdictOf } from '../model/light/seal.js';
+import { isProven, orRefusal, profileOf, proven, verdictOf } from '../model/light/seal.js';
 import { gather } from '../model/node.js';
 import { listProposals, loadWaiting, withObjections } from '../model/governance/proposals.js';
 import { chain, community, communityName, keyring, learnValidators, me, nativeOf }
@@ -13,7 +13,7 @@ import { bdi, caution, chainBadge, emblem, emptyState, figures, foldedSection, l
   paragraph, profileStatement, quiet, section, small } from '../components/parts.js';
 import { hasNothing, loadTasks, taskList, unlistedMotionNotice, votingStartNotice }
   from '../components/tasks.js';
-import { sure } from '../components/verification.js';
+import { refusalNotice, sure } from '../components/verification.js';
 import { findAccounts } from './discover.js';
 
 /** An empty wallet may belong to someone who is joining, or who has recovered an account. */
@@ -42,20 +42,21 @@ export async function load(page) {
 }
 
 function loadOverview({ recall }) {
-  const proposals = (status, limit) =>
+  const request = (status, limit) =>
     recall(`proposals.${status}`, () => listProposals({ status, limit }), 'gov');
-  const voting = proposals('voting', 100);
+  const proposals = (status, limit) => orRefusal(request(status, limit), { items: [] });
+  const voting = request('voting', 100);
   const newest = proposals(null, 10);
   const tasks = loadTasks(recall, voting, newest);
   return gather({
     tasks, setup: tasks.then((agendas) => hasNothing(agendas) && unfinishedSetup(recall)),
-    profile: hasCommunity(chain) && recall('profile', async () =>
-      Object.assign(community, await profileOf(chain.treasury)), 'gov'),
+    profile: hasCommunity(chain) && orRefusal(recall('profile', async () =>
+      Object.assign(community, await profileOf(chain.treasury)), 'gov')),
     validators: recall('validators', learnValidators),
-    voting, queued: proposals('queued', 20), newest,
+    voting: orRefusal(voting, { items: [] }), queued: proposals('queued', 20), newest,
     drafts: hasCommunity(chain) ? proposals('draft', 10) : { items: [] },
-    staking: recall('staking', () => proven('staking', {}, check.staking)),
-    treasury: recall('treasury', () => proven('treasury', {}, check.daoTreasury)),
+    staking: orRefusal(recall('staking', () => proven('staking', {}, check.staking))),
+    treasury: orRefusal(recall('treasury', () => proven('treasury', {}, check.daoTreasury))),
   });
 }
 
@@ -129,17 +130,21 @@ export function view(page) {
   const { voting, queued, drafts, newest, tasks, setup, waiting } = page.data;
   const open = voting.items.toSorted((one, other) => one.endsAtMs - other.endsAtMs);
   const recent = recentOf(newest.items);
-  const overview = foldedSection('common', 'DAO overview', common(page.data), '', isWide.matches);
+  const refusal = refusalNotice(page.data.staking, page.data.treasury);
+  const overview = foldedSection('common', 'DAO overview', refusal ?? common(page.data), '',
+    isWide.matches || Boolean(refusal));
   return html`<div class="home">${banner()}<div class="two"><div>${[
     taskList(tasks, drafts.items, setup),
     unlistedMotionNotice(tasks),
     omissionNotice([voting, queued]),
-    section('open', 'Open votes', [open.length ? voteCards(open) : noVotes(!newest.items.length),
+    section('open', 'Open votes', [refusalNotice(voting)
+      ?? (open.length ? voteCards(open) : noVotes(!newest.refusal && !newest.items.length)),
       more('proposals', voting, 'More open votes', { status: 'voting' }),
       small(link('proposals?subscribe', 'Follow votes by calendar or feed'))],
     votingStartNotice(tasks)),
     waitingSection(waiting),
   ]}</div><div class="rail">${[
+    !voting.refusal && refusalNotice(drafts, queued, newest),
     drafts.items.length > 0 && section('drafts', drafts.items.some(({ election }) => election)
       ? 'Drafts and nominations' : 'Drafts under discussion',
       [briefList(drafts.items), more('proposals', drafts, 'More', { status: 'draft' })]),

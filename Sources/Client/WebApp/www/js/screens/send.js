@@ -1,8 +1,8 @@
 // A form to send tokens, from the user's account or from the committee in `?as=`.
 
 import { parsePositiveAmount } from '../client/index.js';
+import { rightsOf } from '../model/accounts/authority.js';
 import { inUnits } from '../model/text/format.js';
-import { get } from '../model/node.js';
 import { actorFor, chain, me } from '../model/session.js';
 import { costNotice } from '../components/costs.js';
 import { parseField, readScalar, reading } from '../components/forms.js';
@@ -11,7 +11,7 @@ import { asked, column, field, form, goTo, heading, link, select, who }
 
 /** @param {Record<string, any>} page */
 export const load = async ({ query, recall }) =>
-  me && get(`accounts/${await actorFor(query.get('as'), recall)}`);
+  me && rightsOf(await actorFor(query.get('as'), recall));
 
 export function view(page) {
   const { data: account, query } = page;

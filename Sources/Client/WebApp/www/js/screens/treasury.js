@@ -80,7 +80,7 @@ export function load({ query, recall }) {
     ),
     streams: recall('streams', () => provenList('streams', {}, STREAMS_MAX, checkStream)),
     queued: recall('queued', () => listProposals({ status: 'queued', limit: 100 }), 'gov'),
-    executed: recall('executed', () => list('gov/proposals', { status: 'executed' }, 100), 'gov'),
+    executed: recall('executed', () => listProposals({ status: 'executed', limit: 100 }), 'gov'),
   });
 }
 
@@ -247,7 +247,7 @@ export function view({ data }) {
       markedOnce('these amounts and dates', () => commitments(data))),
     foldedSection('limits', 'Outflow limits',
       markedOnce('these limits', () => outflowLimits(data))),
-    decisions(data.executed),
+    decisions(data.executed.items),
     terminal('query treasury', 'account history treasury'),
   ];
 }

@@ -6,6 +6,7 @@ import { fromHex, fromUTF8, hasCrypto, phrases, short } from '../client/index.js
 import { isKeyReplaced, rightsOf } from '../model/accounts/authority.js';
 import { canKeepKeys, forgetKey, keepKey, mayEvictKeys, newPhrase, renameKey, sealed, unsealed }
   from '../model/keys.js';
+import { orRefusal } from '../model/light/seal.js';
 import { browserProblem } from '../model/node.js';
 import { accounts, actAs, chain, keyring, me, nativeOf, openAccounts } from '../model/session.js';
 import { html } from '../components/dom.js';
@@ -15,6 +16,7 @@ import { asked, bdi, button, caution, copy, field, folded, foldedSection, form, 
 import { confirmPhrase, phraseFields, phraseList, positionsToConfirm }
   from '../components/recovery-phrase.js';
 import { keyShown } from '../components/rights.js';
+import { refusalNotice } from '../components/verification.js';
 import * as account from './account.js';
 import { discoveryNotice, findAccounts, suggestedName } from './discover.js';
 
@@ -27,7 +29,7 @@ export async function load(page) {
   const canKeep = hasCrypto && await canKeepKeys();
   const isMaking = !me || page.query.has('new') || page.state.step;
   return { canKeep, mayEvict: await mayEvictKeys(), found: await search(page),
-    own: !isMaking && await account.load({ ...page, id: me.address }) };
+    own: !isMaking && await orRefusal(account.load({ ...page, id: me.address })) };
 }
 
 /** Without a port in the URL, a proxy is probably in front of the node's default port. */
@@ -85,6 +87,8 @@ export function view(page) {
   const { canKeep, own, found } = page.data;
   if (!canKeep) return cannot();
   if (!own) return newWallet(page);
+  // Your keys need no node.
+  if (own.refusal) return [heading('Wallet'), refusalNotice(own), settings(page)];
   // Third parties can trigger this notice, so it only comes first if the account looks empty.
   const [notice, isEmpty] = [discoveryNotice(found), nativeOf(own.account) === '0'];
   return account.view({ ...page, id: me.address, data: own }, {

@@ -69,6 +69,12 @@ export class LightClient {
     }
   }
 
+  /** Whether a root of trust exists and is within its trusting period, which a devnet always is. */
+  hasTrustedBlock() {
+    const state = this.known ?? (this.hasStoredTrust() ? this.#stored() : null);
+    return Boolean(state && (state.kind === 'dev' || !follower.hasLapsed(state, Date.now())));
+  }
+
   /** The stored state, if the node serves a restart of that chain. */
   trustedAncestor() {
     const stored = this.#client.chain.lineage.length > 0 ? this.#stored() : null;

@@ -1,4 +1,7 @@
 // Requests proofs from the node, and records which responses are verified.
+//
+// While the app has a trusted block, a response whose proof is wrong or withheld reaches no screen.
+// Hiding its numbers would not do, because statuses, bars and sentences derive from it too.
 
 import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
   isTrusted, numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
@@ -16,14 +19,18 @@ export let lie = null;
  * @type {Record<string, any>}
  */
 export let found = {};
+/** @type {(mustReload?: boolean) => void} */
 let tell = () => {};
 /** @type {WeakMap<object, 'pending' | 'passed' | 'failed'>} for responses and their items */
 const verdicts = new WeakMap();
 const completed = new WeakSet();
-/** @type {WeakMap<object, Promise<void>>} */
+/** @type {WeakMap<object, Promise<unknown>>} */
 const checks = new WeakMap();
 
-/** Another page is shown; `change` is called when something was found out late. */
+/**
+ * Another page is shown.
+ * @param {typeof tell} change called after a late verdict, with true if the page's data must go
+ */
 export function beginSeal(change) {
   found = {};
   tell = change;
@@ -60,6 +67,7 @@ function doubtAbout({ header, known }) {
     && `Block ${header.height} is over 10 minutes old, so this data may be outdated.`;
 }
 
+/** @returns {Promise<unknown>} the error, if the check failed */
 async function judge(answer, compare, page) {
   try {
     const items = [...answer.items ?? []];
@@ -81,8 +89,28 @@ async function judge(answer, compare, page) {
     page.reason = [Refusal, Problem, Lie].some((kind) => error instanceof kind) ? error.message
       : browserProblem?.message ?? 'The proof has an unsupported format.';
     mark(answer, 'failed');
+    return error;
   }
 }
+
+const REFUSAL_CODE = 'unverified_response';
+
+/** @param {any} problem */
+export const isRefusal = (problem) => problem?.code === `page.${REFUSAL_CODE}`;
+
+/** @param {unknown} error only a `Refusal` is quoted: any other text may come from the node */
+const refusalFor = (error) => pageProblem(REFUSAL_CODE,
+  'Cannot verify the node’s response, so it is not shown.',
+  `${error instanceof Refusal ? `${error.message} ` : ''}Reload to retry, or use another node.`);
+
+/**
+ * Lets one part of a screen fail verification while the others stay.
+ * @type {(request: Promise<any>, empty?: object) => Promise<any>}
+ */
+export const orRefusal = (request, empty) => request.catch((refusal) => {
+  if (!isRefusal(refusal)) throw refusal;
+  return { ...empty, refusal };
+});
 
 /** A new visitor has all epochs to follow, which nobody should wait for. */
 const patience = 800;
@@ -91,17 +119,30 @@ const patience = 800;
  * Asks for an answer with its proof.
  *
  * @param compare derives the result from the proof; see `result.js`.
- * @param {{awaitsVerdict?: boolean}} [options] by default, a slow check finishes in the background
+ * @param {{awaitsVerdict?: boolean, allowsFailure?: boolean}} [options] without a trusted block, a
+ *   slow check finishes in the background by default. A caller that allows failure must show
+ *   nothing unless `isProven`.
+ * @throws if the check fails although the app has a trusted block
  */
-export async function proven(path, query, compare, { awaitsVerdict } = {}) {
+export async function proven(path, query, compare, { awaitsVerdict, allowsFailure } = {}) {
   if (!canVerify()) return get(path, query);
   const answer = await get(path, { ...query, proof: 1 });
   mark(answer, 'pending');
+  const page = found;
+  const isTrusting = () => client.light.hasTrustedBlock();
   let isLate = false;
-  const verdict = judge(answer, compare, found).then(() => { if (isLate) tell(); });
+  const verdict = judge(answer, compare, page).then((error) => {
+    if (error && !allowsFailure && (isLate || !isTrusting())) page.holdsFailure = true;
+    // A first visit gains its trusted block only after some responses have reached the screen.
+    const mustReload = page === found && page.holdsFailure && isTrusting();
+    if (isLate || mustReload) tell(mustReload);
+    return error;
+  });
   checks.set(answer, verdict);
-  await (awaitsVerdict ? verdict : Promise.race([verdict, sleep(patience)]));
+  const error =
+    await (awaitsVerdict || isTrusting() ? verdict : Promise.race([verdict, sleep(patience)]));
   isLate = true;
+  if (error && !allowsFailure && isTrusting()) throw refusalFor(error);
   return answer;
 }
 
@@ -207,4 +248,5 @@ export const committeeOf = (account) =>
 export const motionOf = (id) =>
   proven(`motions/${id}`, {}, numbered('motion', id, committees.motionWithActions), {
     awaitsVerdict: true,
+    allowsFailure: true,
   });
