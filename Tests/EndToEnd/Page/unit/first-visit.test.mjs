@@ -116,7 +116,7 @@ test('a card says that a unanimous vote lacks its quorum', () => {
 
 test('a ranked vote never speaks of Yes, and names the option that would pass', () => {
   const proposal = recorded('ranked');
-  assert.doesNotMatch(fullText(rankedResults(proposal, '', headsOf({ proposal }))), /Yes|\bNo\b/);
+  assert.doesNotMatch(fullText(rankedResults({ proposal: proposal }, '', headsOf({ proposal }))), /Yes|\bNo\b/);
   assert.match(mainText(effects({ ...proposal, actions: [] })), /It has no on-chain effect\.$/);
   const unopposed = recorded('ranked', {
     'tally.passing': false,

@@ -63,6 +63,37 @@ test('no view adds up the options', () => {
   }
 });
 
+test('results show first choices only from ballots that add up to the tally', async () => {
+  const { headsOf, rankedResults } = await module('components/results');
+  const shown = (data) => mainText(rankedResults(data, '', headsOf(data)));
+  assert.match(shown({ proposal, votes: recorded('votes').items }), /First choice of/);
+  assert.doesNotMatch(shown({ proposal, votes: [] }), /First choice of|Preferred by/);
+
+  const matrix = [
+    ['0', '3', '4'],
+    ['1', '0', '4'],
+    ['0', '0', '0'],
+  ];
+  const tally = { ...proposal.tally, ranked: { matrix } };
+  const poll = { ...proposal, options: proposal.options.slice(0, 2), tally };
+  const votes = [
+    { voter: 'a', power: '3', ranks: [1, 2, 3], weights: {} },
+    { voter: 'b', power: '1', ranks: [2, 1, 3], weights: {} },
+  ];
+  assert.match(shown({ proposal: poll, votes }), /First choice of 75%.*First choice of 25%/);
+  assert.match(shown({ proposal: poll, votes: [votes[1]] }), /Preferred by 75%.*Preferred by 25%/);
+});
+
+test('tied first choices share a ballot, and None can come first', async () => {
+  const { firstPreferences } = await module('model/governance/tally');
+  const matrix = ['014', '004', '110'].map((row) => [...row].map(BigInt));
+  const votes = [
+    { voter: 'a', power: '4', ranks: [1, 1, 2] },
+    { voter: 'b', power: '1', ranks: [2, 3, 1] },
+  ];
+  assert.deepEqual(firstPreferences(matrix, votes), [2n, 2n, 1n]);
+});
+
 test('a reopened vote has no winner yet', () => {
   assert.doesNotMatch(mainText(effect({ proposal: { ...proposal, winner: 0 } })), /\bwon\b/);
 });

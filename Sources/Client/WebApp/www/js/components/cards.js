@@ -1,6 +1,6 @@
 // Decisions in lists: proposals with their state, deadline and tally, and waiting motions.
 
-import { countElection, hasPart } from '../client/index.js';
+import { countElection, hasPart, rankedResult } from '../client/index.js';
 import { canCastBallot, expectsSecondCall } from '../model/governance/governance.js';
 import { verdict } from '../model/governance/tally.js';
 import { chain, electedNames } from '../model/session.js';
@@ -60,6 +60,19 @@ function candidateBar(proposal) {
 }
 
 /**
+ * How two options split the stake, with the leader first. Both may be fully accepted.
+ * @param {Fields} proposal
+ */
+function pairBar(proposal) {
+  const { matrix, best, leader } = rankedResult(proposal);
+  const whole = matrix[0][2] + matrix[2][0];
+  return bar([
+    [`seat ${leader === undefined ? 'abstain' : 'yes'}`, part(matrix[best][1 - best], whole)],
+    ['seat abstain', part(matrix[1 - best][best], whole)],
+  ]);
+}
+
+/**
  * An open vote's badge, its bar, and what the bar shows.
  * @param {Fields} proposal
  */
@@ -75,7 +88,9 @@ function standing(proposal) {
     return { state, failing, chart: candidateBar(proposal), summary };
   }
   const summary = tally.ranked ? leaderText(proposal) : `${lines[1].share} Yes`;
-  return { state, failing, chart: voteBar(votes, lines), summary: tally.ballots > 0 && summary };
+  const isPair = tally.ranked && proposal.options?.length === 2;
+  const chart = isPair ? pairBar(proposal) : voteBar(votes, lines);
+  return { state, failing, chart, summary: tally.ballots > 0 && summary };
 }
 
 /**

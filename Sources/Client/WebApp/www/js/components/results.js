@@ -2,7 +2,13 @@
 
 import { hasPart, isRanked, rankedResult, rankedTie, winnerOf } from '../client/index.js';
 import { isLive } from '../model/governance/governance.js';
-import { SIDES, headCount, nonAbstaining, verdict } from '../model/governance/tally.js';
+import {
+  SIDES,
+  firstPreferences,
+  headCount,
+  nonAbstaining,
+  verdict,
+} from '../model/governance/tally.js';
 import { isProven, verdictOf } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
 import { capital, grouped, part, percent } from '../model/text/format.js';
@@ -153,15 +159,42 @@ export function holdProgress(proposal) {
  */
 const source = (proposal) => (proposal.isReceipt ? null : proposal);
 
-/** @type {(proposal: Fields, result: Result, heads: Heads, index: number) => unknown} */
-function supportRow(proposal, { matrix, qualified, leader }, heads, index) {
+/** @typedef {{label: string, help: string, stakes: bigint[]}} Split */
+
+/**
+ * What the options' bars compare. Without all ballots, the pairwise tally can split only two
+ * options, and it counts the order of a ballot that rejects both.
+ * @type {(result: Result, ballots: Fields[]) => Split | null}
+ */
+function splitOf({ matrix }, ballots) {
+  const stakes = firstPreferences(matrix, ballots);
+  if (stakes) return { label: 'First choice of', help: 'Bars show first choices.', stakes };
+  if (matrix.length > 3) return null;
+  const help = 'Bars show which of the two options voters rank higher.';
+  return { label: 'Preferred by', help, stakes: [matrix[0][1], matrix[1][0]] };
+}
+
+/** @type {Record<string, string>} by the first threshold that an option misses */
+const SHORTFALLS = {
+  quorum: 'Turnout too low',
+  approve: 'Too many reject it',
+  support: 'Too many reject it',
+  minYes: 'Too few accept it',
+  veto: 'Too many vetoes',
+};
+
+/**
+ * @type {(proposal: Fields, result: Result, heads: Heads, split: Split | null, index: number) =>
+ *   unknown}
+ */
+function supportRow(proposal, { matrix, qualified, leader }, heads, split, index) {
   const none = matrix.length - 1;
   const [yes, no] = [matrix[index][none], matrix[none][index]];
   const { votes, lines, failing } = verdict({ ...proposal, tally: { ...proposal.tally, yes, no } });
   const first = winnerOf(proposal) === index ? 'Winner' : 'Leader';
   const status = qualified.includes(index)
     ? [icon('check'), ' ', index === leader ? bold(first) : 'Qualified']
-    : [icon('ring'), ` Not qualified (${failing?.name.toLowerCase()})`];
+    : [icon('ring'), ' ', SHORTFALLS[failing?.id] ?? 'Not qualified'];
   /** @type {(verb: string, stake: bigint, voters: number) => unknown} */
   const support = (verb, stake, voters) =>
     small(
@@ -170,10 +203,23 @@ function supportRow(proposal, { matrix, qualified, leader }, heads, index) {
         heads.text(voters),
       ),
     );
+  /** @param {Split} split */
+  const share = ({ label, stakes: { [index]: stake } }) => [
+    bar([[index === leader ? 'yes' : 'abstain', part(stake, yes + no)]]),
+    paragraph(
+      sure(source(proposal), [
+        `${label} `,
+        bold(percent(stake, yes + no)),
+        ` · ${chain.staked(stake)}`,
+      ]),
+      'small',
+    ),
+  ];
   return html`<p class="threshold"><b>${index + 1}. ${userText(proposal.options[index].label)}</b>
-    <span>${sure(source(proposal), status)}</span></p>${voteBar(votes, lines)}
+    <span>${sure(source(proposal), status)}</span></p>
+    ${split ? share(split) : voteBar(votes, lines)}
     ${support('Accepted', yes, heads.options[index].yes)}
-    ${support('Rejected', no, heads.options[index].no)}`;
+    ${no > 0n && support('Rejected', no, heads.options[index].no)}`;
 }
 
 /** @type {(proposal: Fields, result: Result) => unknown} */
@@ -219,13 +265,17 @@ function tieNotice(proposal, result) {
   );
 }
 
-/** @type {(proposal: Fields, explanation: unknown, heads: Heads) => unknown} */
-export function rankedResults(proposal, explanation, heads) {
+/** @type {(data: Fields, explanation: unknown, heads: Heads) => unknown} */
+export function rankedResults({ proposal, votes = [] }, explanation, heads) {
   const result = rankedResult(proposal);
-  const row = supportRow.bind(null, proposal, result, heads);
+  const split = splitOf(result, votes);
+  const row = supportRow.bind(null, proposal, result, heads, split);
   return html`${tieNotice(proposal, result)}
     ${listed('stack support', [...proposal.options.keys()], row)}
-    ${result.qualified.length > 1 && small('Among qualified options, voters’ rankings decide.')}
+    ${small([
+      split?.help ?? 'Bars show acceptance, because first choices need all ballots.',
+      result.qualified.length > 1 && ' Among qualified options, the full rankings decide.',
+    ])}
     ${folded('Head to head', headToHead(proposal, result))}
     <h3>Thresholds for ${userText(proposal.options[result.best].label)}</h3>
     ${results(proposal, verdict(proposal), explanation, heads)}`;

@@ -408,7 +408,7 @@ function outcome(page) {
   return section('passing', isVoting ? 'Results' : phaseOf(proposal).name,
     status !== 'deposit' && totalPower
       && markedOnce(unverifiedPart(proposal, archivedPart), () => [ranked && isRanked(proposal)
-        ? rankedResults(proposal, explanation, heads)
+        ? rankedResults(page.data, explanation, heads)
         : results(proposal, result, explanation, heads), headCountNotice(page, heads)]),
     [paragraph([bold(head), voters && [' ', archived(proposal, voters), '.']]), soft(text)]);
 }

@@ -116,6 +116,23 @@ export function verdict(proposal, weight, given) {
     brief: secondCall?.started ? `Second call: ${failing ? 'not ' : ''}passing` : brief };
 }
 
+/**
+ * The stake that ranks each option first, and last the stake that ranks None first. A ballot with
+ * several first choices is split evenly. The chain stores only the pairwise tally, so this counts
+ * the ballots, and is null unless they add up to that tally.
+ * @type {(matrix: bigint[][], ballots: Record<string, any>[]) => bigint[] | null}
+ */
+export function firstPreferences(matrix, ballots) {
+  const rankings = [...new Map(ballots.map((each) => [each.voter, each])).values()]
+    .filter(({ ranks }) => ranks);
+  const stakeOf = (share) =>
+    rankings.reduce((sum, { ranks, power }) => sum + share(ranks, BigInt(power)), 0n);
+  const isComplete = matrix.every((cells, row) => cells.every((cell, column) =>
+    cell === stakeOf((ranks, power) => (ranks[row] < ranks[column] ? power : 0n))));
+  return isComplete ? matrix.map((_, index) => stakeOf((ranks, power) => (ranks[index] === 1
+    ? power / BigInt(ranks.filter((rank) => rank === 1).length) : 0n))) : null;
+}
+
 export const ballot = (answer) => byAnswer((each) => (each === answer ? 10_000 : 0));
 
 /** `yes`, or `60% yes, 40% no` of a ballot that is split. */
