@@ -1,9 +1,9 @@
 // Shows a transaction's status or receipt, with advice on what to do next.
 
 import { readJournalFile, toBase64, utf8 } from '../client/index.js';
-import { lie } from '../model/light/seal.js';
+import { lie, nodeText } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
-import { date, localized } from '../model/text/format.js';
+import { date } from '../model/text/format.js';
 import { html } from './dom.js';
 import {
   bold,
@@ -98,7 +98,7 @@ export const submissionTrouble = (problem) =>
         // This code need not count as a refusal, so its text must not invite a correction.
         problem.code === 'tx.known'
           ? 'The node reports that it already has this transaction.'
-          : [sure(null, 'The node’s reason'), `: “${localized(problem.message)}”`],
+          : [sure(null, 'The node’s reason'), `: “${nodeText(problem.message)}”`],
         small(problem.code),
       )
     : trouble(problem);
@@ -111,7 +111,7 @@ export const failureReason = ({ error, hint, code }) =>
   error && [
     paragraph([
       sure(null, 'The node’s reason'),
-      `: “${localized(`${error} ${withoutCommands(hint)}`.trim())}”`,
+      `: “${nodeText(`${error} ${withoutCommands(hint)}`.trim())}”`,
     ]),
     small(code),
   ];

@@ -1,7 +1,8 @@
 // Parts that pages have in common.
 
 import { rankGroups, short, sleep } from '../client/index.js';
-import { date, localized, moment } from '../model/text/format.js';
+import { nodeText } from '../model/light/seal.js';
+import { date, moment } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../model/session.js';
 import { answerText, mainAnswer } from '../model/governance/tally.js';
@@ -251,7 +252,8 @@ export function nodeWarnings({ warnings = [] }) {
     ids.split(', ').map((id) => `${noun} ${id}`)))];
   const links = named.map((name) => link(name.replace(' ', 's/'), `See ${name}`));
   return warnings.length > 0
-    && note('care', 'alert', [paragraphs(warnings), links.length > 0 && paragraph(links, 'row')]);
+    && note('care', 'alert', [paragraphs(warnings.map((each) => live(() => nodeText(each)))),
+      links.length > 0 && paragraph(links, 'row')]);
 }
 
 /**
@@ -274,8 +276,8 @@ export const refusalTrouble = ({ message, code, hash }) => code === 'client.unse
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
 export const trouble = (problem, consequence = '') => refusalTrouble(problem)
-  || caution('bad', localized(problem.message),
-    localized(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
+  || caution('bad', nodeText(problem.message),
+    nodeText(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;

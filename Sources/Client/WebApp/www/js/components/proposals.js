@@ -8,12 +8,12 @@ import { capital, date, duration, exact, grouped, left, part, ratioPercent }
 import { canCastBallot, expectsSecondCall, hasVacancyFilledBy, isCharterPoll, isLive,
   isRatification, isSeating, isSuspension, needsRatification, outflowWaitEnd, petitionNeeded,
   seatsOf } from '../model/governance/governance.js';
-import { units } from '../model/light/seal.js';
+import { shownUnit } from '../model/light/seal.js';
 import { get, list } from '../model/node.js';
 import { accounts, chain, me } from '../model/session.js';
 import { streamFundings } from '../model/treasury/streams.js';
 import { SIDES, answerText, nonAbstaining } from '../model/governance/tally.js';
-import { html } from './dom.js';
+import { html, live } from './dom.js';
 import { asked, badge, bar, bdi, bold, caution, folded, futureAccount, icon, link, nodeWarnings,
   numbered, paragraph, paragraphs, prose, rankingText, small, time, untranslated, userText, who }
   from './parts.js';
@@ -368,7 +368,7 @@ function amounts(from, to, asset, all) {
   if (all.some((each) => !each.account && each.asset === asset && each.oldAmount === '0')) {
     return [0, `${grouped(to)} new units`];
   }
-  const bare = (amount) => exact(amount, (asset ? units.get(asset) : chain)?.decimals ?? 0);
+  const bare = (amount) => exact(amount, shownUnit(asset)?.decimals ?? 0);
   const by = BigInt(to) - BigInt(from);
   return [bare(from), amountOf(to, asset), by < 0n ? `−${bare(-by)}` : `+${bare(by)}`];
 }
@@ -389,7 +389,7 @@ function row({ type, account, asset, old, new: now, key, oldAmount, newAmount },
 export function changes(dryRun, actions = []) {
   const shown = (dryRun?.changes ?? []).filter(({ type }) => type !== 'other');
   const fundings = dryRun && streamFundings(dryRun, actions);
-  const rows = shown.map((change) => row(change, fundings.get(change), shown));
+  const rows = shown.map((change) => live(() => row(change, fundings.get(change), shown)));
   return [shown.length > 0 && html`<dl class="changes">${rows}</dl>`,
     dryRun?.changesOmitted > 0 && small(`The dry run omits ${dryRun.changesOmitted} more changes.
       The actions above are complete.`)];

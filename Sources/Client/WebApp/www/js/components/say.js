@@ -5,7 +5,7 @@ import { addressBytes, argumentsIn, contractText, hasPart, hasRule, isRanked, pa
   winnerOf } from '../client/index.js';
 import { capital, date, exactDuration, grouped, inUnits } from '../model/text/format.js';
 import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
-import { descriptions, learnCode, learnUnit, units } from '../model/light/seal.js';
+import { descriptions, learnCode, shownUnit } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
 import { withoutStreamTransfers } from '../model/treasury/streams.js';
 import { html, live } from './dom.js';
@@ -45,9 +45,12 @@ const modules = {
 /** An amount of any asset; in base units until the page has checked what it is called. */
 export function amountOf(amount, asset = 0) {
   if (!Number(asset)) return chain.exact(amount);
-  if (units.has(asset)) return quiet(`assets/${asset}`, inUnits(amount, units.get(asset)));
-  learnUnit(asset);
-  return html`${grouped(amount)} units of ${numbered('asset', asset)}`;
+  // A review builds its rows once, possibly before the asset has loaded.
+  return live(() => {
+    const unit = shownUnit(asset);
+    return unit ? quiet(`assets/${asset}`, inUnits(amount, unit))
+      : html`${grouped(amount)} units of ${numbered('asset', asset)}`;
+  });
 }
 
 /**
@@ -84,11 +87,10 @@ const plain = (value, named = who) => (typeof value === 'object' && value
 /** In full, since a validator may call itself “nobody”. */
 export const holder = (address) => (address ? inFull(address) : 'nobody');
 
-function symbolOf(id) {
-  if (!units.has(Number(id))) learnUnit(id);
-  const unit = units.get(Number(id));
+const symbolOf = (id) => live(() => {
+  const unit = shownUnit(id);
   return unit ? quiet(`assets/${id}`, unit.symbol.toUpperCase()) : numbered('asset', id);
-}
+});
 
 const valueWriters = new Map([['asset', symbolOf], ['address', (address) => who(address)],
   ['text', (text) => bdi(JSON.stringify(contractText(text)))], ['bytes', (hex) => mono(hex)]]);

@@ -9,6 +9,7 @@ import { REVISIONS_MAX, canCastBallot, candidateRefund, expectsSecondCall, isCha
   isRatification, isReopenable, isRevisable, isSuspension, needsRatification, outflowWaitEnd,
   petitionNeeded, votingStart, votingStartText, warmUpEnd, warmUpText, withdrawalCost }
   from '../model/governance/governance.js';
+import { nodeText } from '../model/light/seal.js';
 import { gather, get } from '../model/node.js';
 import { listBallots, loadSuspended, provenProposal, provenWeight }
   from '../model/governance/proposals.js';
@@ -134,7 +135,7 @@ function tried({ dryRun, status, actions, conditions, isReceipt }) {
   if (status === 'executed') return html`${icon('check', 'good')} Executed in ${place}.`;
   const reason = dryRun.error ?? dryRun.falseGuard;
   return reason ? html`${icon('alert', 'care')} The dry run failed in ${place}:
-    ${reason.message}`
+    ${nodeText(reason.message)}`
     : html`${!isReceipt && icon('seal', 'good')} The dry run succeeded in ${place},
       ${instant(dryRun.timeMs)}.`;
 }
@@ -287,7 +288,8 @@ function details({ proposal, canReopen, electionViews }) {
       return ['past', instant(timeMs), 'Second call began',
         'Turnout was too low. Earlier ballots still count.'];
     }
-    return ['past', instant(timeMs), text, code ? reason.replace(`${code}: `, '') : remark];
+    return ['past', instant(timeMs), text,
+      code ? nodeText(reason.replace(`${code}: `, '')) : remark];
   });
   return foldedSection('when', 'Timeline and details', [
     times([...past, ...next(proposal, canReopen)]), electionViews?.countingRules(proposal),
@@ -354,8 +356,8 @@ function story(proposal, canReopen, delay) {
       `${isRevisable(proposal) ? 'The proposer can still revise it' : 'Its text is final'}.
       ${depositText(proposal.deposit)}`];
     case 'deposit': return waits(proposal, delay);
-    case 'queued': return failure ? [failure.error.message, html`No action took effect. Execution
-      is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
+    case 'queued': return failure ? [nodeText(failure.error.message), html`No action took effect.
+      Execution is retried until ${sure(null, date(failure.untilMs))}, and then fails permanently.`]
       : [[seatingWait(proposal)
         || ['Executes in ', sure(null, duration(Math.max(0, etaMs - chainNow())))], '.'],
         `Until then, holders can object. ${petitionSizes(proposal, canReopen)}`];
@@ -364,7 +366,8 @@ function story(proposal, canReopen, delay) {
       return [proposal.winner == null ? 'The proposal passed and was executed.'
         : 'The winning option was executed.'];
     case 'rejected': return ['The proposal did not pass.', depositLoss(proposal)];
-    default: return [result?.reason.replace(`${result.code}: `, '') || 'It was not executed.',
+    default: return [
+      nodeText(result?.reason.replace(`${result.code}: `, '')) || 'It was not executed.',
       depositLoss(proposal)];
   }
 }

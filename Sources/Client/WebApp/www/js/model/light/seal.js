@@ -5,7 +5,8 @@
 
 import { Lie, Problem, Refusal, about, asset, checkProfile, checkStream, committees, hasCrypto,
   isTrusted, numbered, pageOf, refuseUnless, resultOf, sleep } from '../../client/index.js';
-import { inUnits } from '../text/format.js';
+import { inUnits, localized } from '../text/format.js';
+import { lookUp } from '../text/labels.js';
 import { browserProblem, client, get, list, pageProblem } from '../node.js';
 import { canVerify, chain, whoText } from '../session.js';
 
@@ -171,6 +172,27 @@ export function learnUnit(id) {
   }, () => {});
   return found[id];
 }
+
+/**
+ * For rendering: undefined until the asset is checked. A new screen waits for it as for names.
+ * @param {number | string} asset
+ */
+export function shownUnit(asset) {
+  const id = Number(asset);
+  if (!id) return chain;
+  if (!units.has(id)) lookUp(`asset${id}`, () => learnUnit(id));
+  return units.get(id);
+}
+
+/**
+ * A node's sentence with the app's number format. A node writes other assets in base units.
+ * @param {string} [text]
+ */
+export const nodeText = (text) =>
+  localized(text).replace(/\b(\d+)(?: base units)? of asset (\d+)\b/g, (whole, amount, asset) => {
+    const unit = shownUnit(asset);
+    return unit ? inUnits(amount, unit) : whole;
+  });
 
 /** What each code says about its methods, which nothing proves. */
 export const descriptions = {};

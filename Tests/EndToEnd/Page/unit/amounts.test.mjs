@@ -1,0 +1,24 @@
+// Amounts of other assets, in reviews, errors and payment tables.
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { mainText, module } from '../support/app.mjs';
+
+const { units } = await module('model/light/seal');
+const { trouble } = await module('components/parts');
+const { amountOf } = await module('components/say');
+
+const USDC = { asset: 1, symbol: 'usdc-1', decimals: 6 };
+
+test('an amount that was written before its asset loaded gets the symbol', () => {
+  const amount = amountOf('5000000000', 1);
+  assert.equal(mainText(amount), '5,000,000,000 units of asset 1');
+  units.set(1, USDC);
+  assert.equal(mainText(amount), '5,000 USDC-1');
+});
+
+test('a node’s error has symbols, decimals and digit groups', () => {
+  units.set(1, USDC);
+  const message = 'Spends would come to 6351250000000 of asset 1, 12000 ALT and 7 of asset 2.';
+  assert.match(mainText(trouble({ message })), /6,351,250 USDC-1, 12,000 ALT and 7 of asset 2/);
+});
