@@ -179,7 +179,7 @@ test('a payroll shows its total and every payment, largest first', () => {
   const text = mainText(
     proposal.effect({ proposal: { title: '', body: '', actions, conditions: [] } }),
   );
-  assert.match(text, /Total of 200 payments: 699 ALT ?500 ALT to/);
+  assert.match(text, /Total of 200 payments: 699 ALT.*?Amount ?\w+ ?500 ALT/);
   for (const { recipient } of payments) assert.ok(text.includes(recipient));
 });
 
@@ -220,7 +220,7 @@ test('a single payee’s full address is never folded', async () => {
   const payment = { recipient: address(7), asset: 0, amount: '5' };
   for (const action of [
     { type: 'spend', payments: [payment] },
-    { type: 'stream', ...payment },
+    { type: 'stream', ...payment, schedule: { kind: 'linear', amount: '5' } },
   ])
     assert.ok(mainText(particulars({ actions: [action] })).includes(address(7)));
 });

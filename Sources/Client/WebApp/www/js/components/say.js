@@ -1,16 +1,16 @@
 // What actions do and what happened, as sentences that name the actor. Only what the chain itself
 // does is stated as a fact; what people write stands elsewhere.
 
-import { addressBytes, argumentsIn, contractText, hasPart, hasRule, isRanked, parameterUnit, short,
-  winnerOf } from '../client/index.js';
-import { capital, date, exactDuration, grouped, inUnits } from '../model/text/format.js';
+import { addressBytes, argumentsIn, check, contractText, hasPart, hasRule, isRanked, parameterUnit,
+  short, winnerOf } from '../client/index.js';
+import { capital, date, exactDuration, grouped, inUnits, percent } from '../model/text/format.js';
 import { labelOf, loadLabels, lookUp } from '../model/text/labels.js';
-import { descriptions, learnCode, shownUnit } from '../model/light/seal.js';
+import { descriptions, learnCode, proven, shownUnit } from '../model/light/seal.js';
 import { chain } from '../model/session.js';
-import { withoutStreamTransfers } from '../model/treasury/streams.js';
-import { html, live } from './dom.js';
-import { bdi, folded, inFull, link, mono, nameOnly, numbered, paragraph, paragraphs, quiet, shell,
-  small, soft, untranslated, userText, who } from './parts.js';
+import { fundingOf, withoutStreamTransfers } from '../model/treasury/streams.js';
+import { html, live, textOf } from './dom.js';
+import { bdi, bold, folded, inFull, link, mono, nameOnly, numbered, paragraph, paragraphs, quiet,
+  shell, small, soft, table, untranslated, userText, who } from './parts.js';
 import { sure } from './verification.js';
 
 export const topics = {
@@ -174,23 +174,24 @@ export const fill = (sentence, fields, named) => sentence.split(/[{}]/).map((par
 const afterExecution = (delayMs) =>
   (Number(delayMs) ? `${exactDuration(delayMs)} after execution` : 'execution');
 
-/** A proposed stream. Its times are either dates or delays after the proposal's execution. */
-function streamText({ recipient, asset, schedule }, named) {
+/** A proposed stream's schedule. Its times are dates, or delays after the proposal's execution. */
+function vestingText({ asset, schedule }) {
   const { kind, tranches } = schedule;
   const isRelative = kind.startsWith('relative');
   const when = isRelative ? afterExecution : date;
-  const sentence = (total, vesting) => html`The treasury sets ${amountOf(total, asset)} aside for
-    ${named(recipient)}, vesting ${vesting}.`;
   if (kind === 'tranches' || kind === 'relativeTranches') {
-    return sentence(tranches.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
-      tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
-        amountOf(amount, asset), isRelative ? ` at ${when(afterMs)}` : ` on ${when(timeMs)}`]));
+    return tranches.map(({ amount, afterMs, timeMs }, index) => [index ? '; ' : 'in tranches: ',
+      amountOf(amount, asset), isRelative ? ` at ${when(afterMs)}` : ` on ${when(timeMs)}`]);
   }
   const [start, cliff, end] = ['start', 'cliff', 'end'].map((name) =>
     Number(schedule[isRelative ? `${name}AfterMs` : `${name}Ms`]));
-  return sentence(schedule.amount, `from ${when(start)} until ${when(end)}${
-    cliff > start ? `, with a cliff until ${when(cliff)}` : ''}`);
+  return `from ${when(start)} until ${when(end)}${
+    cliff > start ? `, with a cliff until ${when(cliff)}` : ''}`;
 }
+
+const streamText = (stream, named) =>
+  html`The treasury sets ${amountOf(fundingOf(stream).amount, stream.asset)} aside for
+    ${named(stream.recipient)}, vesting ${vestingText(stream)}.`;
 
 /**
  * An upgrade's activation window. A last epoch of 0 marks a timed window.
@@ -242,21 +243,70 @@ function assetText(asset) {
     more.`;
 }
 
+/** @typedef {Payment & {stream?: Record<string, any>}} Payout a payment, or a stream's funding */
+
+/** @type {(actions: Record<string, any>[]) => Payout[]} */
+const payoutsIn = (actions) => actions.flatMap((each) => (each.type === 'spend' ? each.payments
+  : each.type === 'stream' ? { ...fundingOf(each), recipient: each.recipient, stream: each } : []));
+
+/** @param {Payout[]} payouts `2 payments and 1 stream` */
+function payoutCount(payouts) {
+  const streams = payouts.filter(({ stream }) => stream).length;
+  return Object.entries({ payment: payouts.length - streams, stream: streams })
+    .flatMap(([noun, count]) => (count ? `${count} ${noun}${count === 1 ? '' : 's'}` : []))
+    .join(' and ');
+}
+
+/** @type {<T extends Payment>(payments: T[]) => T[]} amounts compare only within an asset */
+const largestFirst = (payments) => payments.toSorted((one, other) =>
+  (one.asset ?? 0) - (other.asset ?? 0) || Number(BigInt(other.amount) - BigInt(one.amount)));
+
 /**
- * The total of all spends, and every payment that the sentences only summarize, largest first.
- * @param {Record<string, any>[]} actions
+ * Says nothing of an asset that the node does not list, because no proof shows its absence.
+ * @type {(amount: bigint, asset: number) => unknown}
  */
-function paymentList(actions) {
-  const rows = (all, write) => [...all]
-    .sort((one, other) => Number(BigInt(other.amount) - BigInt(one.amount)))
+const treasuryShare = (amount, asset) => live(() => {
+  const treasury = lookUp('treasury', () => proven('treasury', {}, check.daoTreasury));
+  const balance = BigInt(treasury?.balances.find((each) => each.asset === asset)?.amount ?? 0);
+  const share = 1000n * amount < balance ? 'under 0.1%' : percent(amount, balance);
+  return balance > 0n && [', ', sure(treasury, share), ' of the treasury’s current balance'];
+});
+
+/**
+ * The total of each asset, then every payout.
+ * @type {(payouts: Payout[], hasEnded: boolean) => unknown}
+ */
+function payoutTable(payouts, hasEnded) {
+  const rows = largestFirst(payouts);
+  const sums = [...new Set(rows.map(({ asset }) => asset))].map((asset) => {
+    const own = rows.filter((each) => each.asset === asset);
+    return paragraph([bold([`Total of ${payoutCount(own)}: `, amountOf(total(own), asset)]),
+      !hasEnded && treasuryShare(total(own), Number(asset ?? 0))], 'small');
+  });
+  const schedules = rows.map(({ stream }) =>
+    (stream ? ['Vests ', vestingText(stream)] : 'At once'));
+  const isUniform = new Set(schedules.map(textOf)).size === 1;
+  return [sums, isUniform && rows[0].stream
+    && paragraph(['Each stream vests ', vestingText(rows[0].stream), '.'], 'small'),
+  html`<div class="payouts">${table([
+    ['Recipient', ({ recipient }) => html`<span>${inFull(recipient)}</span>`],
+    ['Amount', ({ amount, asset }) => amountOf(amount, asset), 'n'],
+    ...isUniform ? [] : [['Paid', (each) => html`<span>${schedules[rows.indexOf(each)]}</span>`]],
+  ], rows)}</div>`];
+}
+
+/**
+ * Every account that the sentences name or only summarize, with its full address.
+ * @type {(actions: Record<string, any>[], hasEnded: boolean) => unknown}
+ */
+function paymentList(actions, hasEnded) {
+  const rows = (all, write) => largestFirst(all)
     .map((each) => paragraph([write(each), ' to ', inFull(each.recipient)], 'small'));
-  const payments = actions.flatMap((each) => (each.type === 'spend' ? each.payments : []));
+  const payouts = payoutsIn(actions);
   return [
-    payments.length > 1
-      && paragraph(html`<b>Total of ${payments.length} payments: ${totals(payments)}</b>`),
-    payments.length > INLINE_PAYMENTS_MAX ? rows(payments, (each) => fill('{amount}', each))
-      : payments.map(({ recipient }) => paragraph(['Recipient: ', inFull(recipient)], 'small')),
-    actions.map((each) => ['budget', 'grant', 'vesting', 'stream', 'mint'].includes(each.type)
+    payouts.length > 1 ? payoutTable(payouts, hasEnded)
+      : payouts.map(({ recipient }) => paragraph(['Recipient: ', inFull(recipient)], 'small')),
+    actions.map((each) => ['budget', 'grant', 'vesting', 'mint'].includes(each.type)
       && ['manager', 'recipient', 'reviewer'].map((role) =>
         each[role] && paragraph([`${capital(role)}: `, inFull(each[role])], 'small'))),
     actions.map(({ members }) =>
@@ -279,7 +329,7 @@ const conditionTexts = {
 export function particulars(proposal) {
   const actions = isRanked(proposal) ? [] : proposal.actions;
   return html`<div class="stack">${[
-    paymentList(actions),
+    paymentList(actions, Boolean(proposal.result)),
     actions.map(({ type, name }) => type === 'setParameter' && soft(parameterHelp(name))),
     sideEffects(proposal),
     proposal.conditions?.map((each) =>
@@ -429,6 +479,10 @@ export function effects(proposal, named = nameOnly) {
   // A long payment list is split over several actions, but voters decide on its total.
   if (actions.every(({ type }) => type === 'spend')) {
     return [spendText({ payments: actions.flatMap(({ payments }) => payments) }, named)];
+  }
+  if (actions.length > 1 && actions.every(({ type }) => type === 'spend' || type === 'stream')) {
+    const payouts = payoutsIn(actions);
+    return [html`The treasury pays ${totals(payouts)} in ${payoutCount(payouts)}.`];
   }
   return actions.map((action) => {
     const words = decisions[action.type]
