@@ -54,7 +54,7 @@ test('Home lists open votes before committee decisions, which stay marked', () =
   const text = homeText({
     waiting: { motions: [{ ...motion, totals: [], payees: [], unusual: [] }] },
   });
-  assert.match(text, /Open votes.*Committee decisions.*Rent.*reports them\. \(unverified\)/);
+  assert.match(text, /Open votes.*Committee decisions.*Rent.*omits none\. \(unverified\)/);
   assert.doesNotMatch(text, /proof|3% of the/);
 });
 
@@ -116,7 +116,10 @@ test('a card says that a unanimous vote lacks its quorum', () => {
 
 test('a ranked vote never speaks of Yes, and names the option that would pass', () => {
   const proposal = recorded('ranked');
-  assert.doesNotMatch(fullText(rankedResults({ proposal: proposal }, '', headsOf({ proposal }))), /Yes|\bNo\b/);
+  assert.doesNotMatch(
+    fullText(rankedResults({ proposal: proposal }, '', headsOf({ proposal }))),
+    /Yes|\bNo\b/,
+  );
   assert.match(mainText(effects({ ...proposal, actions: [] })), /It has no on-chain effect\.$/);
   const unopposed = recorded('ranked', {
     'tally.passing': false,

@@ -132,6 +132,6 @@ export function transactionPanel(page) {
         ? small('Searching older blocks…')
         : canSearch && button('Search older blocks', search, 'plain slim'),
     ],
-    transactions.length > 0 && small(sure(null, 'As this node reports them.')),
+    transactions.length > 0 && small(sure(null, 'This list is not verified.')),
   );
 }

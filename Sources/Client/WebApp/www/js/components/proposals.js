@@ -412,7 +412,8 @@ export const hiddenMotionsNotice = () =>
     'The node did not prove them, and may be hiding one. Reload, or use another node.',
   );
 
-export const reportedMotionsNotice = () => small(sure(null, 'As this node reports them.'));
+export const reportedMotionsNotice = () =>
+  small(sure(null, 'This list may be incomplete: the app cannot verify that the node omits none.'));
 
 /** @param {Fields[]} motions */
 export function outflowText(motions) {
