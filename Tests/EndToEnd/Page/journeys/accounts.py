@@ -284,7 +284,7 @@ def pay_together(world, group):
     world.press("Sign")
     browser.wait("Enough keys have signed")
     net.output("tx", "submit", world.save())
-    world.on("laptop", "/wallet", f"club {short(group)} sent dave {short(world.address('dave'))} 5 ALT")
+    world.on("laptop", "/wallet", "club sent dave 5 ALT")
     return json.loads(built.read_text())
 
 
@@ -644,7 +644,7 @@ def stop_thief(world, owner):
     sign(browser, "Keys changed")
     assert world.account(owner)["authority"]["publicKey"] == fresh
     world.act_for("laptop", owner, "owner")
-    browser.wait(f"owner {short(owner)} sent {short(thief)}", "[aria-labelledby=before]")
+    browser.wait(f"owner sent {short(thief)}", "[aria-labelledby=before]")
     world.look("recovered")
     world.run("send", owner, "5alt", "--from", "alice")
     browser.go(f"#/do/send?to={world.address('dave')}&amount=1", "Send 1 ALT")

@@ -26,7 +26,7 @@ def check_forms(browser):
     browser.go("#/propose", "Choose a proposal type")
     paths = values(browser, ".types a", "hash")
     assert paths[0] == "#/propose/text" and len(paths) >= 19, paths
-    assert "Other" not in values(browser, "h2", "innerText"), "A proposal type has no group"
+    assert "Other" not in values(browser, "h2", "textContent"), "A proposal type has no group"
     for path in paths:
         browser.go(path, "Attachments")
         browser.driver.find_element("id", "title").send_keys("x")

@@ -56,6 +56,21 @@ test('a self-declared name is marked, keeps its address and is no recipient', as
   assert.notEqual(markup(identicon(nora)), markup(identicon(account('Nora'))));
 });
 
+test('only a known name loses its address, and only while browsing', async (context) => {
+  const { setBrowsing } = await module('components/parts');
+  context.after(() => setBrowsing(false));
+  const [friend, stranger] = [account('Gudrun'), account('Hallgerd')];
+  await callIt(friend, 'Aunt');
+  setBrowsing(true);
+  assert.deepEqual(await screen(who(friend), who(stranger), inFull(friend)), [
+    'Aunt',
+    `“Hallgerd” ${short(stranger)}`,
+    `Aunt ${friend}`,
+  ]);
+  setBrowsing(false);
+  assert.deepEqual(await screen(who(friend)), [`Aunt ${short(friend)}`]);
+});
+
 test('a moniker in a label is self-declared too', async () => {
   const [text] = await screen(inFull(account('Olga', { kind: 'validator' })));
   assert.match(text, /^“Olga” \w+ \(validator, self-declared\)$/);

@@ -64,6 +64,6 @@ test('the poll comes first, and a type from a newer node last', () => {
   const types = proposalTypes(['novel', 'param', 'spend'].map((kind) => ({ kind, fields: [] })));
   assert.deepEqual(
     types.map(({ kind, group }) => `${group}/${kind}`),
-    ['Community/text', 'Treasury/spend', 'Protocol/param', 'Other/novel'],
+    ['Community/text', 'Treasury/spend', 'Rules and assets/param', 'Other/novel'],
   );
 });

@@ -15,7 +15,7 @@ import { migrateRecords } from './model/storage.js';
 import { draw, html, prerender, printable } from './components/dom.js';
 import { restoreDraft, saveDraft } from './components/drafts.js';
 import { accentOf, bdi, button, caution, chainBadge, emblem, heading, icon, identicon, link,
-  paragraph, paragraphs, trouble } from './components/parts.js';
+  paragraph, paragraphs, setBrowsing, trouble } from './components/parts.js';
 import { genesisProgress, previewNotice, seal, warning } from './components/verification.js';
 
 /**
@@ -174,6 +174,7 @@ async function open() {
   }, 500);
   try {
     const wanted = pages[own.section]?.[own.id ? 1 : 0] ?? 'missing';
+    setBrowsing([...READING, 'wallet', 'ballots'].includes(wanted));
     if (!await ensureSession(READING.includes(wanted))) {
       if (own.isOpen()) location.reload();
       return;

@@ -102,15 +102,24 @@ export const avatarAndName = ({ address, name, kind, isDeclared }) => [
 /**
  * @param {Identity} identity
  * @param {string | null} [path] where it links to
+ * @param {boolean} [isBrief] whether a name that nobody else can take stands without its address
  */
-export function accountTag(identity, path = `accounts/${identity.address}`) {
+export function accountTag(identity, path = `accounts/${identity.address}`, isBrief = false) {
   const { address, name, kind, isDeclared, warning } = identity;
-  const content = [avatarAndName(identity), kind !== 'module' && [name && ' ',
+  const isKnown = kind === 'module' || (isBrief && ['contact', 'electedCommittee'].includes(kind));
+  const content = [avatarAndName(identity), !isKnown && [name && ' ',
     html`<span class="code ${name ? 'beside' : ''}" translate="no">${short(address)}</span>`]];
   const title = isDeclared ? `Self-declared name of ${address}` : address;
   return html`<span class="who">${path
     ? html`<a class="quiet" href="#/${path}" title="${title}">${content}</a>` : content}${
     warning && html` <span class="imitation care">${icon('alert')}${warning}</span>`}</span>`;
+}
+
+let isBrowsing = false;
+
+/** @param {boolean} value whether the new screen signs nothing, so that `who` can be brief */
+export function setBrowsing(value) {
+  isBrowsing = value;
 }
 
 /** @param {string} address shown with its identicon, name and short address, as a link */
@@ -121,7 +130,7 @@ export const who = (address) => whoAt(address, `accounts/${address}`);
  * @type {(address: string, path: string | null) => unknown}
  */
 export const whoAt = (address, path) =>
-  live(() => accountTag(identityOf(address.toLowerCase()), path));
+  live(() => accountTag(identityOf(address.toLowerCase()), path, isBrowsing));
 
 /**
  * Like `who`, for a sentence that has the full address below it.

@@ -30,14 +30,15 @@ const GROUPS = {
     vesting: ['Vesting allocation', 'Give tokens irrevocably. They can be staked while they vest.'],
     'recall-stream': ['Cancel a stream', 'Pay what is claimable and return the rest.'],
   },
-  Protocol: {
+  'Rules and assets': {
     param: ['Change a parameter', 'Adjust fees, staking or governance rules.'],
-    upgrade: ['Protocol upgrade', 'Activates once 80% of validator power is ready.'],
-    'cancel-upgrade': ['Cancel an upgrade', 'Stop a scheduled upgrade before it activates.'],
-  },
-  'Assets and stake': {
+    cancel: ['Cancel a queued proposal', 'Stop a passed proposal before it executes.'],
     'create-asset': ['Create an asset', 'Issue a new asset with an initial supply.'],
     mint: ['Mint tokens', 'Increase the supply of an asset that governance controls.'],
+  },
+  'Upgrades and stake': {
+    upgrade: ['Protocol upgrade', 'Activates once 80% of validator power is ready.'],
+    'cancel-upgrade': ['Cancel an upgrade', 'Stop a scheduled upgrade before it activates.'],
     'return-stake': ['Return slashed stake', 'Let affected holders claim their stake back.'],
   },
   'Smart contracts': {
@@ -53,9 +54,11 @@ const GROUPS = {
       'Resume a contract',
       'End a contract’s pause from before protocol version 7.',
     ],
-    cancel: ['Cancel a queued proposal', 'Stop a passed proposal before it executes.'],
   },
 };
+
+/** The groups that few communities need. */
+export const ADVANCED_GROUPS = ['Upgrades and stake', 'Smart contracts', 'Emergency', 'Other'];
 
 /** @type {Record<string, string>} */
 const CONDITIONS = {

@@ -18,10 +18,10 @@ import { filePicker } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
-import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
-  trouble } from '../components/parts.js';
+import { bdi, button, field, foldedSection, heading, link, listed, paragraph, section, select,
+  small, soft, trouble } from '../components/parts.js';
 import { prefill } from '../components/prefill.js';
-import { conditionType, proposalTypes } from '../components/proposal-types.js';
+import { ADVANCED_GROUPS, conditionType, proposalTypes } from '../components/proposal-types.js';
 import { spendActions, spendImport } from '../components/spend-import.js';
 
 /** The proposal replaces the whole profile, so its form starts with the current one. */
@@ -143,11 +143,14 @@ export async function load(page) {
 function choose(data) {
   // The poll's form offers the charter amendment.
   const all = data.all.filter(({ kind }) => kind !== 'charter');
-  const groups = [...new Set(all.map(({ group }) => group))].map((name, index) =>
-    section(`group${index}`, name, listed('list types', all.filter(({ group }) => group === name),
-      ({ kind, title, help }) => html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`)));
-  return [heading('New proposal', 'Choose a proposal type.'),
-    html`<div class="thirds groups">${groups}</div>`];
+  const names = [...new Set(all.map(({ group }) => group))];
+  const tile = ({ kind, title, help }) =>
+    html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`;
+  const groups = (isAdvanced) => html`<div class="thirds groups">${names.map((name, index) =>
+    ADVANCED_GROUPS.includes(name) === isAdvanced && section(`group${index}`, name,
+      listed('list types', all.filter(({ group }) => group === name), tile)))}</div>`;
+  return [heading('New proposal', 'Choose a proposal type.'), groups(false),
+    foldedSection('advanced', 'Advanced', groups(true))];
 }
 
 function conditionsFrom(typed, { kinds, assets }) {
