@@ -331,6 +331,14 @@ class Tour:
         self.browser.press("Review payments")
         self.audit.inspect("review-payroll", "Send 2 payments")
 
+        self.go("propose/stream")
+        self.browser.press("Import streams")
+        self.browser.driver.find_element("id", "list").send_keys(str(file))
+        self.browser.press("Import list")
+        self.audit.inspect("propose-stream-list", "Imported streams: 2")
+        self.submit("Review proposal", {"Duration": "12 months", "Title": "Crew"})
+        self.audit.inspect("review-streams", "Total of 2 streams: 4,310 ALT, under 0.1% of the")
+
         # Last, because a contact's name would hide a missing profile name.
         self.go("book")
         self.submit("Save", {"Address": nora, "Name": "Nora Nyberg"})

@@ -243,6 +243,11 @@ const RELATIVE_FIELDS = [
   },
 ];
 
+/** What the streams of an imported list share. */
+export const STREAM_TIMES = RELATIVE_FIELDS.filter(({ type }) => type === 'duration').map(
+  ({ onlyFor: _, ...field }) => field,
+);
+
 /**
  * The form fields for a kind of proposal. From version 3, streams and upgrade windows count from
  * execution by default, which `/v1/gov/kinds` does not describe.

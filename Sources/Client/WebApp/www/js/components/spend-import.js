@@ -1,4 +1,4 @@
-// Fills a treasury payment proposal from a CSV list.
+// Fills a proposal of treasury payments or streams from a CSV list.
 
 import { chunked } from '../model/bulk/journal.js';
 import { ListError } from '../model/lists/csv.js';
@@ -11,7 +11,7 @@ import { totals } from './say.js';
 
 /** A proposal holds 16 actions of 16 payments. */
 const PAYMENTS_PER_ACTION = 16;
-const PAYMENTS_MAX = 256;
+const ACTIONS_MAX = 16;
 
 /** @param {Fields[]} payments */
 export const spendActions = (payments) =>
@@ -21,11 +21,27 @@ export const spendActions = (payments) =>
   ).map((part) => ({ type: 'spend', payments: part }));
 
 /**
+ * @param {Fields[]} payments
+ * @param {Fields} times the duration and the cliff, which all streams share
+ */
+export const streamActions = (payments, times) =>
+  payments.map(({ recipient, asset, amount }) => ({
+    type: 'stream',
+    recipient,
+    asset,
+    schedule: { kind: 'relativeLinear', amount, startAfterMs: 0, ...times },
+  }));
+
+/**
  * @param {Fields} page its state's `imported` holds the payments
  * @param {(form: HTMLFormElement) => void} onChange
  */
 export function spendImport(page, onChange) {
   const { imported, listProblem } = page.state;
+  const [noun, rowsMax] =
+    page.id === 'stream'
+      ? ['streams', ACTIONS_MAX]
+      : ['payments', ACTIONS_MAX * PAYMENTS_PER_ACTION];
   /** @type {(form: HTMLFormElement, value: Fields | null) => void} */
   const keep = (form, value) => {
     page.set({ imported: value });
@@ -40,15 +56,15 @@ export function spendImport(page, onChange) {
       if (!payees) throw new ListError('no file is chosen');
       const assets = [nativeAsset(), ...page.data.assets];
       const payments = listPayments(payees, assets);
-      if (payments.length > PAYMENTS_MAX)
-        throw new ListError(`a proposal holds at most ${PAYMENTS_MAX} payments; split the list`);
+      if (payments.length > rowsMax)
+        throw new ListError(`a proposal holds at most ${rowsMax} ${noun}; split the list`);
       keep(form, { payments, notes: listSummary(payees, payments, assets) });
     });
   if (!imported)
     return folded(
-      'Import payments from a CSV file',
+      `Import ${noun} from a CSV file`,
       column(
-        listFields(`Up to ${PAYMENTS_MAX} rows, each with an address and an amount.`, false),
+        listFields(`Up to ${rowsMax} rows, each with an address and an amount.`, false),
         listProblem,
         button('Import list', read),
       ),
@@ -56,7 +72,7 @@ export function spendImport(page, onChange) {
   return note('', 'check', [
     paragraph(
       bold([
-        `Imported payments: ${imported.payments.length}, totalling `,
+        `Imported ${noun}: ${imported.payments.length}, totalling `,
         totals(imported.payments),
       ]),
     ),

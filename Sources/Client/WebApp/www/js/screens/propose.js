@@ -21,8 +21,9 @@ import { proposalText } from '../components/markdown.js';
 import { bdi, button, field, foldedSection, heading, link, listed, paragraph, section, select,
   small, soft, trouble } from '../components/parts.js';
 import { prefill } from '../components/prefill.js';
-import { ADVANCED_GROUPS, conditionType, proposalTypes } from '../components/proposal-types.js';
-import { spendActions, spendImport } from '../components/spend-import.js';
+import { ADVANCED_GROUPS, STREAM_TIMES, conditionType, proposalTypes }
+  from '../components/proposal-types.js';
+import { spendActions, spendImport, streamActions } from '../components/spend-import.js';
 
 /** The proposal replaces the whole profile, so its form starts with the current one. */
 const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
@@ -188,8 +189,15 @@ const pollRules = ({ id, state: { typed } }) => id === 'text' && hasAction(chain
   typed.rules === 'charter' && small(`A charter amendment follows the stricter rules of the
     “constitution” track. Put the new wording in the description.`)];
 
+/** @param {string} kind */
+const takesList = (kind) =>
+  kind === 'spend' || (kind === 'stream' && hasRule(chain, 'countsFromExecution'));
+
+const importedActions = ({ payments }, { kind }, typed) => (kind === 'stream'
+  ? streamActions(payments, read(STREAM_TIMES, typed, '0.schedule', [])) : spendActions(payments));
+
 const simpleContent = ({ data, state }, kind, typed) => ({
-  actions: state.imported ? spendActions(state.imported.payments)
+  actions: state.imported ? importedActions(state.imported, kind, typed)
     : typed.get('rules') === 'charter' ? [{ type: 'amendCharter' }]
     : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
   conditions: conditionsFrom(typed, data),
@@ -336,7 +344,8 @@ export function view(page) {
       ${costNotice(page, depositCost(page, kind))}${pollRules(page)}
       ${state.outline ? optionEditor(form, data)
     : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
-      ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}
+      ${takesList(id) && spendImport(page, (element) => saveDraft(page, element))}
+      ${id === 'stream' && state.imported && inputs(STREAM_TIMES, '0.schedule', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
       <div class="field"><label for="body">Description</label><textarea id="body" name="body"
