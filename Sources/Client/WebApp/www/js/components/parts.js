@@ -1,7 +1,8 @@
 // Parts that pages have in common.
 
 import { rankGroups, short, sleep } from '../client/index.js';
-import { date, localized, moment } from '../model/text/format.js';
+import { nodeText } from '../model/light/seal.js';
+import { date, moment } from '../model/text/format.js';
 import { labelOf } from '../model/text/labels.js';
 import { accounts, identityOf, isMine, lookalikes, me, membershipIn } from '../model/session.js';
 import { answerText, mainAnswer } from '../model/governance/tally.js';
@@ -101,15 +102,24 @@ export const avatarAndName = ({ address, name, kind, isDeclared }) => [
 /**
  * @param {Identity} identity
  * @param {string | null} [path] where it links to
+ * @param {boolean} [isBrief] whether a name that nobody else can take stands without its address
  */
-export function accountTag(identity, path = `accounts/${identity.address}`) {
+export function accountTag(identity, path = `accounts/${identity.address}`, isBrief = false) {
   const { address, name, kind, isDeclared, warning } = identity;
-  const content = [avatarAndName(identity), kind !== 'module' && [name && ' ',
+  const isKnown = kind === 'module' || (isBrief && ['contact', 'electedCommittee'].includes(kind));
+  const content = [avatarAndName(identity), !isKnown && [name && ' ',
     html`<span class="code ${name ? 'beside' : ''}" translate="no">${short(address)}</span>`]];
   const title = isDeclared ? `Self-declared name of ${address}` : address;
   return html`<span class="who">${path
     ? html`<a class="quiet" href="#/${path}" title="${title}">${content}</a>` : content}${
     warning && html` <span class="imitation care">${icon('alert')}${warning}</span>`}</span>`;
+}
+
+let isBrowsing = false;
+
+/** @param {boolean} value whether the new screen signs nothing, so that `who` can be brief */
+export function setBrowsing(value) {
+  isBrowsing = value;
 }
 
 /** @param {string} address shown with its identicon, name and short address, as a link */
@@ -120,7 +130,7 @@ export const who = (address) => whoAt(address, `accounts/${address}`);
  * @type {(address: string, path: string | null) => unknown}
  */
 export const whoAt = (address, path) =>
-  live(() => accountTag(identityOf(address.toLowerCase()), path));
+  live(() => accountTag(identityOf(address.toLowerCase()), path, isBrowsing));
 
 /**
  * Like `who`, for a sentence that has the full address below it.
@@ -251,7 +261,8 @@ export function nodeWarnings({ warnings = [] }) {
     ids.split(', ').map((id) => `${noun} ${id}`)))];
   const links = named.map((name) => link(name.replace(' ', 's/'), `See ${name}`));
   return warnings.length > 0
-    && note('care', 'alert', [paragraphs(warnings), links.length > 0 && paragraph(links, 'row')]);
+    && note('care', 'alert', [paragraphs(warnings.map((each) => live(() => nodeText(each)))),
+      links.length > 0 && paragraph(links, 'row')]);
 }
 
 /**
@@ -274,8 +285,8 @@ export const refusalTrouble = ({ message, code, hash }) => code === 'client.unse
  * @type {(problem: Record<string, any>, consequence?: string) => unknown}
  */
 export const trouble = (problem, consequence = '') => refusalTrouble(problem)
-  || caution('bad', localized(problem.message),
-    localized(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
+  || caution('bad', nodeText(problem.message),
+    nodeText(`${consequence} ${withoutCommands(problem.hint)}`.trim()), small(problem.code));
 
 export const button = (text, act, tone = 'plain') =>
   html`<button class="button ${tone}" type="button" @click="${act}">${text}</button>`;

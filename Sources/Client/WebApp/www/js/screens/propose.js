@@ -18,11 +18,12 @@ import { filePicker } from '../components/documents.js';
 import { html } from '../components/dom.js';
 import { Mistake, handOver, inputs, read, readScalar, reading } from '../components/forms.js';
 import { proposalText } from '../components/markdown.js';
-import { bdi, button, field, heading, link, listed, paragraph, section, select, small, soft,
-  trouble } from '../components/parts.js';
+import { bdi, button, field, foldedSection, heading, link, listed, paragraph, section, select,
+  small, soft, trouble } from '../components/parts.js';
 import { prefill } from '../components/prefill.js';
-import { conditionType, proposalTypes } from '../components/proposal-types.js';
-import { spendActions, spendImport } from '../components/spend-import.js';
+import { ADVANCED_GROUPS, STREAM_TIMES, conditionType, proposalTypes }
+  from '../components/proposal-types.js';
+import { spendActions, spendImport, streamActions } from '../components/spend-import.js';
 
 /** The proposal replaces the whole profile, so its form starts with the current one. */
 const currentProfile = async () => (hasCommunity(chain) ? Object.fromEntries(
@@ -143,11 +144,14 @@ export async function load(page) {
 function choose(data) {
   // The poll's form offers the charter amendment.
   const all = data.all.filter(({ kind }) => kind !== 'charter');
-  const groups = [...new Set(all.map(({ group }) => group))].map((name, index) =>
-    section(`group${index}`, name, listed('list types', all.filter(({ group }) => group === name),
-      ({ kind, title, help }) => html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`)));
-  return [heading('New proposal', 'Choose a proposal type.'),
-    html`<div class="thirds groups">${groups}</div>`];
+  const names = [...new Set(all.map(({ group }) => group))];
+  const tile = ({ kind, title, help }) =>
+    html`<h3>${link(`propose/${kind}`, title)}</h3>${soft(help)}`;
+  const groups = (isAdvanced) => html`<div class="thirds groups">${names.map((name, index) =>
+    ADVANCED_GROUPS.includes(name) === isAdvanced && section(`group${index}`, name,
+      listed('list types', all.filter(({ group }) => group === name), tile)))}</div>`;
+  return [heading('New proposal', 'Choose a proposal type.'), groups(false),
+    foldedSection('advanced', 'Advanced', groups(true))];
 }
 
 function conditionsFrom(typed, { kinds, assets }) {
@@ -185,8 +189,15 @@ const pollRules = ({ id, state: { typed } }) => id === 'text' && hasAction(chain
   typed.rules === 'charter' && small(`A charter amendment follows the stricter rules of the
     “constitution” track. Put the new wording in the description.`)];
 
+/** @param {string} kind */
+const takesList = (kind) =>
+  kind === 'spend' || (kind === 'stream' && hasRule(chain, 'countsFromExecution'));
+
+const importedActions = ({ payments }, { kind }, typed) => (kind === 'stream'
+  ? streamActions(payments, read(STREAM_TIMES, typed, '0.schedule', [])) : spendActions(payments));
+
 const simpleContent = ({ data, state }, kind, typed) => ({
-  actions: state.imported ? spendActions(state.imported.payments)
+  actions: state.imported ? importedActions(state.imported, kind, typed)
     : typed.get('rules') === 'charter' ? [{ type: 'amendCharter' }]
     : kind.action ? [{ type: kind.action, ...read(kind.fields, typed, '0', data.assets) }] : [],
   conditions: conditionsFrom(typed, data),
@@ -333,7 +344,8 @@ export function view(page) {
       ${costNotice(page, depositCost(page, kind))}${pollRules(page)}
       ${state.outline ? optionEditor(form, data)
     : !state.imported && inputs(fieldsOf(page, kind), '0', form)}
-      ${id === 'spend' && spendImport(page, (element) => saveDraft(page, element))}
+      ${takesList(id) && spendImport(page, (element) => saveDraft(page, element))}
+      ${id === 'stream' && state.imported && inputs(STREAM_TIMES, '0.schedule', form)}
       ${field({ name: 'title', label: 'Title', value: state.typed.title, required: true,
     max: data.kinds.draft.titleCharactersMax, isProse: true })}
       <div class="field"><label for="body">Description</label><textarea id="body" name="body"
