@@ -61,16 +61,11 @@ public enum GenesisFile {
             return try Genesis(parsing: text)
         } catch {
             let hasOtherRules = error.problems.contains { $0.path == "protocolVersion" }
-            let isUnnamed = (try? JSON(parsing: text)).map { $0["protocolVersion"] == nil } == true
-            let needsVersion = error.problems.contains { $0.description.contains("needs version") }
-            let hint = hasOtherRules ? otherRules : isUnnamed && needsVersion ? unnamedVersion : nil
-            throw invalid(path, error.problems, hint: hint) { $0.description }
+            throw invalid(path, error.problems, hint: hasOtherRules ? otherRules : nil) {
+                $0.description
+            }
         }
     }
-
-    private static let unnamedVersion =
-        "the file names no protocol version; for a new chain, add \"protocolVersion\": "
-        + "\"\(Revision.newest.name)\""
 
     private static let otherRules =
         "an existing chain needs a binary that supports its protocol version; editing the version "
@@ -90,6 +85,8 @@ public enum GenesisFile {
         let genesis = try read(path)
         let problems = genesis.check()
         guard problems.isEmpty else {
+            // Without its version, every newer field would be reported instead.
+            if genesis.revision == .one { try checkCanFound(genesis, at: path) }
             throw invalid(
                 path, problems, hint: GenesisAdvice(genesis).hint(for: path),
                 ProblemText(genesis).line)
