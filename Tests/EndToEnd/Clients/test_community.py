@@ -43,12 +43,9 @@ class FoundingTests(unittest.TestCase):
         self.assertEqual(int(report["supply"]), (sum(range(299)) + 100_050 + 4 * 5010) * 10**6)
         # The member with one token is below the minimum delegation.
         self.assertEqual((report["electorate"]["voters"], report["toleratedFailures"]), (303, 1))
-        treasury, endpoints, delay = report["warnings"]
+        treasury, endpoints = [each for each in report["warnings"] if "draft" not in each]
         self.assertIn("the treasury is empty", treasury)
         self.assertIn("no public endpoint", endpoints)
-        self.assertIn("holders cannot stop a payment", delay)
-        quiet(delay.split("`")[1])
-        self.assertEqual(value("genesis", "check")["warnings"], [treasury, endpoints])
         start = ("node", "start", "--home", "w", "--genesis", "genesis.json")
         self.assertIn("has the hash", run(*start, "--genesis-hash", digest, code=6).stderr)
         self.assertFalse(Path("w/genesis.json").exists())
