@@ -10,6 +10,7 @@ import { accountProof, execute, finalize } from '../support/prover.mjs';
 const { client } = await module('model/node');
 const { keyring } = await module('model/session');
 const { loadRecords } = await module('model/storage');
+const { recordAttempt } = await module('model/transactions/attempts');
 const { plan, resend, submit } = await module('model/transactions/transaction');
 const { prepareReview, signingControls } = await module('screens/review');
 const sent = await module('screens/sent');
@@ -127,6 +128,24 @@ test('the review links to the refused payment’s outcome, from where it can con
   globalThis.history = { length: 2, back() {} };
   await control(sent.view({ data: await sent.load({ id }) }), 'Continue anyway')();
   assert.match(mainText(await review()), /Sign and send/);
+});
+
+test('only showing the refused payment’s proven result settles it', async () => {
+  const intent = { sender, actions: payment(50n) };
+  const signed = await refused();
+  const { id } = await recordAttempt(intent, signed);
+  await useSequence(6);
+  responses['txs/status'] = { status: 'succeeded', hash: 'aa' };
+  await sent.onShown({ data: await sent.load({ id }) });
+  await assert.rejects(planned(payment(5n)), UNSETTLED, 'a claim is no proof');
+
+  await release(signed);
+  const data = await sent.load({ id });
+  await assert.rejects(planned(payment(5n)), UNSETTLED, 'the user has not seen it');
+  assert.match(mainText(sent.view({ data, state: {} })), /already made|Transfer complete/);
+  await sent.onShown({ data });
+  await switchTab();
+  assert.equal((await planned(payment(5n))).sequence, 6);
 });
 
 test('a correction replaces an honestly refused payment, and settles it', async () => {

@@ -219,6 +219,7 @@ function drawScreen(own) {
   draw(places.main, own.module.view(own));
   if (isFirstDraw && !showsRestart()) restoreDraft(own);
   picker?.redraw();
+  if (!document.hidden) own.module.onShown?.(own);
   const title = own.module.title?.(own) ?? places.main.querySelector('h1').textContent;
   document.title = `${title} · ${siteName()}`;
   loadShown().then((hasLoaded) => hasLoaded && show(own));
@@ -473,6 +474,9 @@ addEventListener('hashchange', open);
 // connections to a node, so a hidden tab releases its stream.
 document.addEventListener('visibilitychange',
   follow(['block', 'view'], hear, () => !document.hidden));
+// A screen that loaded in a hidden tab is first seen now.
+document.addEventListener('visibilitychange',
+  () => !document.hidden && visit?.module?.onShown && show(visit));
 await open();
 // After a failure, the records stay readable and the next visit tries again.
 migrateRecords().catch(() => {});

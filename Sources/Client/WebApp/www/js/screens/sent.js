@@ -33,6 +33,9 @@ import { shown } from '../model/transactions/transaction.js';
 
 /** @typedef {Record<string, any>} Fields */
 
+/** @param {Fields} status */
+const isExecuted = ({ state }) => state === 'succeeded' || state === 'failed';
+
 /** @param {string} hash */
 async function loadRefusal(hash) {
   await loadRecords();
@@ -58,10 +61,22 @@ export async function load({ id, data }) {
   const { transaction } = readJournalFile(earlier.attempt.file, chain);
   // The journal keeps no receipts. Without one, the notice still shows the outcome.
   const found =
-    ['succeeded', 'failed'].includes(earlier.state) &&
+    isExecuted(earlier) &&
     (await client.transactions.resultOfHash(transaction, earlier.hash).catch(() => null));
   const result = found && (await shown(transaction, found));
   return { earlier, transaction, result };
+}
+
+/**
+ * A user who has seen a transaction's proven result cannot mistake it for a refused one, so it no
+ * longer blocks the account. Loading is not enough: the user may have left by then.
+ * @param {Fields} page
+ */
+export async function onShown({ data: { earlier, transaction, result } }) {
+  if (result)
+    await client.transactions.settle(transaction, result.receipt.isOK ? 'succeeded' : 'failed');
+  else if (earlier?.isVerified && isExecuted(earlier))
+    await client.transactions.settle(transaction, earlier.state);
 }
 
 /** @param {Fields} page */
