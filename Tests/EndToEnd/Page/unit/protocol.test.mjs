@@ -238,3 +238,11 @@ test('verdicts follow the reduced test at its boundaries', () => {
     /unless it is opposed.*doubles the timelock to 2 seconds/,
   );
 });
+
+test('a second call says what No does, and does not call it an objection', () => {
+  const notice = (fields) => text(secondCallNotice({ ...queued(), status: 'voting', ...fields }));
+  const suspension = notice({ actions: [{ type: 'suspendCommittee' }] });
+  assert.match(suspension, /To keep the committee and release its payments, vote No/);
+  assert.match(notice(), /To oppose it, vote No/);
+  assert.doesNotMatch(suspension + notice(), /object/);
+});

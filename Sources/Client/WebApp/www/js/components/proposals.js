@@ -240,6 +240,15 @@ export function reducedTestText({ tally, rules: { approve } }) {
     and ${approval} of the non-abstaining votes.`;
 }
 
+/** Avoids “object”: an objection is a Yes vote on a suspension. */
+function oppositionText(proposal) {
+  const choice = proposal.tally.ranked ? 'choose “Reject all”' : 'vote No';
+  return isSuspension(proposal)
+    ? `To keep the committee and release its payments, ${choice}. Not voting will not stop the
+      suspension.`
+    : `To oppose it, ${choice}. Not voting will not stop it.`;
+}
+
 /** A notice of a second call that is expected, is under way, or has passed the proposal. */
 export function secondCallNotice(proposal) {
   const { status, tally, rules, failure } = proposal;
@@ -259,8 +268,7 @@ export function secondCallNotice(proposal) {
   return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
     willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
   `${period} with a reduced test. ${reducedTestText(proposal)}`,
-  willPass && paragraph([`If you object, ${tally.ranked ? 'choose “Reject all”' : 'vote No'}.
-    Not voting will not stop it.`,
+  willPass && paragraph([oppositionText(proposal),
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
 
