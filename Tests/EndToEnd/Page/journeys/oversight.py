@@ -109,6 +109,7 @@ class Harbour(Story):
         for text in "Pays 30 ALT to", "Pays 5 ALT to", short(self.payees[0]), "Nobody hired them":
             browser.wait(text)
         browser.wait(f"Motion {PAYROLL}", f"a[href='#/motions/{PAYROLL}']")
+        browser.wait(f"Objection to motion {PAYROLL}")
         assert "This list may be incomplete" not in browser.text()
         self.audit.inspect(name, on_desktop=True)
 

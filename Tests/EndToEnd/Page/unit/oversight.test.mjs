@@ -127,7 +127,10 @@ test('a suspension shows every waiting motion, with their total if some are fold
   assert.match(mainText(suspendedMotions({}, null)), /Cannot verify/);
   const reason = (body) => mainText(objectorReason({ body }).text);
   assert.equal(reason('An objection to motion 4.\n\nToo much'), '“Too much”');
-  assert.equal(reason('An objection to motion 4.'), 'None given');
+  assert.equal(reason('An objection to motion 4.'), 'No reason given');
+  const label = (body) => objectorReason({ body }).label;
+  assert.equal(label('An objection to motion 4.\n\nToo much'), 'Objection to motion 4');
+  assert.equal(label('Too much'), 'Reason for the suspension');
   assert.equal(objectorReason({ body: 'x'.repeat(281) }).isWhole, false);
 });
 

@@ -452,14 +452,17 @@ const MOTIONS_SHOWN = 3;
 export const REASON_CHARACTERS_MAX = 280;
 
 /**
- * A suspension's description without the sentence that `suspensionDraft` puts first.
+ * A suspension's description without the sentence that `suspensionDraft` puts first. The label
+ * names that sentence's motion, because a suspension can hold several.
  * @param {Fields} proposal
  */
 export function objectorReason({ body = '' }) {
-  const characters = [...body.replace(/^An objection to motion \d+\.\s*/, '')];
+  const [opening = '', motion] = body.match(/^An objection to motion (\d{1,20})\.\s*/) ?? [];
+  const characters = [...body.slice(opening.length)];
   const isWhole = characters.length <= REASON_CHARACTERS_MAX;
   const text = characters.slice(0, REASON_CHARACTERS_MAX).join('') + (isWhole ? '' : '…');
-  return { isWhole, text: text ? userText(text) : 'None given' };
+  const label = motion ? `Objection to motion ${motion}` : 'Reason for the suspension';
+  return { isWhole, label, text: text ? userText(text) : 'No reason given' };
 }
 
 /** @type {(proposal: Fields, waiting: Waiting | null) => unknown} */

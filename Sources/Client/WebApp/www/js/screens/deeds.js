@@ -281,8 +281,9 @@ function caveat(all) {
 async function suspensionRows(proposal) {
   if (!isSuspension(proposal)) return [];
   const suspended = await loadSuspended(await verified(provenProposal(proposal.id)));
-  return suspended === undefined ? [] : [['Waiting motions', suspendedMotions(proposal, suspended)],
-    ['Objector’s reason', objectorReason(proposal).text]];
+  if (suspended === undefined) return [];
+  const { label, text } = objectorReason(proposal);
+  return [[label, text], ['Waiting motions', suspendedMotions(proposal, suspended)]];
 }
 
 /** What the reviews of all ballots share. */

@@ -196,9 +196,12 @@ export function effect(data) {
 }
 
 /** What a suspension's voters judge. */
-const disputed = ({ proposal, suspended }) => suspended !== undefined
-  && section('disputed', 'Waiting motions', [suspendedMotions(proposal, suspended),
-    paragraph([bold('Objector’s reason: '), objectorReason(proposal).text])]);
+function disputed({ proposal, suspended }) {
+  if (suspended === undefined) return false;
+  const { label, text } = objectorReason(proposal);
+  return section('disputed', 'Waiting motions',
+    [paragraph([bold(`${label}: `), text]), suspendedMotions(proposal, suspended)]);
+}
 
 const description = ({ proposal, suspended }) => proposal.body
   && (suspended === undefined || !objectorReason(proposal).isWhole) && proposalText(proposal.body);
