@@ -71,6 +71,39 @@ def refuse_forgeries(node, net):
     node.accepted("Lunch?")
 
 
+def refuse_a_false_archive_record(node, net):
+    """The node says that an open motion has no proof, as if it had ended before version 5."""
+    net.output("committee create crew --members alice,bob --threshold 2 --from alice -y")
+    (committee,) = net.items("committees", member=net.address("alice"))
+    net.output(f"send {committee['address']} 20alt --from alice -y")
+    net.output(f"send bob 1alt --as {committee['address']} --from alice -y")
+    node.show("motions/1")
+    node.accepted("1 of 2 approvals")
+
+    def deny_the_proof(request):
+        if request.path.startswith("/v1/motions/1?proof"):
+            request.path = "/v1/motions/99"
+        node.relay(request)
+
+    node.respond = deny_the_proof
+    ended = {"status": "executed", "endedHeight": 1, "endedAtMs": 1, "title": "Forged"}
+    node.show("motions/1", "motions/1", lambda response: response.update(ended))
+    check_hidden(node.browser)
+    node.browser.wait(REFUSAL)
+    node.respond = node.relay
+
+    def add_to_the_history(page):
+        if "proof" not in page:
+            page["items"] = [net.get("motions/1") | ended]
+
+    path = f"committees/{committee['address']}"
+    node.show(path, f"{path}/motions", add_to_the_history)
+    node.accepted("Open motions")
+    check_hidden(node.browser)
+    node.show("motions/99")
+    node.browser.wait("Motion 99 does not exist")
+
+
 def keep_the_verified_balance(node, net):
     """The node starts to lie while the screen is open."""
     browser, alice = node.browser, f"accounts/{net.address('alice')}"
@@ -122,6 +155,7 @@ with Devnet("withheld") as net, Browser() as browser:
         step("with a trusted block")
         delay_the_check(node, is_first_visit=False)
         refuse_forgeries(node, net)
+        refuse_a_false_archive_record(node, net)
         keep_the_verified_balance(node, net)
         browser.leave()
 step("done")

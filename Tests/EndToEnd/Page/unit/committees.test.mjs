@@ -17,7 +17,8 @@ const { address: addressType, blob, encoded, text, u64 } = await module('client/
 const { loadLabels } = await module('model/text/labels');
 const { ProvenState } = await module('client/light/blocks');
 const { checkCommittee, motionWithActions, checkMotions } = await module('client/light/committees');
-const { Lie, resultOf } = await module('client/light/result');
+const { RevisionHistory } = await module('client/Generated/state');
+const { Lie, resultOf, versionHash } = await module('client/light/result');
 const session = await module('model/session');
 const { executeAtOnce, plan, submit } = await module('model/transactions/transaction');
 const {
@@ -277,7 +278,7 @@ test('an archived motion must match the hashes in the state', async (context) =>
   await assert.rejects(listOf(other), /another account/);
 });
 
-test('a motion without a proof is marked, and can be neither open nor signed', async (context) => {
+test('an unproven motion needs a version 4 past, is marked, and cannot be signed', async (context) => {
   const motion = { ...(await provenMotion(context, 'executed')), proof: undefined };
   const show = async (changes) => {
     responses['motions/7'] = ({ proof }) =>
@@ -285,11 +286,26 @@ test('a motion without a proof is marked, and can be neither open nor signed', a
     const page = { id: '7', query: new URLSearchParams(), state: {}, recall: (_, ask) => ask() };
     return markup(view({ ...page, data: await load(page) }));
   };
+  /** Proves that the chain has run these protocol versions. */
+  async function useHistory(...names) {
+    const hashes = await Promise.all(names.map(versionHash));
+    const changes = hashes.map((version, since) => ({ version, since }));
+    const history = encoded(RevisionHistory, { changes });
+    ProvenState.prototype.bytes.mock.mockImplementation(async () => history);
+    responses['assets/0'] = { asset: 0, proof: await blockProof() };
+  }
+  for (const names of [[7], [3, 5, 6]]) {
+    await useHistory(...names);
+    await assert.rejects(show(), { code: 'page.unverified_response' });
+  }
+  await useHistory(4, 5);
   const shown = await show();
   assert.match(shown, /Unverified.*Executed.*123\.45 ALT/s);
   assert.doesNotMatch(shown, /<button|<form/);
   await assert.rejects(show({ status: 'open' }), { status: 404 });
   await assert.rejects(show({ id: 8 }), { status: 404 });
+  responses['assets/0'] = { asset: 0 };
+  await assert.rejects(show(), { code: 'page.unverified_response' });
 });
 
 /** Serves a proof that a signed transaction opened the motion `id`. */

@@ -5,7 +5,7 @@ import { rightsOf } from '../model/accounts/authority.js';
 import { chainNow } from '../model/clock.js';
 import { afterWait, undecidedProposals } from '../model/governance/roles.js';
 import { markSeatSeen } from '../model/governance/seats.js';
-import { committeeOf, proven, provenList } from '../model/light/seal.js';
+import { allowsUnprovenMotions, committeeOf, proven, provenList } from '../model/light/seal.js';
 import { gather, get, list } from '../model/node.js';
 import {
   actAs,
@@ -94,7 +94,8 @@ async function loadQueue(id) {
 
 /**
  * A page with a proof omits the motions that left the state before protocol version 5, so those
- * come from a page without one, and stay unverified.
+ * come from a page without one, and stay unverified. A chain without such motions shows only the
+ * page with the proof.
  * @type {(id: string, cursor: string | null) => Promise<Fields>}
  */
 async function loadHistory(id, cursor) {
@@ -102,8 +103,12 @@ async function loadHistory(id, cursor) {
   const { items, next } = await get(`committees/${id}/motions`, query);
   const page = await provenMotions(id, query);
   const verified = new Map([...page.items].map((each) => [each.id, each]));
-  const motions = [...items].map((each) => verified.get(each.id) ?? each);
-  return { items: motions.filter(({ status }) => status !== 'open'), next };
+  /** @param {Fields[]} motions */
+  const ended = (motions) => motions.filter(({ status }) => status !== 'open');
+  const merged = ended([...items].map((each) => verified.get(each.id) ?? each));
+  if (merged.every((each) => verified.has(each.id)) || (await allowsUnprovenMotions()))
+    return { items: merged, next };
+  return { items: ended([...page.items]), next: page.next };
 }
 
 /** @param {Stream[]} streams */

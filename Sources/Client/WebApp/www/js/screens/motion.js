@@ -13,7 +13,7 @@ import {
 } from '../client/index.js';
 import { loadUnusual, objectionTo } from '../model/governance/proposals.js';
 import { needsWait, nextDueMotion } from '../model/governance/roles.js';
-import { isProven, motionOf } from '../model/light/seal.js';
+import { allowsUnprovenMotions, isProven, motionOf, refusalFor } from '../model/light/seal.js';
 import { get } from '../model/node.js';
 import { accounts, actAs, chain, personalAddress, refreshParameters } from '../model/session.js';
 import { capital, date } from '../model/text/format.js';
@@ -151,6 +151,7 @@ async function loadUnproven(id, problem) {
   const response = await get(`motions/${id}`);
   if (`${response.id}` !== id || response.endedHeight == null || response.status === 'open')
     throw problem;
+  if (!(await allowsUnprovenMotions())) throw refusalFor();
   const record = { ...response, actions: reportedActions(response) };
   const review = record.actions && (await describeEnded(record));
   return { record, review, steps: [], isUnproven: true };

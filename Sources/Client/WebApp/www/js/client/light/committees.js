@@ -18,6 +18,7 @@ import {
   resolve,
   same,
   stalledMs,
+  versionHash,
 } from './result.js';
 import { committeeOversight, isKeptOpen } from './oversight.js';
 
@@ -108,6 +109,17 @@ export async function checkElected(query, response, state, header) {
 async function validVotes(votes, state) {
   const rights = await Promise.all(votes.map(({ member }) => state.get(keys.rights(member))));
   return votes.filter((vote, index) => vote.rightsVersion === (rights[index]?.version ?? 0));
+}
+
+/**
+ * Whether the chain can have motions that no proof covers. Version 4 introduced motions, and is the
+ * only version that kept no hash of an ended one. The version history survives a restart.
+ * @param {State} state
+ */
+export async function hasUnhashedMotions(state) {
+  const { changes = [] } = (await state.get(keys.revisions())) ?? {};
+  const fourth = await versionHash(4);
+  return [...changes].some(({ version }) => version === fourth);
 }
 
 /**

@@ -99,8 +99,8 @@ const REFUSAL_CODE = 'unverified_response';
 /** @param {any} problem */
 export const isRefusal = (problem) => problem?.code === `page.${REFUSAL_CODE}`;
 
-/** @param {unknown} error only a `Refusal` is quoted: any other text may come from the node */
-const refusalFor = (error) => pageProblem(REFUSAL_CODE,
+/** @param {unknown} [error] only a `Refusal` is quoted: any other text may come from the node */
+export const refusalFor = (error) => pageProblem(REFUSAL_CODE,
   'Cannot verify the node’s response, so it is not shown.',
   `${error instanceof Refusal ? `${error.message} ` : ''}Reload to retry, or use another node.`);
 
@@ -265,6 +265,25 @@ export const committeeOf = (account) =>
   proven(`committees/${account}`, {}, about(account, committees.checkCommittee), {
     awaitsVerdict: true,
   });
+
+/**
+ * Whether a screen may show an ended motion that has no proof. Otherwise a node could pass any
+ * motion off as a record from before protocol version 5. This gives the page no seal.
+ */
+export async function allowsUnprovenMotions() {
+  if (!canVerify()) return true;
+  const page = found;
+  let isPossible = false;
+  // From version 4 on, every proof has the version history. This one is small.
+  const error = await judge(await get('assets/0', { proof: 1 }), async (_, state) => {
+    isPossible = await committees.hasUnhashedMotions(state);
+    return {};
+  }, {});
+  if (!error) return isPossible;
+  if (client.light.hasTrustedBlock()) return false;
+  page.holdsFailure = true;
+  return true;
+}
 
 /** @type {(id: string | number) => Promise<Fields>} */
 export const motionOf = (id) =>
