@@ -240,6 +240,15 @@ export function reducedTestText({ tally, rules: { approve } }) {
     and ${approval} of the non-abstaining votes.`;
 }
 
+/** Avoids “object”: an objection is a Yes vote on a suspension. */
+function oppositionText(proposal) {
+  const choice = proposal.tally.ranked ? 'choose “Reject all”' : 'vote No';
+  return isSuspension(proposal)
+    ? `To keep the committee and release its payments, ${choice}. Not voting will not stop the
+      suspension.`
+    : `To oppose it, ${choice}. Not voting will not stop it.`;
+}
+
 /** A notice of a second call that is expected, is under way, or has passed the proposal. */
 export function secondCallNotice(proposal) {
   const { status, tally, rules, failure } = proposal;
@@ -259,8 +268,7 @@ export function secondCallNotice(proposal) {
   return caution('care', `Second call${isExpected ? ' expected' : ''}: this proposal ${
     willPass ? 'will pass unless it is opposed' : 'is not passing'}.`,
   `${period} with a reduced test. ${reducedTestText(proposal)}`,
-  willPass && paragraph([`If you object, ${tally.ranked ? 'choose “Reject all”' : 'vote No'}.
-    Not voting will not stop it.`,
+  willPass && paragraph([oppositionText(proposal),
     isDoubled && ` Passing by the reduced test alone doubles the timelock to ${doubled}.`]));
 }
 
@@ -444,14 +452,17 @@ const MOTIONS_SHOWN = 3;
 export const REASON_CHARACTERS_MAX = 280;
 
 /**
- * A suspension's description without the sentence that `suspensionDraft` puts first.
+ * A suspension's description without the sentence that `suspensionDraft` puts first. The label
+ * names that sentence's motion, because a suspension can hold several.
  * @param {Fields} proposal
  */
 export function objectorReason({ body = '' }) {
-  const characters = [...body.replace(/^An objection to motion \d+\.\s*/, '')];
+  const [opening = '', motion] = body.match(/^An objection to motion (\d{1,20})\.\s*/) ?? [];
+  const characters = [...body.slice(opening.length)];
   const isWhole = characters.length <= REASON_CHARACTERS_MAX;
   const text = characters.slice(0, REASON_CHARACTERS_MAX).join('') + (isWhole ? '' : '…');
-  return { isWhole, text: text ? userText(text) : 'None given' };
+  const label = motion ? `Objection to motion ${motion}` : 'Reason for the suspension';
+  return { isWhole, label, text: text ? userText(text) : 'No reason given' };
 }
 
 /** @type {(proposal: Fields, waiting: Waiting | null) => unknown} */
