@@ -215,7 +215,8 @@ class ProvenOutcomes(ProxyTestCase):
     def test_an_old_state_cannot_bring_back_an_old_version(self):
         chain = self.enterContext(Devnet("old-version"))
         source = Path("version-4.json").resolve()
-        run("genesis new --chain-id old --kind main --protocol-version 4 --output", source)
+        rules = "--kind dev --rules mainnet --protocol-version 4"
+        run(f"genesis new --chain-id old {rules} --output", source)
         chain.output(
             f"devnet up --rules mainnet --ports {chain.first_port} --parameters-from {source}"
         )

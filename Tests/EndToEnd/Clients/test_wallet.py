@@ -49,7 +49,7 @@ class WalletTests(unittest.TestCase):
         proposal = quiet("gov", "propose", "text", "Budget", "--attach", name, "--from", "frank")
         self.assertEqual(value("gov", "show", proposal)["documents"][0]["name"], "ж" * 30 + ".csv")
 
-    def test_contract_events_are_decoded_and_voters_are_warned(self):
+    def test_contract_events_are_decoded_and_a_plain_spend_is_refused(self):
         erin = ("--from", "erin")
         gold = quiet("token", "create", "gold", "1000", *erin)
         pool = quiet("contract", "deploy", "pool", gold, "native", *erin)
@@ -62,8 +62,8 @@ class WalletTests(unittest.TestCase):
         shown = run("tx", "show", sent["hash"], "-o", "table").stdout
         self.assertIn("x: 8000000, y: 2000000", shown)
         self.assertIn(f"amount=8 {gold.upper()}", shown)
-        proposal = quiet("gov", "propose", "spend", pool, "5alt", *erin)
-        self.assertIn("is a contract", run("gov", "show", proposal, "-o", "table").stdout)
+        refusal = run("gov", "propose", "spend", pool, "5alt", *erin, code=1).stderr
+        self.assertIn("is a contract", refusal)
 
     def test_stale_file_cannot_undo_a_key_change(self):
         for name in ("stale", "fresh"):
