@@ -101,6 +101,17 @@ import Testing
         #expect(throws: NodeClientError.self) { try journal.sequenced(corrected, after: used) }
     }
 
+    @Test(arguments: [payment, .committee(.execute(MotionID(1), contentHash: .zero))])
+    func `a retry does not undo the refusal of anything that pays`(action: Action) throws {
+        var journal = SentTransactions()
+        let refused = try Self.send(Self.draft("rent", [action]), &journal)
+        journal.releaseSequence(of: refused, isRefused: true)
+        journal.record(refused)
+        #expect(throws: NodeClientError.self) {
+            try journal.sequenced(Self.draft("corrected"), after: Self.account(next: 8))
+        }
+    }
+
     @Test func `a correction does not take an earlier sequence than a refused payment`() throws {
         var journal = SentTransactions()
         let lost = try Self.send(Self.draft("earlier"), &journal)

@@ -128,6 +128,15 @@ class RepeatTests(ProxyTestCase):
         run(pay, "3alt")
         self.assertEqual(balance(address(8496)), 3)
 
+    def test_a_file_for_another_chain_blocks_nothing(self):
+        account("traveller")
+        pay = f"send {address(8497)} --from traveller"
+        run(pay, "2alt", "--write-to", "other.hex")
+        file, chain = Path("other.hex"), net.get("chain")["chainID"].encode()
+        file.write_text(file.read_text().replace(chain.hex(), (b"x" * len(chain)).hex(), 1))
+        self.assertIn("tx.wrong_chain", run("tx submit other.hex", code=6).stderr)
+        run(pay, "3alt")
+
     def test_a_correction_is_not_signed_again_after_the_refused_payment_took_its_place(self):
         account("outrun")
         pay, kept = f"send {address(8493)} --from outrun", []
