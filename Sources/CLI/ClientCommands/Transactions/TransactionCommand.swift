@@ -84,7 +84,7 @@ package struct TransactionCommand: Decodable {
                 journal.remove(hash)
                 if let sent { journal.removeCopies(of: sent.transaction, on: chain) }
                 try TransactionView.checkSuccess(result.value)
-            } catch let error as CommandError where error.code == "tx.unconfirmed" {
+            } catch let error as CommandError {
                 journal.markRefused(hash, by: error)
                 throw error
             }

@@ -67,8 +67,15 @@ private struct Spend {
         sums.contains { own in other.sums.contains { $0.asset == own.asset } }
     }
 
-    /// Executes the spends in the ledger's order, in which one that has to wait gets a later turn.
+    /// Nil if the others change nothing.
     func forecast(among others: [Spend], over reader: some StateReader) -> SpendForecast? {
+        let outcome = outcome(among: others, over: reader)
+        let isDelayed = outcome.waitsUntil != self.outcome(among: [], over: reader).waitsUntil
+        return isDelayed && !outcome.earlier.isEmpty ? outcome : nil
+    }
+
+    /// Executes the spends in the ledger's order, in which one that has to wait gets a later turn.
+    private func outcome(among others: [Spend], over reader: some StateReader) -> SpendForecast {
         var state = State(over: reader)
         var (queue, paid) = (others + [self], [ProposalID]())
         while let index = queue.indices.min(by: { queue[$0].turn < queue[$1].turn }) {
@@ -80,13 +87,12 @@ private struct Spend {
                 spend.limits.block.now = end
                 queue.append(spend)
             } else if spend.id == id {
-                guard !paid.isEmpty, !isPaid || spend.turn > turn else { break }
                 return SpendForecast(earlier: paid, waitsUntil: isPaid ? spend.turn.0 : nil)
             } else if isPaid {
                 paid.append(spend.id)
             }
         }
-        return nil
+        return SpendForecast(earlier: paid, waitsUntil: nil)
     }
 
     /// Changes only the treasury's balance and its outflow, and nothing unless the spend fits.

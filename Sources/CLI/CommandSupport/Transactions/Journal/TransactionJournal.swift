@@ -41,9 +41,10 @@ package struct TransactionJournal {
         do {
             try HomeEntry.unconfirmed.createDirectory(in: home)
             // A retry does not undo a refusal; only the node's acceptance does.
-            if FileManager.default.fileExists(atPath: path(signed.id, .refused)) { return }
+            let isRefused = FileManager.default.fileExists(atPath: path(signed.id, .refused))
             try DurableFile.replace(
-                path(signed.id), with: chain.genesisHash.bytes + signed.encoded())
+                path(signed.id, isRefused ? .refused : .sent),
+                with: chain.genesisHash.bytes + signed.encoded())
         } catch {
             throw CommandError(
                 "file.write", "cannot record the transaction in \(directory): \(error)",

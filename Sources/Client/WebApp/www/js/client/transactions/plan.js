@@ -208,8 +208,9 @@ async function planOnce(client, intent, options) {
     memo: toHex(utf8(memo)),
   };
   // Before the dry run, which would blame the balance that the earlier attempt has spent.
-  if (intent.sequence === undefined && !actions.every(hasTrait('isRepeatable'))) {
-    if (!options.mayRepeat) await refuseRepeat(client, draft);
+  if (intent.sequence === undefined) {
+    const mayRepeat = options.mayRepeat || actions.every(hasTrait('isRepeatable'));
+    if (!mayRepeat) await refuseRepeat(client, draft);
     if (!options.mayFollowRefusal) await refuseSuccessor(client, draft, head);
   }
   const estimated = await estimate(client, draft);
