@@ -174,6 +174,12 @@ test('a refused harmless action delays nothing', async () => {
   assert.equal((await planned(payment(5n))).sequence, 6);
 });
 
+test('a motion’s refused execution stops that of its correction', async () => {
+  const execution = (motion) => [{ type: 'executeMotion', motion, contentHash: '00'.repeat(32) }];
+  await release(await refused(execution(1)));
+  await assert.rejects(planned(execution(2)), UNSETTLED);
+});
+
 test('a refusal that cannot be stored shows no reason to correct the payment', async () => {
   responses.txs = null;
   disk.writesLeft = 0;
