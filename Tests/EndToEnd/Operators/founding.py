@@ -136,7 +136,7 @@ def ten_commands(cluster):
         command = f"{instructions(nodes[0])[0]} --endpoint {endpoint}"
         cluster.expect_error(command, "endpoint.invalid")
     summary = cluster.output(CREATE)
-    for text in ["cafe-harbour (main)", "5% of the stake (455 HBR at launch)", "24% can empty"]:
+    for text in ["cafe-harbour (main)", "15% of the stake (1242 HBR at launch)", "24% can empty"]:
         assert text in summary, summary
     launch(nodes, summary)
     nodes[0].wait_height(1)
@@ -160,7 +160,7 @@ def corrections(cluster):
     cluster.expect_error(f"{CREATE} {ANSWERS}", "file.exists")
     cluster.genesis.unlink()
     explanation = cluster.output(f"{CREATE} {ANSWERS} {columns}")
-    assert "approved payments wait 3d" in " ".join(explanation.split()), explanation
+    assert "payment waits 3d" in " ".join(explanation.split()), explanation
     for flag in ["--set quorum=9%", "--set gov.textQuorum=1%", "--validators 3", "--kind x"]:
         assert cluster.attempt(f"{CREATE} {flag}").returncode in (1, 64), flag
     node, *_ = prepare(cluster, "v1", "v2", "v3")
@@ -264,7 +264,7 @@ def nothing_unsaid(cluster):
     cluster.expect_error(first, "--equal-amount is missing")
     cluster.expect_error(f"{first} --equal-amount 1000 --treasury 50.000", "ambiguous")
     told = create(f"{first.removeprefix(CREATE)} --equal-amount 1000 --web-host Wendy")
-    for text in ["hold 13000 ALT", "20 times its self-bond", "Wendy must serve the web app"]:
+    for text in ["hold 13000 ALT", "must stake over 57.7%", "Wendy must serve the web app"]:
         assert text in told, told
     create("--set treasury=7000alt")
     assert "treasury 9000 ALT" in create("--treasury 9000")
