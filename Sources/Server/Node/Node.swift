@@ -68,9 +68,9 @@ public final class Node: Service {
         surroundings = try Surroundings(configuration, genesis, logger)
         let (clock, software) = (surroundings.clock, try Node.software(configuration, genesis))
         let report = ProgressReport { logger.notice("\($0)") }
+        signerLock = try OpenedSigning.lock(mode, in: home)
         let data = try DataFolder.open(home, configuration, genesis: genesis, software, report)
         var signer: VoteSigner<SystemFiles>?
-        signerLock = try OpenedSigning.lock(mode, in: home)
         let signing = try OpenedSigning(mode, in: home, data.chain, at: clock.now(), local: &signer)
         let (current, keys, history) = (data.view, signing.keys, signing.history)
         let trust = HistoryTrust(home, genesis, configuration.disk, signing, at: current, clock)
